@@ -26,32 +26,34 @@ import java.util.function.Consumer;
 /// `messages` are stored messages in the order in which they were read; corrupt ones are omitted. `next` is where to
 /// continue; `isAtEnd` is true if nothing follows.
 public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd) {
-    /// Reading must not hold up the lane. One message may be larger.
+    /// The maximum size of a page, which keeps a read from blocking the lane. A single message may exceed it.
     private static final int MAX_BYTES = 1 << 20;
-    /// Before a page is read again that begins with archived messages.
+    /// The delay before retrying a page that starts with an archived message.
     private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
 
     public QueuePage {
         messages = List.copyOf(messages);
     }
 
-    /// A place between two messages of a queue.
+    /// The point between two messages of a queue at which a page starts.
     public sealed interface Start {
-        /// Before the message with this queue offset.
+        /// The point before the message with this queue offset.
         record Offset(long queueOffset) implements Start {}
 
-        /// Before the first message that was stored at this time or later.
+        /// The point before the first message that was stored at or after this time.
         record Time(long millis) implements Start {}
     }
 
-    /// Range to read: at most `count` messages after `start`, or those before it from the newest on.
+    /// The range to read: at most `count` messages after `start`, or with `isBackwards` those before it, newest
+    /// first.
     public record Wanted(QueueKey queue, Start start, boolean isBackwards, int count) {}
 
-    /// Indexes and finder of the messages.
+    /// The indexes and the finder with which messages are read.
     public record Source(ConsumeQueues queues, StoreTimes times, MessageFinder finder) {}
 
-    /// On the shard's lane. A page ends before a message that is in the archive, and one that begins there waits for
-    /// it for as long as callers do, and then it is left out as a damaged one. `guard` runs the later attempts.
+    /// Reads a page, on the shard's lane. A page ends before an archived message. If the first message is archived,
+    /// the read is retried through `guard` until the request's time budget expires; the message is then omitted
+    /// like a corrupt one.
     public static void read(
             ShardContext context, Source source, Wanted wanted, Executor guard, Consumer<QueuePage> whenRead) {
         long deadline = context.clock().nanos() + context.config().limits().get(Limit.REQUEST_BUDGET) - PAUSE_NANOS;
@@ -98,7 +100,8 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
         return Math.clamp(from, source.queues.minOffset(wanted.queue), source.queues.maxOffset(wanted.queue));
     }
 
-    /// The time of a corrupt message is unknown; in that case too much is shown rather than too little.
+    /// Returns the first offset stored at or after `millis`. If the search hits a corrupt message, whose time is
+    /// unknown, returns an offset that includes the whole queue.
     private static long firstFrom(Source source, Wanted wanted, long millis) throws IOException {
         try {
             return source.times.firstFrom(wanted.queue, millis);
@@ -112,7 +115,7 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
         private final MessageFinder finder;
         private final int count;
         private final boolean waits;
-        /// The page ends because a message is in the archive.
+        /// Whether the page ended at a message that must be fetched from the archive.
         private boolean isAwaited;
 
         private final List<MemorySegment> found = new ArrayList<>();
@@ -124,7 +127,7 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
             this.waits = waits;
         }
 
-        /// False if it is too much for this page.
+        /// Adds the entry's message to the page. Returns false if the page is full or must wait for the archive.
         boolean add(Optional<QueueEntry> entry) {
             if (entry.isEmpty()) return true;
             var place = entry.get();

@@ -14,7 +14,7 @@ import io.trijet.storage.index.QueueKey;
 
 /// Reads queue pages for operators connected to nodes that have no replica of the shard. Owned by the shard's lane.
 public final class QueuePageHandler implements Feature {
-    /// In one answer.
+    /// The maximum number of messages in one response.
     private static final int MAX = 100;
 
     private final ShardContext context;

@@ -10,15 +10,15 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The first message of a queue from an offset on.
+/// Identifies the first message of a queue at or after an offset.
 public record QueuePlace(QueueKey queue, long queueOffset) {
-    /// The position of a message that is deleted, with all later ones.
+    /// The position reported if the message and all later ones in its queue have been deleted.
     public static final long DELETED = -1;
 
     private static final long STEP_NANOS = 500_000;
 
-    /// The positions of the records at the first of these places, as many as the index finds in one short step of the
-    /// shard's lane, and at least one. Reads no message.
+    /// Returns the record positions for a prefix of `places`: at least one, and as many as the index resolves in
+    /// one short step on the shard's lane. Reads no messages.
     public static List<Long> positions(List<QueuePlace> places, ConsumeQueues queues, Clock clock) {
         long begunNanos = clock.nanos();
         var found = new ArrayList<Long>();

@@ -14,14 +14,16 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /// The messages that a replica without a leader has in its log but does not serve, because it does not know whether
-/// they are safe.
+/// they are committed.
 ///
-/// For tools that must distinguish lost messages from those that a promotion would bring back; never returned to
-/// clients. `messages` are the whole, contiguous stored messages of `[from, to)`; more follow if `to` is below `end`.
+/// Used by tools that must distinguish lost messages from those that a promotion would bring back; never returned to
+/// clients. `messages` are the complete, contiguous stored messages of `[from, to)`; more follow if `to` is below
+/// `end`.
 public record UnservedMessages(long safeEnd, long from, long to, long end, MemorySegment messages) {
     private static final Tunable STEP_BYTES = new Tunable("UnservedMessages.STEP_BYTES", 1 << 20, 64);
 
-    /// On the shard's lane. `from` is at or below the safe end, or where an earlier answer ended.
+    /// Reads the next unserved messages, on the shard's lane. `from` must be at or below the safe end, or the end
+    /// of an earlier result.
     public static UnservedMessages read(Log log, Replication replication, long from, Tuning tuning) {
         long safeEnd = replication.safeEnd();
         long end = log.writtenEnd();

@@ -20,10 +20,10 @@ public record ClusterState(
         DiskReports disks,
         ClusterRetention retention,
         StateMemory memory) {
-    /// Whether this node has the cluster's settings of now. A node that begins, or was cut off, may have missed one,
-    /// such as that messages are kept for longer.
+    /// Returns true if this node has the cluster's current settings. A node that is starting, or was partitioned,
+    /// may have missed a change such as a longer retention.
     boolean knowsSettings() {
-        // In this order: another lane raises the level before it publishes the catalog.
+        // The order matters: another lane raises the level before it publishes the catalog.
         return catalog.isKnown() && (level.current() < FeatureLevel.SETTINGS || catalog.isSurelyCurrent());
     }
 }

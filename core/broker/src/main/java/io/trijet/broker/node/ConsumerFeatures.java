@@ -108,7 +108,8 @@ final class ConsumerFeatures {
         return features;
     }
 
-    /// A node has one registry of clients, and knows those of the others; the first shard's lane keeps them.
+    /// Creates the features that track this node's clients and those of other nodes. They exist once per node, on
+    /// the first shard's lane.
     private static List<Feature> ofMembers(
             ShardServices services, SubscriptionGroups groups, RegistrationBarrier peers) {
         var context = services.context();

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. Every method except `cut` leaves the state consistent at one position, from which the
 /// indexer continues up to the safe end.
 final class DerivedState {
-    /// A snapshot up to this size takes a few milliseconds, and is read in one step.
+    /// The largest snapshot that is read in a single step, which takes a few milliseconds.
     private static final Tunable SMALL_BYTES = new Tunable("DerivedState.SMALL_BYTES", 64 << 10, 1);
 
     private final ShardParts parts;
     private final StateMachine machine;
     private final Log log;
 
-    /// Of the snapshot that `restore` will bring; null unless `load` has begun.
+    /// The reader of the snapshot that `restore` will install; null unless `load` has started reading one.
     private @Nullable SnapshotReader loading;
 
     DerivedState(ShardParts parts) {
@@ -37,7 +37,7 @@ final class DerivedState {
         log = parts.services().storage().log();
     }
 
-    /// What came before a log that does not begin at 0 must be in a checkpoint.
+    /// Throws if the log starts after position 0 and no checkpoint covers the missing prefix.
     void checkStart() throws IOException {
         long start = log.startPosition();
         if (start > 0 && parts.checkpoints().latest().isEmpty()) {
@@ -46,7 +46,7 @@ final class DerivedState {
         }
     }
 
-    /// What was derived from bytes at or above `position` is void. To be followed by `rewind` or `rebuild`.
+    /// Discards everything derived from the log at or above `position`. Must be followed by `rewind` or `rebuild`.
     void cut(long position) {
         parts.services().storage().housekeeping().truncated(position);
         parts.orStop(() -> {
@@ -56,15 +56,15 @@ final class DerivedState {
         parts.checkpointer().forget();
     }
 
-    /// The state holds changes that are not safe: takes them back. What was safe and indexed below `indexed`
-    /// stays as it is, so this costs nothing however much there is.
+    /// Reverts the uncommitted changes in the state. Committed state and the indexes below `indexed` are untouched,
+    /// so the cost does not depend on their size.
     void rewind(long indexed) {
         machine.rewind();
         goOn(Math.max(machine.safeStateEnd(), indexed));
     }
 
-    /// The state is not known, or belongs to bytes that are gone: takes the newest checkpoint, and what is safe
-    /// above it is applied again.
+    /// Rebuilds the state from the latest checkpoint and the committed log after it. Used when the state is
+    /// unknown, or was derived from records that no longer exist.
     void rebuild() {
         parts.services().context().meter().add(BrokerMetric.REBUILDS, 1);
         loading = null;
@@ -77,8 +77,8 @@ final class DerivedState {
         });
     }
 
-    /// The log begins anew at `position`, and what came before is on its way: no checkpoint is taken until
-    /// `restore`.
+    /// Clears all derived state when the log restarts at `position` for a snapshot install. No checkpoint is taken
+    /// until `restore`.
     void clear(long position) {
         parts.services().storage().housekeeping().awaitState();
         parts.orStop(() -> {
@@ -89,8 +89,8 @@ final class DerivedState {
         parts.checkpointer().pause();
     }
 
-    /// Reads another member's checkpoint in steps, after `clear`: it can take seconds, and the lane's event loop may
-    /// lead other shards. True once `restore` has little or nothing left to read.
+    /// Reads another member's checkpoint after `clear`. It works in steps, because reading can take seconds and the
+    /// lane's event loop may lead other shards. Returns true once `restore` has little or nothing left to read.
     boolean load(MemorySegment state) {
         if (state.byteSize() <= parts.services().context().tuned(SMALL_BYTES)) return true;
         var reader = loading;
@@ -108,8 +108,8 @@ final class DerivedState {
         parts.services().context().lane().yieldThen(() -> loadOn(reader));
     }
 
-    /// Takes the state of another member's checkpoint. The log may begin before: what it holds up to `position`
-    /// is indexed again, and is in the state already.
+    /// Installs another member's checkpoint. If the log starts before `position`, those records are indexed again;
+    /// the state already includes them.
     void restore(long position, MemorySegment state) {
         long start = Math.min(position, log.startPosition());
         var snapshot = (loading == null ? machine.load(state) : loading).readAll();
@@ -134,7 +134,7 @@ final class DerivedState {
         goOn(position);
     }
 
-    /// The state is that of this position.
+    /// Resumes indexing at `position`, which the state must correspond to.
     private void goOn(long position) {
         long safeEnd = parts.services().replication().safeEnd();
         machine.safe(safeEnd);

@@ -22,10 +22,10 @@ public final class NodeDirectory {
     private final NodeConfig config;
     private final Environment environment;
 
-    /// Initial contents of a new data directory's shards, instead of nothing.
+    /// The initial contents of a new data directory's shards, such as a restored backup.
     public interface Contents {
-        /// Writes it, durably, to directories whose logs are formatted; an earlier attempt may have left some
-        /// of it.
+        /// Writes the contents durably. The logs are already formatted, and may hold data from an interrupted
+        /// attempt.
         void write() throws IOException;
     }
 
@@ -34,12 +34,12 @@ public final class NodeDirectory {
         this.environment = environment;
     }
 
-    /// Formats an empty directory with something in it, and returns its directory id.
+    /// Formats an empty directory, writes `contents` into it, and returns its directory id.
     public String format(Contents contents) throws IOException {
         DataDirectory.checkUnformatted(environment.disk());
         formatLogsFrom(0);
         contents.write();
-        // Last: a directory that was half formatted when the process ended is formatted again.
+        // Write the identity last, so that an interrupted format can be repeated.
         long directoryId = environment.randomness().nextLong();
         DataDirectory.format(environment.disk(), identity(directoryId));
         return InitialMembers.directoryId(directoryId);
@@ -72,8 +72,8 @@ public final class NodeDirectory {
                 config.shards());
     }
 
-    /// Takes the directory for this process. A shard that it lacks is noted as its own only once the log is
-    /// formatted: if that is missing later, it was lost.
+    /// Claims the directory for this process, and formats the logs of any new shards. A shard is recorded in the
+    /// directory's identity only after that, so a recorded shard without a log indicates data loss.
     public Identity take() throws IOException {
         var added = config.nodes().list().added().stream().map(AddedShard::name).toList();
         var found = DataDirectory.take(
@@ -86,7 +86,8 @@ public final class NodeDirectory {
         return found;
     }
 
-    /// The same for the next shard, while the node runs.
+    /// Formats the log of a shard that is added while the node runs, and then records the shard in the directory's
+    /// identity.
     void add(String shard, int number) throws IOException {
         var found = DataDirectory.identity(environment.disk())
                 .orElseThrow(() -> new IOException("the data directory is no longer formatted"));
@@ -98,7 +99,7 @@ public final class NodeDirectory {
                 Stream.concat(before.stream(), Stream.of(shard)).toList());
     }
 
-    /// The members of one shard, the first of which is open.
+    /// Returns the membership of one shard. For a shard that was added later, the first shard must already be open.
     Membership members(int number, Membership ofCluster) throws IOException {
         var leader = config.initialMemberOf(number);
         boolean isAdded =

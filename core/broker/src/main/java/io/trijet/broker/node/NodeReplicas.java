@@ -26,7 +26,7 @@ public final class NodeReplicas {
     private volatile List<ReplicaHandle> all = List.of();
     private volatile boolean isEnding;
 
-    /// Opens and recovers the logs: takes as long as the disk needs.
+    /// Opens and recovers the logs, blocking on disk I/O.
     public NodeReplicas(NodeParts node, NodeDirectory directory, Membership atStart, ReplicationOpener opener)
             throws IOException {
         this.node = node;
@@ -57,7 +57,8 @@ public final class NodeReplicas {
         node.requests().router().open(replicas);
     }
 
-    /// Formats and opens the log of the next shard: takes as long as the disk needs. Nobody knows of it before `add`.
+    /// Formats and opens the log of the next shard, blocking on disk I/O. The replica is not visible until `add` is
+    /// called.
     ReplicaHandle create(String shard, int number) throws IOException {
         // Otherwise the next start would reject the directory.
         if (!node.cluster().nodes().isStored(shard)) throw new IOException("the node list was not written");
@@ -65,9 +66,10 @@ public final class NodeReplicas {
         return open(shard, number);
     }
 
-    /// On the first shard's lane. False if the node is about to end.
+    /// Starts and publishes a new replica, on the first shard's lane. Returns false if the node is shutting down.
     ///
-    /// The replica needs its name among the node's to start, and is asked nothing before it has started.
+    /// The order matters: the replica can start only once its name is registered, and must start before it receives
+    /// any call.
     boolean add(String shard, ReplicaHandle replica) {
         if (isEnding) {
             replica.close();
@@ -93,7 +95,7 @@ public final class NodeReplicas {
         found();
     }
 
-    /// Says of the shards that the cluster got later who may vote in them.
+    /// Bootstraps the shards that were added to the cluster later with their initial voters.
     private void found() {
         for (var replica : all)
             config.added()
@@ -107,7 +109,7 @@ public final class NodeReplicas {
         return all;
     }
 
-    /// What an operator must attend to after a forced recovery.
+    /// Returns the warnings about forced recoveries that need an operator's attention.
     public List<String> warnings() {
         return all.stream()
                 .flatMap(replica -> replica.picture().stream())
@@ -137,7 +139,8 @@ public final class NodeReplicas {
         return all.get(number);
     }
 
-    /// Has every replica do something, and runs `whenAllDid` on the lane of the one that did it last.
+    /// Runs an asynchronous task on every replica, and then `whenAllDid` on the lane of the replica that finishes
+    /// last.
     public void forAll(BiConsumer<ReplicaHandle, Runnable> task, Runnable whenAllDid) {
         var replicas = all;
         var missing = new AtomicInteger(replicas.size());

@@ -47,7 +47,7 @@ import java.util.function.ObjLongConsumer;
 /// A thread-safe handle to one shard's replica for the rest of the node: passes each call to the shard's lane. Outcomes
 /// are delivered on that lane.
 public final class ReplicaHandle implements ShardEndpoint {
-    /// Of what is kept besides the log, in one answer.
+    /// The size limit for the kept messages in one response.
     private static final Tunable KEPT_BYTES = new Tunable("ReplicaHandle.KEPT_BYTES", 1 << 20, 4096);
 
     private final ShardParts parts;
@@ -70,7 +70,7 @@ public final class ReplicaHandle implements ShardEndpoint {
                 log, replication::safeEnd, lane, services.context().tuning());
     }
 
-    /// The shard's number.
+    /// Returns the shard's number.
     public int number() {
         return services.context().number();
     }
@@ -79,8 +79,8 @@ public final class ReplicaHandle implements ShardEndpoint {
         post(replica::start);
     }
 
-    /// Starts a replica of which nothing has been asked yet. The next call may come from another thread and reach the
-    /// lane first; it then does the start.
+    /// Starts a replica that has received no calls yet. If a call from another thread reaches the lane first, that
+    /// call performs the start.
     void startBeforeAnyCall() {
         isStartDue.set(true);
         post(() -> {});
@@ -133,7 +133,8 @@ public final class ReplicaHandle implements ShardEndpoint {
         post(() -> replication.promote(acceptDataLoss, outcome));
     }
 
-    /// With the outcome comes the store time of the newest message that is known to be safe here; 0 if there is none.
+    /// Performs a forced recovery. `outcome` also receives the store time of the newest message that this node
+    /// knows to be committed, or 0 if there is none.
     public void recover(RecoveryRequest request, ObjLongConsumer<RecoveryOutcome> outcome) {
         var appender = services.writing().appender();
         post(() -> replication.recover(request, found -> outcome.accept(found, appender.newestTimestamp())));
@@ -159,22 +160,23 @@ public final class ReplicaHandle implements ShardEndpoint {
                         ControllerAssembly.clusterMembers(services).objection(next)));
     }
 
-    /// The cluster has these nodes now: see `Replication.become`.
+    /// Passes the cluster's current nodes to replication; see `Replication.become`.
     public void become(List<Optional<NodeId>> numbered, NodeId preferred) {
         post(() -> replication.become(numbered, preferred));
     }
 
-    /// Of the first shard, on its lane: see `Feature.shardAdded`.
+    /// Calls `Feature.shardAdded` on all features. Call this only on the first shard's replica, on its lane.
     void shardAdded() {
         parts.features().forEach(Feature::shardAdded);
     }
 
-    /// See `Replication.found`.
+    /// Bootstraps the shard with its initial voters; see `Replication.found`.
     public void found(SortedMap<Integer, String> founders) {
         post(() -> replication.found(founders));
     }
 
-    /// Nothing new is taken; what waits is answered if it becomes safe in time, and closed if not.
+    /// Stops accepting requests. Pending requests get a response if their records commit in time; otherwise their
+    /// connections are closed.
     public void drain(Runnable whenDrained) {
         post(() -> replica.drain(whenDrained));
     }
@@ -183,12 +185,12 @@ public final class ReplicaHandle implements ShardEndpoint {
         return replica.views().latest();
     }
 
-    /// Empty before the replica has started.
+    /// Returns a reader of the replica's current state, or empty before the replica has started.
     public Optional<ReplicaProbe> probe() {
         return picture().map(_ -> replica.views().probe());
     }
 
-    /// A picture as of now was taken, on the shard's lane.
+    /// Publishes the shard's current status, and then runs the callback on the shard's lane.
     public void look(Runnable whenTaken) {
         post(() -> {
             replica.views().take();
@@ -196,7 +198,8 @@ public final class ReplicaHandle implements ShardEndpoint {
         });
     }
 
-    /// An operator's request that only reads. Its first step gets the guard for the later ones.
+    /// Runs an operator's read-only request on the lane. `firstStep` receives an executor that guards later steps
+    /// against exceptions.
     private void query(String request, QueryCaller<?> caller, Consumer<Executor> firstStep) {
         var guard = replica.guard().stepsOf(request, caller::failed);
         post(() -> guard.execute(() -> firstStep.accept(guard)));
@@ -245,7 +248,7 @@ public final class ReplicaHandle implements ShardEndpoint {
             boolean leads = replication.leadership() instanceof Leadership.Leading;
             return services.storage().kept().after(ask, services.context().tuned(KEPT_BYTES), leads);
         } catch (CorruptRecordException _) {
-            // Counted and reported: another replica has it.
+            // The corruption was counted and reported; another replica can supply the data.
             return new KeptFetchResponse.Whole(0);
         } catch (IOException e) {
             throw parts.failure(e);

@@ -31,7 +31,7 @@ public final class ReplicaProbe {
                 parts.indexer().position());
     }
 
-    /// The number of indexed half messages without a decision.
+    /// Returns the number of indexed half messages that are still undecided.
     public long pendingTransactionCount() {
         return services.storage().transactions().count();
     }

@@ -146,8 +146,8 @@ final class ShardAssembly {
                 node.cluster().retention().agreement().largestKnown(ComparedSetting.RETENTION));
     }
 
-    /// What is derived from the log may have survived bytes that the log itself lost, or lies where retention
-    /// deleted.
+    /// Trims the indexes and checkpoints to the log's range. They may refer to records that were lost in a crash or
+    /// deleted by retention.
     private static void fitToLog(CommitLog log, ShardIndexes indexes, Checkpoints checkpoints) throws IOException {
         checkpoints.truncateAfter(log.end());
         indexes.all().truncateAfter(log.end());
@@ -156,8 +156,9 @@ final class ShardAssembly {
         if (isLost) restart(log.startPosition(), indexes.all(), checkpoints);
     }
 
-    /// The queues' index is lost. Messages are added again from the log; where queues end that have none there, and
-    /// where topics begin that are kept longer, a checkpoint knows.
+    /// Restarts the indexes after the consume queues were lost. Messages are indexed again from the log. The latest
+    /// checkpoint supplies the end offsets of queues without messages in the log, and the starts of topics that are
+    /// retained longer than the log.
     private static void restart(long position, DerivedIndexes indexes, Checkpoints checkpoints) throws IOException {
         var latest = checkpoints.latest();
         if (latest.isPresent())
@@ -341,12 +342,12 @@ final class ShardAssembly {
         return new ShardParts(services, indexes, indexer, checkpoints, checkpointer, handlers, features);
     }
 
-    /// A lane's task that throws ends the lane, and with it the node.
+    /// Stops the node by throwing: an exception that escapes a lane's task terminates the lane and the node.
     private static void stop(IOException why) {
         throw new UncheckedIOException("an index cannot be written", why);
     }
 
-    /// The checkpoints as replication needs them.
+    /// Adapts the shard's checkpoints to the interface that replication uses.
     private record StoredCheckpoints(Checkpoints checkpoints) implements CheckpointSource {
         @Override
         public Optional<Checkpoint> latest() {

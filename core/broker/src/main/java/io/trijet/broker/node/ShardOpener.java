@@ -27,12 +27,12 @@ public final class ShardOpener {
     private final NodeReplicas replicas;
     private final Lane first;
     private volatile Runnable listener = () -> {};
-    /// Shards that were opened, or tried.
+    /// The number of shards that have been opened, including failed attempts.
     private int count;
-    /// For people; empty if all is well. Read by any thread.
+    /// The human-readable reason why a shard cannot be opened, or an empty string. Read by any thread.
     private volatile String trouble = "";
 
-    /// A shard that the cluster has and this process does not.
+    /// A shard of the cluster that this process has not opened yet.
     public record Lacking(String name, int number) {}
 
     public ShardOpener(NodeParts node, NodeReplicas replicas) {
@@ -44,7 +44,7 @@ public final class ShardOpener {
         node.cluster().nodes().onChange(this::reportIfDue);
     }
 
-    /// From now on `whenDue` is called on a lane when there may be a `next` shard. Call this after the node has
+    /// Registers a callback that runs on a lane whenever `next` may return a shard. Call this after the node has
     /// started.
     public void onDue(Runnable whenDue) {
         listener = whenDue;
@@ -55,14 +55,14 @@ public final class ShardOpener {
         if (!config.added().lacking().isEmpty()) listener.run();
     }
 
-    /// The one to open now.
+    /// Returns the shard to open next, or empty if there is none or the previous one is not served yet.
     public Optional<Lacking> next() {
         var added = config.added();
         boolean isBusy = count > added.shards().size();
         return added.lacking().stream().findFirst().filter(_ -> !isBusy).map(name -> new Lacking(name, count));
     }
 
-    /// Blocks on the disk. `whenServed` is called on a lane once the node serves the shard.
+    /// Opens a shard, blocking on disk I/O. `whenServed` is called on a lane once the node serves the shard.
     public void open(Lacking shard, Consumer<Lacking> whenServed) {
         count++;
         trouble = "";
@@ -79,7 +79,7 @@ public final class ShardOpener {
         }
     }
 
-    /// Something keeps the shard from being opened. `why` also says what to do.
+    /// Records and logs that the shard cannot be opened. `why` gives the reason and the remedy.
     public void cannot(Lacking shard, String why) {
         var now = "the cluster has " + shard.name + ", which this node cannot open: " + why;
         if (now.equals(trouble)) return;
@@ -88,7 +88,7 @@ public final class ShardOpener {
         LOG.error("{}", now);
     }
 
-    /// The nodes that are there and do not have the shard with this number yet. Any thread.
+    /// Returns the live nodes that have not opened the given shard yet. Thread-safe.
     public List<NodeId> nodesWithout(int shardNumber) {
         return node.detector().all().entrySet().stream()
                 .filter(member -> member.getValue().state() == MemberHealth.State.ALIVE)
@@ -103,7 +103,7 @@ public final class ShardOpener {
                 : node.detector().claims(member).size();
     }
 
-    /// What an operator has to see to. Any thread.
+    /// Returns a warning for the operator if a shard cannot be opened. Thread-safe.
     public Optional<String> trouble() {
         return Optional.of(trouble).filter(why -> !why.isEmpty());
     }

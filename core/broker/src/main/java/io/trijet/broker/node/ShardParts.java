@@ -24,12 +24,12 @@ record ShardParts(
         features = List.copyOf(features);
     }
 
-    /// Work on the disk that must not fail.
+    /// A disk operation whose failure is fatal.
     interface DiskWork {
         void run() throws IOException;
     }
 
-    /// If the disk fails at this, the node must end: a lane's task that throws ends it.
+    /// Runs a disk operation. An I/O error is rethrown unchecked, which terminates the lane and stops the node.
     void orStop(DiskWork work) {
         try {
             work.run();
@@ -44,7 +44,7 @@ record ShardParts(
                 context.name() + " on " + context.config().self() + " cannot continue", why);
     }
 
-    /// Ends the shard: nothing that it owns is used afterwards.
+    /// Closes the shard. None of its components may be used afterwards.
     void close() {
         services.traffic().close();
         services.storage().housekeeping().stop();

@@ -27,8 +27,7 @@ final class ShardPublisher {
         known.leader().ifPresent(leader -> node.requests().forwarder().leads(number, leader));
     }
 
-    /// Shows the catalog as far as it is safe. A new leader's is not known before it has read the tail of the
-    /// log.
+    /// Publishes the committed catalog. A new leader does not do so until it has read the tail of its log.
     void showCatalog(Leadership leadership) {
         if (!context.isFirst()) return;
         boolean leads = services.writing().appender().isLeading();

@@ -36,7 +36,8 @@ final class ShardReplica implements Replication.Listener {
 
     private static final long DRAIN_BEAT_NANOS = Duration.ofMillis(10).toNanos();
     private static final long CLOCK_LOOK_NANOS = Duration.ofMillis(50).toNanos();
-    /// Two seconds: slow responses say nothing about the clock, and a cluster on slow links must work too.
+    /// The maximum number of clock checks, two seconds in total, after which a new leader proceeds anyway. Slow
+    /// responses reveal nothing about the clock, and a cluster on slow links must still work.
     private static final int MAX_CLOCK_LOOKS = 40;
 
     private final ShardParts parts;
@@ -56,7 +57,7 @@ final class ShardReplica implements Replication.Listener {
     private boolean started;
     private boolean isReplaying;
     private boolean draining;
-    // The log is here, or on its way, and what it means has yet to come.
+    // Whether the log was reset for a snapshot install whose broker state has not been restored yet.
     private boolean awaitsState;
 
     ShardReplica(ShardParts parts) {
@@ -86,7 +87,7 @@ final class ShardReplica implements Replication.Listener {
                         services.state().forks(),
                         services.storage().queues()));
         views = new ViewPublisher(parts, this::isServing);
-        // What a shard needs to know of topics is shown by the first shard.
+        // The first shard publishes the topic metadata that the other shards need.
         if (!context.isFirst()) catalog.listen(() -> context.lane().post(this::catalogChanged));
     }
 
@@ -107,14 +108,14 @@ final class ShardReplica implements Replication.Listener {
     }
 
     void start() {
-        // An index may have come to the disk before the log that it speaks of, and survived it.
+        // An index may have reached the disk before the records that it refers to, and outlived them in a crash.
         derived.cut(services.storage().log().end());
         derived.rebuild();
         services.replication().start(this);
         services.node().detector().onChange(context.lane(), (member, health) -> {
             if (health.state() == MemberHealth.State.ALIVE) context.lane().post(() -> requests.reached(member));
         });
-        // Replication has reported again what a crash may have prevented from being saved.
+        // By now, replication has repeated any event whose effect a crash may have left unsaved.
         if (!awaitsState) parts.orStop(derived::checkStart);
         parts.orStop(parts.indexer()::mustCatchUp);
         started = true;
@@ -168,14 +169,15 @@ final class ShardReplica implements Replication.Listener {
         indexed();
     }
 
-    /// A restarted replica is in sync before it can serve. As a leader it would stall the clients meanwhile.
+    /// Makes this node yield leadership while the replica replays its log. A restarted replica is in sync before it
+    /// can serve, and as leader would stall clients until then.
     private void replaying(boolean now) {
         isReplaying = now;
         var why = Optional.of("it is still replaying its log").filter(_ -> now);
         services.node().detector().yieldWhile(context.name() + " replay", why);
     }
 
-    /// More of what is safe is in the indexes and in the state.
+    /// Called after more committed records have been applied to the indexes and the state.
     private void indexed() {
         if (isReplaying && parts.indexer().hasCaughtUp()) replaying(false);
         showCatalog();
@@ -282,8 +284,9 @@ final class ShardReplica implements Replication.Listener {
         leadOnceClockIsCompared(term, context.config().electsLeaders() ? MAX_CLOCK_LOOKS : 0);
     }
 
-    /// A process may be elected before it has learned that its wall clock is wrong, and would timestamp messages
-    /// with it.
+    /// Starts leading once this node's wall clock has been compared with the other nodes', or the attempts run out.
+    /// A node may be elected before it learns that its clock is wrong, and would then give messages wrong
+    /// timestamps.
     private void leadOnceClockIsCompared(long term, int looksLeft) {
         var clock = services.node().clock();
         if (clock.isCompared() || looksLeft == 0) {
@@ -316,7 +319,7 @@ final class ShardReplica implements Replication.Listener {
         if (appender.isLeading()) appender.close();
     }
 
-    /// Topics and subscription groups of the first shard, as far as they are safe.
+    /// Publishes the first shard's committed topics and subscription groups.
     private void showCatalog() {
         if (started && !awaitsState) publisher.showCatalog(leadership);
     }

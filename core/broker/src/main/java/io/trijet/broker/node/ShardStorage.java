@@ -31,7 +31,7 @@ record ShardStorage(
         MessageArrivals arrivals,
         Housekeeping housekeeping,
         KeptExchange kept) {
-    /// The accounts of a state, by the indexes as they are now.
+    /// Returns the accounts computed from `state` and the current indexes.
     ShardAccounts accounts(BrokerState state) {
         return new ShardAccounts(state, queues.ranges(), timers.tally().snapshot(), transactions.undecidedByTopic());
     }

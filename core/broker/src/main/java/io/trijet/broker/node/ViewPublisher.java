@@ -36,7 +36,7 @@ final class ViewPublisher {
         services.context().after(INTERVAL, this::start);
     }
 
-    /// Any thread. Before the shard has started there is nothing to see.
+    /// Returns the last published status, or empty before the shard has started. Thread-safe.
     Optional<ShardStatus> latest() {
         return Optional.ofNullable(latest);
     }
@@ -68,7 +68,7 @@ final class ViewPublisher {
         return probe;
     }
 
-    /// What the shard currently rejects.
+    /// Returns the kinds of requests that the shard currently rejects, with the reasons.
     static List<Rejection> rejections(ShardServices services) {
         var storage = services.storage();
         var found = new ArrayList<>(Rejection.of(

@@ -28,12 +28,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Handles acknowledgements of popped messages and changes of their invisible time.
 ///
-/// Owned by the shard's lane. The response is sent once the change is safe, so an acknowledged message is never
+/// Owned by the shard's lane. The response is sent once the change is committed, so an acknowledged message is never
 /// redelivered. The changes of one pass of the lane are written together.
 public final class AckHandler implements Feature {
-    /// Messages in one batch of acknowledgements: as many as the largest pop can deliver.
+    /// The maximum number of messages in a batch acknowledgement, which is as many as the largest pop can deliver.
     static final int MAX_BATCH_MESSAGES = 10_000;
-    /// Acknowledgements in one record: with the longest names they fit a small one.
+    /// The maximum number of acknowledgements per record, chosen to keep the record small even with the longest
+    /// names.
     private static final Tunable MAX_RECORD_MESSAGES = new Tunable("AckHandler.MAX_RECORD_MESSAGES", 1024, 1);
 
     private static final String LOST = "leadership was lost while messages were being acknowledged";
@@ -70,15 +71,17 @@ public final class AckHandler implements Feature {
         else gather(List.of(message), new Waiting(exchange, Response.ok()));
     }
 
-    /// A leader that was replaced does not know its successor's handles, and a consumer drops a message whose handle is
-    /// called spent. So that response waits for a record, which only the current leader can make safe.
+    /// Rejects a request. An invalid receipt handle is reported only after committing a record has confirmed this
+    /// node's leadership. A deposed leader does not know its successor's handles, and the error makes a consumer
+    /// drop the message.
     private void reject(Exchange exchange, Response fault) {
         boolean mayConfirm = context.config().electsLeaders() && parts.level().current() >= FeatureLevel.POP;
         if (fault.code() == ResponseCode.NO_MESSAGE && mayConfirm) gather(List.of(), new Waiting(exchange, fault));
         else exchange.answer(fault);
     }
 
-    /// Those with a spent handle are left out, as in RocketMQ; the result names their entries.
+    /// Acknowledges a batch. As in RocketMQ, messages with an invalid receipt handle are skipped; the result lists
+    /// their entries.
     private void acknowledgeAll(Request.AcknowledgeBatch request, Exchange exchange) {
         long count = 0;
         for (var entry : request.batch().entries()) count += entry.messages().cardinality();
@@ -108,8 +111,8 @@ public final class AckHandler implements Feature {
         gather(messages, new Waiting(exchange, new Result.Acknowledged(spent)));
     }
 
-    /// Why the handle does not stand for the message; null if it does, or if the message is done with already: an
-    /// acknowledgement comes again if its answer was lost.
+    /// Validates a receipt handle, and returns an error response or null. A message that is already acknowledged is
+    /// no error, because a client repeats an acknowledgement whose response was lost.
     private @Nullable Response fault(GroupOffset message, Optional<Long> poppedMillis) {
         var machine = parts.machine();
         if (!parts.leadership().isHere()) return parts.leadership().notLeader();
@@ -150,7 +153,7 @@ public final class AckHandler implements Feature {
 
     private void write(List<GroupOffset> messages, List<Waiting> requests) {
         int from = 0;
-        // If these are rejected, so is the last record.
+        // Only the last record needs a listener: if an earlier one is rejected, so is the last.
         for (; messages.size() - from > maxRecordMessages; from += maxRecordMessages)
             parts.machine()
                     .propose(
@@ -165,7 +168,8 @@ public final class AckHandler implements Feature {
         else requests.forEach(each -> each.exchange.abandon(LOST));
     }
 
-    /// The message gets a new handle; the old one is spent.
+    /// Changes a message's invisible time. Unless the request keeps its receipt handle, a new handle replaces the
+    /// old one.
     private void changeTime(Request.ChangeInvisibleTime change, Exchange exchange) {
         var queue = new QueueKey(change.topic(), change.queueId());
         var message = new GroupOffset(change.group(), queue, change.queueOffset());
@@ -182,7 +186,8 @@ public final class AckHandler implements Feature {
         else store(change, message, delivery, exchange);
     }
 
-    /// Rejected renewals would redeliver what a consumer is working on.
+    /// Returns true if the change can be appended. Renewals may use reserved capacity, because rejecting one would
+    /// redeliver a message that a consumer is still processing.
     private boolean hasRoom(Request.ChangeInvisibleTime change) {
         var pending = parts.pending();
         return change.keepsHandle() ? pending.hasReserve() : pending.hasRoom(0);

@@ -37,20 +37,20 @@ import org.slf4j.LoggerFactory;
 /// and a later pop or pull submits it again.
 final class DeadDeliveries {
     private static final Logger logger = LoggerFactory.getLogger(DeadDeliveries.class);
-    /// As a delay level: to the dead letters at once.
+    /// The delay level that sends a message straight to the dead-letter topic.
     private static final int NEVER_AGAIN = -1;
-    /// As a delay level: the broker chooses it.
+    /// The delay level that lets the broker choose the delay.
     private static final int USUAL = 0;
 
-    /// Under overload every pop fails again, for every message.
+    /// The minimum interval between warnings. Under overload, every pop would otherwise log one per message.
     private static final long WARNING_INTERVAL_NANOS = 60_000_000_000L;
-    /// The wait while too many appends are unacknowledged.
+    /// The backoff while too many appends are unacknowledged.
     private static final long BUSY_PAUSE_NANOS = 5_000_000L;
-    /// Messages that wait to be copied.
+    /// The maximum number of messages that wait to be copied.
     private static final Tunable MAX_QUEUED = new Tunable("DeadDeliveries.MAX_QUEUED", 4096, 1);
-    /// Copies that are not safe yet.
+    /// The maximum number of message copies that are not committed yet.
     private static final Tunable MAX_IN_FLIGHT = new Tunable("DeadDeliveries.MAX_IN_FLIGHT", 16, 1);
-    /// Deliveries of one queue that one pull looks at.
+    /// The maximum number of due deliveries that one pull examines per queue.
     private static final Tunable MAX_DUE = new Tunable("DeadDeliveries.MAX_DUE", 16, 1);
 
     /// A message to copy, with the time in its receipt handle.
@@ -61,7 +61,7 @@ final class DeadDeliveries {
     private final SubscriptionGroups groups;
     private final UnfinishedDeliveries unfinished;
     private final Consumer<GroupOffset> whenEnded;
-    /// What is queued or in flight.
+    /// The messages whose copies are queued or in flight.
     private final Set<GroupOffset> sentBack = new HashSet<>();
 
     private final ArrayDeque<Copy> queued = new ArrayDeque<>();
@@ -77,8 +77,8 @@ final class DeadDeliveries {
         nextWarningNanos = context.clock().nanos();
     }
 
-    /// Whether the delivery was the last one: a message is tried once, and again as often as the group's
-    /// `retryMaxTimes` says.
+    /// Returns true if the delivery was the last attempt. A message gets one attempt plus the group's
+    /// `retryMaxTimes` retries.
     boolean isLast(String group, Delivery delivery) {
         return delivery.attempt() > Math.max(0, groups.config(group).maxRetries());
     }
@@ -87,8 +87,8 @@ final class DeadDeliveries {
         sendBack(group, queue, delivery, NEVER_AGAIN);
     }
 
-    /// For consumers that pull the queue: they get failed messages from the group's retry topic. That includes those
-    /// which wait for a pop under an alias in the queue's topic.
+    /// Moves the queue's expired deliveries to the group's retry topic, from which pulling consumers get failed
+    /// messages. This includes deliveries that wait under a retry queue alias in the same topic.
     void retryDue(String group, QueueKey queue) {
         var all = parts.machine().state().deliveriesOf(group);
         if (all.isEmpty()) return;
@@ -130,7 +130,8 @@ final class DeadDeliveries {
         scheduleStep();
     }
 
-    /// While it was queued the message may have been acknowledged or given more time, or the leadership lost.
+    /// Returns true if the message must still be copied. While it was queued, it may have been acknowledged or had
+    /// its invisible time extended, or this node may have lost leadership.
     private boolean isStillDue(Copy copy) {
         var message = copy.message;
         var delivery = parts.machine()
@@ -148,7 +149,7 @@ final class DeadDeliveries {
         var entry = find(stored, message.queueOffset());
         if (entry.isEmpty()) {
             boolean isDeleted = message.queueOffset() < parts.queues().minOffset(stored);
-            sentBack.remove(message); // If it is only not known to be safe yet, the next pop tries again.
+            sentBack.remove(message); // If it is not known to be committed yet, the next pop retries.
             if (isDeleted && unfinished.end(List.of(message))) whenEnded.accept(message);
             return;
         }

@@ -26,15 +26,15 @@ record MatchingMessages(PopSource.Step step, QueueKey queue) implements PopReade
         if (matches(step, message)) step.batch().add(PoppedMessage.copyOf(queue, queueOffset, 1, message));
     }
 
-    /// Also for redeliveries. Tags are compared whole: the index has only their hashes, and not every client
-    /// looks again.
+    /// Returns true if a new or redelivered message matches the pop's subscription. Tags are compared as strings,
+    /// because the index has only their hashes and not every client filters again.
     static boolean matches(PopSource.Step step, MemorySegment message) {
         var wanted = step.pop().request().wanted();
         var filter = step.pop().filter();
         if (filter.isEmpty() && wanted.expression().equals(Subscription.ALL)) return true;
         var properties = MessageCodec.properties(message, 0);
         if (filter.isPresent()) {
-            // A long expression takes its time also on a message without properties.
+            // A long expression is expensive even for a message without properties.
             step.budget()
                     .spendBytes(
                             filter.get().readBytes(properties) + filter.get().evaluationBytes());

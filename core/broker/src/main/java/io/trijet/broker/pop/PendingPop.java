@@ -20,19 +20,20 @@ record PendingPop(
         boolean onlyReports) {
     private static final int FIXED_BYTES = 448;
 
-    /// Pops of one group and topic compete for the same messages.
+    /// The group and topic of a pop. Pops with the same key compete for the same messages.
     record Key(String group, String topic) {}
 
     Key key() {
         return new Key(request.group(), request.topic());
     }
 
-    /// When a search that has found nothing is given up. The group's next pop continues where it ended.
+    /// Returns the time at which an unsuccessful search is abandoned. The group's next pop continues where it
+    /// stopped.
     long searchDeadlineNanos() {
         return deadlineNanos - earliestEndNanos > 0 ? deadlineNanos : earliestEndNanos;
     }
 
-    /// Approximate memory use.
+    /// Returns the approximate heap size of this request.
     int roughBytes() {
         int characters = request.group().length() + request.attemptId().length();
         return FIXED_BYTES

@@ -15,7 +15,7 @@ import java.util.List;
 
 /// The messages that one pop receives, the state change that records their delivery, and the response.
 final class PopBatch {
-    /// Limits for one answer.
+    /// The limits of one response.
     record Room(int messages, int bytes) {}
 
     private static final Comparator<PoppedMessage> BY_PLACE =
@@ -50,7 +50,7 @@ final class PopBatch {
         return bytes;
     }
 
-    /// Whether a message of this size still fits. One always does.
+    /// Returns true if a message of this size fits into the batch. The first message always fits.
     boolean hasRoom(long size) {
         return messages.isEmpty() || (messages.size() < room.messages && bytes + size <= room.bytes);
     }
@@ -59,7 +59,7 @@ final class PopBatch {
         return !hasRoom(1);
     }
 
-    /// When the messages become visible again.
+    /// Returns the time at which the messages become visible again.
     long dueMillis() {
         return poppedMillis + pop.invisibleMillis();
     }
@@ -69,12 +69,13 @@ final class PopBatch {
         bytes += message.bytes().byteSize();
     }
 
-    /// The group goes on here in this queue.
+    /// Records the group's next offset in a queue.
     void next(QueueKey queue, long queueOffset) {
         next.add(new GroupOffset(pop.group(), queue, queueOffset));
     }
 
-    /// What is given out, in as few deliveries as neighbours allow.
+    /// Returns the state change that records this batch, with nearby messages merged into as few deliveries as
+    /// possible.
     StateChange change() {
         var deliveries = new ArrayList<GroupDelivery>();
         var alike = messages.stream()
@@ -106,8 +107,8 @@ final class PopBatch {
                 pop.ordered() ? pop.attemptId() : "");
     }
 
-    /// Queue by queue; by priority, in the order in which the queues were visited. `left`: messages that nobody has
-    /// popped yet.
+    /// Builds the response, with the messages grouped by queue. A pop by priority keeps the order in which the
+    /// queues were visited. `left` is the number of messages that have not been popped yet.
     Result.Popped result(long left) {
         var ranks = new HashMap<QueueKey, Integer>();
         if (isByPriority) for (var message : messages) ranks.putIfAbsent(message.queue(), ranks.size());

@@ -34,12 +34,12 @@ import org.jspecify.annotations.Nullable;
 /// request that only asks whether messages are available waits in the same way.
 ///
 /// Owned by the shard's lane. Only the leader serves pops: a delivery enters its state immediately, and the response is
-/// sent once it is safe. Waiting pops are served in arrival order, when new messages arrive and when the invisible time
-/// of popped ones expires.
+/// sent once it is committed. Waiting pops are served in arrival order, when new messages arrive and when the invisible
+/// time of popped ones expires.
 public final class PopHandler implements Feature {
-    /// A search may take this long even if the pop does not want to wait for messages.
+    /// The time that a search is allowed even if the pop does not wait for messages.
     private static final long MIN_SEARCH_NANOS = Duration.ofMillis(250).toNanos();
-    /// Start offsets in one record: with the longest names they fit a small one.
+    /// The maximum number of start offsets per record, chosen to keep the record small even with the longest names.
     private static final Tunable MAX_STARTS = new Tunable("PopHandler.MAX_STARTS", 1024, 1);
 
     private final PopParts parts;
@@ -144,7 +144,7 @@ public final class PopHandler implements Feature {
                 + Math.min(max, Duration.ofMillis(requested).toNanos());
     }
 
-    /// Begins a search. True if the pop got an answer, or will get one without waiting for messages.
+    /// Starts a search. Returns true if the pop got a response, or will get one without waiting for messages.
     private boolean serve(PendingPop pop) {
         var search = source.search(pop, groups.config(pop.request().group()));
         // The first step of an SQL filter is as expensive as any other, and many pops can arrive in one pass.
@@ -158,7 +158,8 @@ public final class PopHandler implements Feature {
         else pop.exchange().askAgain();
     }
 
-    /// A step that throws has answered its pop with an error.
+    /// Runs one step of a search, and returns true if the pop was served. An exception fails the pop, which counts
+    /// as served.
     private boolean step(PopSearch search, boolean isStale) {
         boolean[] isServed = {true};
         search.pop().exchange().guard(() -> isServed[0] = searchOn(search, isStale));
@@ -220,7 +221,8 @@ public final class PopHandler implements Feature {
         query.exchange().answer(new Result.Available(hasMessage, isFull));
     }
 
-    /// Gives the group its start offsets. They become safe before it pops, or a new leader might start it further on.
+    /// Assigns the group's start offsets. They are committed before the pop is served, because a new leader could
+    /// otherwise start the group at later offsets.
     private void start(PendingPop pop) {
         offsets.findStarts(pop.request(), starts -> {
             if (starts.isPresent()) pop.exchange().guard(() -> start(pop, starts.get()));
@@ -239,7 +241,7 @@ public final class PopHandler implements Feature {
                 pop.request().group(), starts.stream().map(GroupOffset::queue).toList());
         if (pop.exchange().rejectIfPresent(ResponseCode.SYSTEM_BUSY, fault)) return;
         int from = 0;
-        // If these are rejected, so is the last record.
+        // Only the last record needs a listener: if an earlier one is rejected, so is the last.
         for (; starts.size() - from > maxStarts; from += maxStarts)
             machine.propose(
                     new StateChange.OffsetsCommitted(starts.subList(from, from + maxStarts)), AppendListener.NOBODY);
@@ -247,7 +249,7 @@ public final class PopHandler implements Feature {
         propose(pop, last, whenStored(pop.exchange(), () -> serve(pop)));
     }
 
-    /// Rejects the pop and returns false if this node does not lead.
+    /// Proposes a state change for the pop. If this node is not the leader, rejects the pop and returns false.
     private boolean propose(PendingPop pop, StateChange change, AppendListener listener) {
         if (parts.appender().isOpen()) return machine.propose(change, memory.holdUntilReported(pop, listener));
         rejectAsFollower(pop.exchange());
@@ -265,7 +267,8 @@ public final class PopHandler implements Feature {
         return access.revoked(pop.access(), pop.exchange().request()).orElse(null);
     }
 
-    /// A group that gets no new message still gets those again whose time is over: their consumers may be dead.
+    /// Returns true if the limits allow the group to pop new messages. Messages whose invisible time has expired
+    /// are redelivered regardless, because their consumers may be dead.
     private boolean mayTakeNew(String group) {
         boolean isBelowMax =
                 machine.state().invisibleCount() < maxInvisible() || invisibleCount(group) < maxInvisible();
@@ -305,7 +308,8 @@ public final class PopHandler implements Feature {
         else waiting.pause(search).ifPresent(why -> tooMany(search.pop(), why));
     }
 
-    /// The search has found nothing. A stale one may have missed messages, so the pop that waits longest looks again.
+    /// Parks a pop whose search found nothing. A stale search may have missed messages, so the longest-waiting pop
+    /// then searches again.
     private void await(PendingPop pop, boolean isStale) {
         if (pop.deadlineNanos() - context.clock().nanos() <= 0) nothing(pop);
         else if (isDraining) pop.exchange().askAgain();
@@ -327,8 +331,9 @@ public final class PopHandler implements Feature {
         });
     }
 
-    /// A group that has been answered is owed all later messages. Its start must be safe by then, also if another
-    /// request proposed it: the next leader could start the group further on.
+    /// Runs `answer` once the group's start offsets are committed, even if another request proposed them. A group
+    /// that has received a response is owed all later messages, so the next leader must not start it at later
+    /// offsets.
     private void whenStarted(PendingPop pop, Runnable answer) {
         if (!offsets.isStarting(pop.request())) {
             answer.run();
@@ -342,30 +347,32 @@ public final class PopHandler implements Feature {
         }
     }
 
-    /// Messages that the group popped of the topic become visible again at this time.
+    /// Schedules a wake-up of the waiting pops for `dueMillis`, when popped messages become visible again.
     void visibleAt(PendingPop.Key key, long dueMillis) {
         waiting.visibleAt(key, dueMillis);
     }
 
-    /// A consumer pulls this queue and has got all of it. What its group popped there and did not finish in time comes
-    /// to it like any failed message: nobody may be left who pops.
+    /// Called when a pulling consumer has reached the end of the queue. Its group's expired POP deliveries there
+    /// are retried like any failed message, because no member may be popping any more.
     public void pulled(String group, QueueKey queue) {
         if (parts.leadership().isHere()) dead.retryDue(group, queue);
     }
 
-    /// An operator has reset the queue: the pops that wait may find messages now.
+    /// Called when an operator has reset the group's offset in the queue. Wakes the waiting pops, which may now
+    /// find messages.
     public void reset(String group, QueueKey queue) {
         waiting.wake(new PendingPop.Key(group, queue.topic()));
     }
 
-    /// A message is acknowledged or given up: an ordered consumer may wait for the rest of the queue.
+    /// Called when a message is acknowledged or its delivery otherwise ends. An ordered consumer may be waiting for
+    /// the rest of the queue, and is woken.
     void ended(GroupOffset message) {
         var left = machine.state().deliveries(message.group(), message.queue());
         if (left.isEmpty() || RetryQueues.isAlias(message.queue()))
             waiting.wake(new PendingPop.Key(message.group(), message.queue().topic()));
     }
 
-    /// Continues with the pops that have waited.
+    /// Resumes waiting pops.
     private final class Resumption implements WaitingPops.Server {
         @Override
         public boolean serve(PendingPop pop) {

@@ -12,18 +12,19 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Bounds the memory for the message copies that pops hold until their record is safe, for the shard and within the
-/// node's budget. Above the bound, further pops are deferred; they resume in order as responses are sent. Owned by the
-/// shard's lane.
+/// Bounds the memory for the message copies that pops hold until their record is committed, for the shard and within
+/// the node's budget. Above the bound, further pops are deferred; they resume in order as responses are sent. Owned by
+/// the shard's lane.
 ///
 /// Producers use the same share of the budget. So that they cannot stop the consumers, a shard that holds little may
 /// overdraw the share.
 final class PopMemory {
-    /// A group commit of this size is efficient already.
+    /// The maximum size of the message copies that one shard holds. It is large enough for an efficient group
+    /// commit.
     static final Tunable MAX_BYTES = new Tunable("PopMemory.MAX_BYTES", 8 << 20, 1);
-    /// A shard that holds less may overdraw.
+    /// The usage below which a shard may overdraw the memory share.
     static final long ASSURED_BYTES = 1 << 20;
-    /// For all shards together.
+    /// The maximum overdraft of the memory share, for all shards together.
     static final long OVERDRAFT_BYTES = 16 << 20;
 
     private final Lane lane;
@@ -51,7 +52,8 @@ final class PopMemory {
         return heldBytes >= maxBytes || !copies.hasRoom(heldBytes < ASSURED_BYTES ? -OVERDRAFT_BYTES : 0);
     }
 
-    /// Returns the reason if the pop cannot wait: too many do, or this shard has no response that would resume it.
+    /// Defers a pop until memory is released. Returns the reason if it cannot wait: too many pops are waiting, or
+    /// this shard has no pending response that would resume it.
     Optional<String> defer(PendingPop pop) {
         if (copies.heldBytes() == 0) return Optional.of(copies.reject());
         if (deferred.size() >= maxDeferred)
@@ -62,7 +64,7 @@ final class PopMemory {
         return Optional.empty();
     }
 
-    /// Counts the pop itself until the returned listener is called.
+    /// Reserves memory for the pop request itself until the returned listener is called.
     AppendListener holdUntilReported(PendingPop pop, AppendListener listener) {
         int bytes = pop.roughBytes();
         uncommitted.reserve(bytes);
@@ -76,7 +78,7 @@ final class PopMemory {
         copies.reserve(bytes);
     }
 
-    /// The record's outcome is known, whatever it is.
+    /// Releases the memory of a batch once its record has committed or failed, and resumes deferred pops.
     void release(long bytes) {
         copies.release(bytes);
         resumeSoon();

@@ -31,13 +31,14 @@ final class PopOffsets {
         starts = parts.starts();
     }
 
-    /// The offset of the group's next new message; empty if it has not started in the queue.
+    /// Returns the offset of the group's next new message, or empty if the group has not started in the queue.
     OptionalLong next(String group, QueueKey queue) {
         var reset = machine.state().pendingReset(group, queue);
         return reset.isPresent() ? reset : machine.offset(group, queue);
     }
 
-    /// Whether the group has an offset in one of the pop's queues that the next leader might not have at all.
+    /// Returns true if the group's start offset in one of the pop's queues is not committed yet, so that the next
+    /// leader might lack it.
     boolean isStarting(Request.Pop pop) {
         var safe = machine.safeState();
         return queuesOf(pop)
@@ -45,29 +46,30 @@ final class PopOffsets {
                         && next(pop.group(), queue).isPresent());
     }
 
-    /// Whether a reset of the queue waits for a pop.
+    /// Returns true if the group has a pending reset in the queue.
     boolean isReset(String group, QueueKey queue) {
         return machine.state().pendingReset(group, queue).isPresent();
     }
 
-    /// Moves the group past messages that it does not want. False if this node does not lead.
+    /// Advances the group's offset past messages that its filter excludes. Returns false if this node is not the
+    /// leader.
     boolean skipTo(String group, QueueKey queue, long next) {
         if (!isReset(group, queue)) return machine.commitOffset(group, queue, next);
-        // Commits are rejected while a reset is pending. A pop ends the reset, also one that delivers nothing.
+        // Commits are rejected while a reset is pending. A pop ends the reset, even if it delivers nothing.
         var skipped = new StateChange.Popped(List.of(new GroupOffset(group, queue, next)), List.of());
         return machine.propose(skipped, AppendListener.NOBODY);
     }
 
-    /// Finds where the group starts in the pop's queues in which it has no offset. Reports empty if that depends on a
-    /// shard that does not answer.
+    /// Finds the group's start offsets for those of the pop's queues in which it has no offset. Reports empty if
+    /// they depend on a shard that does not respond.
     ///
-    /// It starts at the oldest message, unless the pop asks for the end, retention has deleted messages of the
-    /// queue, and the queue is older than the group.
+    /// The group starts at the oldest message, unless the pop requests the end, retention has deleted messages of
+    /// the queue, and the queue is older than the group.
     void findStarts(Request.Pop pop, Consumer<Optional<List<GroupOffset>>> whenKnown) {
         starts.record(pop.group(), pop.topic());
         var lowest =
                 unstarted(pop).stream().filter(queue -> maySkip(pop, queue)).findFirst();
-        // Without records of starts: a pop starts in all queues at once, so one that is missing came later.
+        // If starts are not recorded: a pop starts in all queues at once, so a queue without an offset is newer.
         boolean areAllAdded = !starts.isEnabled() && starts.hasOffsets(pop.group(), pop.topic());
         if (lowest.isEmpty() || areAllAdded) {
             whenKnown.accept(Optional.of(startOffsets(pop, 0)));

@@ -23,13 +23,13 @@ import java.util.List;
 final class PopReader {
     /// Chooses and receives messages, in the order of their offsets.
     interface Visitor {
-        /// Whether the message is to be read.
+        /// Returns true if the message should be read.
         boolean wants(long queueOffset, QueueEntry entry);
 
-        /// False ends the reading before this message.
+        /// Returns false to stop reading before this message.
         boolean hasRoom(QueueEntry entry);
 
-        /// The bytes are valid during the call.
+        /// Receives a message, whose bytes are valid only during the call.
         void accept(long queueOffset, MemorySegment message);
     }
 
@@ -49,7 +49,7 @@ final class PopReader {
         var scan = new Scan(from, budget, visitor);
         while (scan.at < end && scan.mayGoOn()) {
             var entries = entries(queue, scan.at, (int) Math.min(end - scan.at, Delivery.MAX));
-            // Damaged, or a new leader does not know yet that the messages are safe.
+            // No entries: they are corrupt, or a new leader does not know yet that they are committed.
             if (entries.isEmpty() || !scan.visitAll(entries)) break;
         }
         return scan.at;
@@ -63,7 +63,8 @@ final class PopReader {
         }
     }
 
-    /// One call of `read`. Its methods return false if the reading ends before the last of their entries.
+    /// The state of one `read` call. Its methods return false if reading stops before all given entries were
+    /// visited.
     private final class Scan {
         private final long from;
         private final StepBudget budget;
@@ -92,7 +93,8 @@ final class PopReader {
             return true;
         }
 
-        /// The messages of a batch share a record, which is verified once, and only if one of them is wanted.
+        /// Visits the messages that share one record. The record is verified once, and only if one of them is
+        /// wanted.
         private boolean visitRecord(List<QueueEntry> entries) {
             for (int i = 0; i < entries.size(); i++) {
                 if (!mayGoOn()) return false;
@@ -114,7 +116,7 @@ final class PopReader {
             } catch (ArchivedRecordException _) {
                 return false; // It is being fetched, or the log reports why it cannot be.
             } catch (CorruptRecordException _) {
-                meter.add(BrokerMetric.DAMAGED_READS, 1); // The log has reported where.
+                meter.add(BrokerMetric.DAMAGED_READS, 1); // The log has reported the position.
                 return false;
             }
         }
@@ -138,7 +140,8 @@ final class PopReader {
             at++;
         }
 
-        /// A read verifies the whole record, however little of a batch it returns.
+        /// Returns the number of bytes that reading the entries verifies: the whole record, even for part of a
+        /// batch.
         private long verifiedBytes(List<QueueEntry> entries) {
             var first = entries.getFirst();
             boolean isBatch = entries.size() > 1 || first.position() - first.record() > RecordLayout.HEADER_BYTES;

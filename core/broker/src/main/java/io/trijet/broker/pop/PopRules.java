@@ -15,21 +15,23 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides which pops are served, and what an ordered one may take (RocketMQ: `PopMessageProcessor`). Pure.
 final class PopRules {
-    /// For so long a popped message may stay invisible.
+    /// The maximum invisible time of a popped message.
     static final long MAX_INVISIBLE_MILLIS = Duration.ofHours(12).toMillis();
-    /// An ordered pop's attempt id is stored with each of its deliveries. Clients send a UUID.
+    /// The maximum length of an attempt id, which is stored with each delivery of an ordered pop. Clients send a
+    /// UUID.
     static final int MAX_ATTEMPT_ID_CHARACTERS = 128;
-    /// Leaders whose times differ by more than this do not follow the same clock: one had not yet received the
-    /// others' clock readings.
+    /// The maximum plausible clock skew between leaders. A larger difference means that one of them had not yet
+    /// received the other nodes' clock readings.
     private static final long APART_MILLIS = Duration.ofMinutes(1).toMillis();
 
-    /// Answer to an ordered consumer's pop of one queue.
+    /// The messages that an ordered pop may take from one queue.
     enum Turn {
-        /// Messages that nobody popped yet.
+        /// The pop takes messages that have not been popped yet.
         NEW,
-        /// What it was given before: its answer was lost, or its time is over.
+        /// The pop takes the previously delivered messages again, because the response was lost or their invisible
+        /// time has expired.
         AGAIN,
-        /// Nothing, while another consumer has messages of the queue.
+        /// The pop takes nothing, because another consumer holds messages of the queue.
         BLOCKED
     }
 
@@ -41,7 +43,7 @@ final class PopRules {
         return PullAdmission.filtered(pop.wanted(), ResponseCode.SUBSCRIPTION_PARSE_FAILED);
     }
 
-    /// What is wrong with a pop, also after it has waited; null if nothing is.
+    /// Returns the reason to reject a pop, or null if it is valid. Checked again after the pop has waited.
     static @Nullable Rejected rejection(Request.Pop pop, @Nullable GroupConfig group, @Nullable TopicConfig topic) {
         var queueId = pop.queueId() < 0 ? OptionalInt.empty() : OptionalInt.of(pop.queueId());
         var rejected = PullAdmission.rejection(pop.group(), group, pop.topic(), topic, queueId);
@@ -60,8 +62,8 @@ final class PopRules {
         return "the invisible time must be 1 to " + MAX_INVISIBLE_MILLIS + " ms, was " + millis;
     }
 
-    /// What is to be visible later than this was dated by a clock that was ahead, perhaps by months: nobody may wait
-    /// for that.
+    /// Returns the latest plausible due time of a delivery. A later one was set by a clock that was ahead, perhaps
+    /// by months, and is treated as expired.
     static long latestDueMillis(long nowMillis) {
         return nowMillis + MAX_INVISIBLE_MILLIS + APART_MILLIS;
     }
@@ -75,13 +77,15 @@ final class PopRules {
                 || !given.dueAfter(latestDueMillis(nowMillis), 1).isEmpty();
     }
 
-    /// The time in a message's next handle: another than before, and later unless a clock was ahead.
+    /// Returns the timestamp for a message's next receipt handle. It differs from the previous one, and is later
+    /// unless that came from a clock that was ahead.
     static long nextHandleMillis(Delivery before, long nowMillis) {
         boolean wasAhead = before.poppedMillis() > nowMillis + APART_MILLIS;
         return wasAhead ? nowMillis : Math.max(nowMillis, before.poppedMillis() + 1);
     }
 
-    /// A queue belongs to one ordered consumer until all that it popped is acknowledged or its time is over.
+    /// Decides which messages an ordered pop may take. A queue belongs to one consumer until all messages that it
+    /// popped are acknowledged or their invisible time expires.
     static Turn turn(QueueDeliveries given, String attemptId, long nowMillis) {
         if (given.isEmpty()) return Turn.NEW;
         for (var held : given.dueBetween(nowMillis, latestDueMillis(nowMillis)))

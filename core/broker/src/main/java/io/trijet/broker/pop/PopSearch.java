@@ -11,10 +11,10 @@ final class PopSearch {
     sealed interface Outcome {
         record Found(PopBatch batch) implements Outcome {}
 
-        /// For a consumer that only asks: a pop would find something, unless its filter leaves it out.
+        /// Messages are available, although a filter may exclude them. Returned only for notification requests.
         record Available() implements Outcome {}
 
-        /// The budget is spent, and there is more to look at.
+        /// The step's budget is spent, and messages remain to be examined.
         record Unfinished() implements Outcome {}
 
         record Exhausted() implements Outcome {}
@@ -22,7 +22,7 @@ final class PopSearch {
         /// The group has no offset in a queue, and needs one before it pops there.
         record Unstarted() implements Outcome {}
 
-        /// The shard accepts no changes here any more.
+        /// This node no longer accepts changes for the shard.
         record NotLeading() implements Outcome {}
     }
 
@@ -30,7 +30,7 @@ final class PopSearch {
     private final boolean isByPriority;
     private int position;
     private int idleQueues;
-    /// How often pops of the group and topic had been woken when the search first yielded; negative until then.
+    /// The wake-up count of the group and topic when the search first yielded; negative before that.
     private long wakeUps = -1;
 
     PopSearch(PendingPop pop, int position, boolean isByPriority) {
@@ -47,12 +47,12 @@ final class PopSearch {
         return isByPriority;
     }
 
-    /// The index of the next of `count` queues to visit.
+    /// Returns the index of the next of `count` queues to visit, and advances.
     int nextQueue(int count) {
         return Math.floorMod(position++, count);
     }
 
-    /// `hasMore`: the visit made progress and left messages to look at.
+    /// Records a visit to a queue. `hasMore` means that it made progress and left messages to examine.
     void visited(boolean hasMore) {
         idleQueues = hasMore ? 0 : idleQueues + 1;
     }
@@ -61,7 +61,7 @@ final class PopSearch {
         if (wakeUps < 0) wakeUps = wakeUpsSoFar;
     }
 
-    /// Whether messages may have become available since the search first yielded.
+    /// Returns true if messages may have become available since the search first yielded.
     boolean hasMissed(long wakeUpsSoFar) {
         return wakeUps != wakeUpsSoFar;
     }

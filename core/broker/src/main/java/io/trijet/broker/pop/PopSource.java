@@ -59,7 +59,7 @@ final class PopSource {
         return new PopSearch(pop, isOverdue ? topic.readQueues() : 0, true);
     }
 
-    /// Without `mayTakeNew` it finds only messages that were popped before.
+    /// Runs one step of a search. If `mayTakeNew` is false, it finds only redeliveries.
     Outcome step(PopSearch search, boolean mayTakeNew, long nowMillis) {
         var pop = search.pop();
         var request = pop.request();
@@ -72,7 +72,7 @@ final class PopSource {
         int own = ownQueueCount(request);
         int aliases = retries.queueCount(request);
         int count = own + aliases + (search.isByPriority() ? own : 0);
-        // Nothing is visited twice in a step: the state does not know yet what the batch has.
+        // Visit nothing twice in a step, because the state does not reflect the batch yet.
         for (int visits = 0; visits < count && !search.isExhausted(count) && step.mayVisitAnother(); visits++) {
             int index = search.nextQueue(count);
             var queue = queueAt(search, index, own, aliases);
@@ -89,8 +89,9 @@ final class PopSource {
         return step.foundOr(search.isExhausted(count) ? new Outcome.Exhausted() : new Outcome.Unfinished());
     }
 
-    /// A search visits the topic's queues, then the aliases of the retry queues. One by priority visits the topic's
-    /// queues from the top for new messages only, and at the end once more for those that come again.
+    /// Returns the queue at `index` in the search order: the topic's queues, then the aliases of the retry queues.
+    /// A search by priority visits the topic's queues in descending order for new messages only, and once more at
+    /// the end for redeliveries.
     private static QueueKey queueAt(PopSearch search, int index, int own, int aliases) {
         var request = search.pop().request();
         if (index >= own + aliases) return ownQueue(request, 2 * own + aliases - 1 - index);
@@ -98,13 +99,14 @@ final class PopSource {
         return ownQueue(request, search.isByPriority() ? own - 1 - index : index);
     }
 
-    /// What the visits of one step share.
+    /// The state that the queue visits of one step share.
     record Step(PendingPop pop, PopBatch batch, StepBudget budget, long nowMillis) {
         boolean mayGoOn() {
             return !batch.isFull() && !budget.isSpent();
         }
 
-        /// An ordered pop takes from one queue: a message that keeps failing would hold up all queues of its batch.
+        /// Returns true if the step may continue with another queue. An ordered pop takes from only one, because a
+        /// message that keeps failing would block all queues in its batch.
         private boolean mayVisitAnother() {
             return mayGoOn() && (batch.count() == 0 || !pop.request().ordered());
         }
@@ -114,9 +116,9 @@ final class PopSource {
         }
     }
 
-    /// How the visit of a queue ended.
+    /// The outcome of visiting a queue.
     enum Visit {
-        /// It has nothing more that can be looked at now.
+        /// The queue has nothing more to examine for now.
         IDLE,
         /// The visit made progress, and messages are left.
         HAS_MORE,
@@ -150,7 +152,7 @@ final class PopSource {
     private Visit takeNew(Step step, QueueKey queue) {
         var group = step.pop.request().group();
         long known = offsets.next(group, queue).orElseThrow();
-        // Retention may have passed the group.
+        // Retention may have deleted messages beyond the group's offset.
         long from = Math.max(known, queues.minOffset(queue));
         long end = queues.maxOffset(queue);
         int before = step.batch.count();
@@ -165,7 +167,7 @@ final class PopSource {
 
     private boolean hasAny(Step step, QueueKey queue) {
         var pop = step.pop.request();
-        // Only a pop ends a reset, also in a queue that has nothing to deliver.
+        // Only a pop ends a reset, even in a queue that has nothing to deliver.
         if (offsets.isReset(pop.group(), queue)) return true;
         var given = machine.state().deliveries(pop.group(), queue);
         boolean hasNew = RetryQueues.isAlias(queue)
@@ -179,7 +181,8 @@ final class PopSource {
         };
     }
 
-    /// Messages that the group has not popped yet: a hint for clients, counted in as many queues as a step visits.
+    /// Returns the number of messages that the group has not popped yet. It is a hint for clients, and covers only
+    /// as many queues as one step visits.
     long left(Request.Pop pop) {
         long left = 0;
         int count = Math.min(ownQueueCount(pop), StepBudget.ITEMS.standard());

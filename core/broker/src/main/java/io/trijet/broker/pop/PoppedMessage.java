@@ -16,7 +16,8 @@ record PoppedMessage(QueueKey queue, long queueOffset, int attempt, MemorySegmen
         return new PoppedMessage(queue, queueOffset, attempt, copy);
     }
 
-    /// Clients build a receipt handle from the topic and queue id in the message.
+    /// Returns a copy of the message with the alias's topic and queue id, from which clients build the receipt
+    /// handle.
     private static MemorySegment underAlias(QueueKey alias, MemorySegment stored) {
         var message = MessageCodec.decode(stored, 0);
         return message.encodeAs(message.toDraft().movedTo(alias.topic(), alias.queueId(), message.properties()));

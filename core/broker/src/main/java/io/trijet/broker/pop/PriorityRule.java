@@ -12,21 +12,22 @@ import java.util.random.RandomGenerator;
 /// Decides the order in which a pop visits the queues of a topic whose queues represent priorities (RocketMQ:
 /// `PopMessageProcessor`, `priority.factor`). Pure.
 final class PriorityRule {
-    /// A message that comes again waits behind new ones, but no longer than this.
+    /// The maximum time that a redelivery waits behind new messages.
     static final long MAX_OVERDUE_MILLIS = 30_000;
 
     private static final int PERCENT = 100;
 
     private PriorityRule() {}
 
-    /// Whether this pop takes the highest queue first. The others begin at any queue, so that low ones do not starve.
+    /// Returns true if this pop visits the highest-priority queue first. Other pops start at any queue, so that low
+    /// priorities do not starve.
     static boolean isByPriority(Request.Pop pop, TopicConfig topic, GroupConfig group, RandomGenerator chance) {
         if (!topic.hasPriorities() || pop.ordered() || pop.queueId() >= 0) return false;
         int factor = Integer.parseInt(group.attributes().getOrDefault(Attributes.PRIORITY_FACTOR, "100"));
         return chance.nextInt(PERCENT) < factor;
     }
 
-    /// Whether the messages that come again go first.
+    /// Returns true if a redelivery has waited so long that redeliveries take precedence over new messages.
     static boolean isOverdue(Collection<QueueDeliveries> given, long nowMillis) {
         return given.stream().anyMatch(each -> PopRules.isAnyOver(each, nowMillis - MAX_OVERDUE_MILLIS));
     }

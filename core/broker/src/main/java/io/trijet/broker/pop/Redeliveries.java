@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
 /// matches are skipped, as new ones are. Those under an alias of a retry queue are not filtered, because they may
 /// have been redriven on purpose. Owned by the shard's lane.
 final class Redeliveries {
-    /// Deliveries of one queue that one step looks at.
+    /// The maximum number of deliveries that one step examines per queue.
     private static final Tunable MAX_DELIVERIES = new Tunable("Redeliveries.MAX_DELIVERIES", 64, 1);
 
     private final ShardContext context;
@@ -48,21 +48,21 @@ final class Redeliveries {
         if (given.isEmpty()) return;
         for (var delivery : pop.ordered() ? inOrder(step, given) : due(given, step.nowMillis())) {
             boolean isComplete = take(step, queue, delivery);
-            // In an ordered queue no message may overtake one that cannot be given now.
+            // In an ordered queue, no message may overtake one that cannot be delivered now.
             if (!step.mayGoOn() || (pop.ordered() && !isComplete)) return;
         }
     }
 
-    /// For an ordered group whose time is over in this queue: it continues at its first message that is not
-    /// acknowledged. Those behind it are new again, acknowledged or not, so none overtakes it, and only it uses up
-    /// attempts. False if the time is not over.
+    /// Rewinds an ordered group to its first unacknowledged message once all its deliveries in the queue have
+    /// expired. Later messages become new again, even if acknowledged, so none overtakes the first, and only the
+    /// first uses up attempts. Returns false if a delivery has not expired or the change cannot be proposed.
     boolean rewind(Step step, QueueKey queue) {
         var group = step.pop().request().group();
         var machine = parts.machine();
         var given = List.copyOf(machine.state().deliveries(group, queue).all());
         if (!given.stream().allMatch(delivery -> PopRules.isOver(delivery, step.nowMillis()))) return false;
         long second = given.stream().mapToLong(Delivery::firstOffset).min().orElseThrow() + 1;
-        // First the offset: if only that becomes safe, the next pop does the rest.
+        // Propose the offset first: if only that is committed, the next pop does the rest.
         boolean isAhead = machine.offset(group, queue).orElse(second) > second;
         if (isAhead
                 && !machine.propose(
@@ -90,7 +90,7 @@ final class Redeliveries {
                 : List.of();
     }
 
-    /// False if a message of the delivery is left for a later pop.
+    /// Redelivers or dead-letters the messages of one delivery. Returns false if some are left for a later pop.
     private boolean take(Step step, QueueKey queue, Delivery delivery) {
         var group = step.pop().request().group();
         boolean isOver = PopRules.isOver(delivery, step.nowMillis());

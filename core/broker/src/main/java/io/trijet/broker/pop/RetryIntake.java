@@ -43,16 +43,16 @@ final class RetryIntake {
         this.whenAvailable = whenAvailable;
     }
 
-    /// The number of retry queues whose aliases the pop visits.
+    /// Returns the number of retry queues whose aliases the pop visits.
     int queueCount(Request.Pop pop) {
         var name = Names.retryTopic(pop.group());
         var topic = parts.topics().find(name);
         return topic == null || name.equals(pop.topic()) ? 0 : topic.readQueues();
     }
 
-    /// Whether `takeIn` has messages to take in, or a reset to end. A remoting push consumer pulls the retry topic by
-    /// itself, also if it pops the others. Until an upgrade is finished the messages wait: an older leader would
-    /// not deliver them.
+    /// Returns true if `takeIn` has messages to schedule or a reset to end. There is no work for a remoting push
+    /// consumer, which pulls the retry topic even if it pops other topics. Nor is there any until an upgrade is
+    /// finished, because an older leader would not deliver the messages.
     boolean hasWork(Step step, QueueKey alias) {
         var group = step.pop().request().group();
         var queue = RetryQueues.stored(group, alias);
@@ -63,7 +63,8 @@ final class RetryIntake {
                 && parts.machine().fault(group, List.of(queue)).isEmpty();
     }
 
-    /// Takes in the next messages of the retry queue behind `alias`, unless the pop has some to take already.
+    /// Turns the next messages of the retry queue that `alias` stands for into due deliveries, unless some are due
+    /// already.
     Visit takeIn(Step step, QueueKey alias) {
         if (!hasWork(step, alias)) return Visit.IDLE;
         var group = step.pop().request().group();
@@ -87,7 +88,7 @@ final class RetryIntake {
     private final class Sorter implements PopReader.Visitor {
         private final QueueKey queue;
         private final long from;
-        /// Bit i stands for the message at `from + i`.
+        /// A bit mask of messages for each target queue; bit i stands for the message at `from + i`.
         private final Map<QueueKey, Long> pending = new TreeMap<>();
 
         Sorter(QueueKey queue, long from) {
@@ -105,7 +106,8 @@ final class RetryIntake {
             return true;
         }
 
-        /// A message whose topic does not exist stays owed in the retry queue itself, where it counts as lag.
+        /// Assigns the message to an alias in its original topic. If that topic does not exist, the message stays
+        /// pending in the retry queue itself, where it counts as lag.
         @Override
         public void accept(long queueOffset, MemorySegment message) {
             var target = MessageCodec.properties(message, 0)

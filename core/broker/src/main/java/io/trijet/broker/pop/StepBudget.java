@@ -9,9 +9,9 @@ import io.trijet.environment.Tuning;
 /// The unit of work that exhausts the budget is completed, so every step makes progress. The capacity of the response
 /// is added to the budget, so a pop without a filter fills its response in one step.
 final class StepBudget {
-    /// Queues, deliveries and messages that a step looks at.
+    /// The number of queues, deliveries and messages that a step may examine.
     static final Tunable ITEMS = new Tunable("StepBudget.ITEMS", 256, 1);
-    /// Bytes that a step verifies or that a filter compares.
+    /// The number of bytes that a step may verify or pass through a filter.
     static final Tunable BYTES = new Tunable("StepBudget.BYTES", 256 << 10, 1);
 
     private long items;

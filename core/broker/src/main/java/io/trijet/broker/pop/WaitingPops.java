@@ -31,30 +31,32 @@ import java.util.Set;
 /// Owned by the shard's lane. However many there are, one turn of the lane runs one step of one search and a few woken
 /// pops. Both kinds are bounded like waiting pulls, and end at their deadline or when their connection closes.
 final class WaitingPops {
-    /// What is due and could not be given out is looked at again after this time.
+    /// The delay before rechecking messages that are due but could not be delivered.
     private static final long SHORTEST_PAUSE_MILLIS = 20;
-    /// Woken pops that take their first step in one turn.
+    /// The maximum number of woken pops that start a search in one turn of the lane.
     private static final Tunable MAX_WOKEN = new Tunable("WaitingPops.MAX_WOKEN", 8, 1);
 
     private static final Tunable MAX_EXPIRED = new Tunable("WaitingPops.MAX_EXPIRED", 100, 1);
-    /// Pops that are sent on to another leader in one turn.
+    /// The maximum number of pops that are rerouted to another leader in one turn of the lane.
     static final Tunable MAX_SENT_ON = new Tunable("WaitingPops.MAX_SENT_ON", 200, 1);
-    /// A `Place` with its timer and its entries under two topics.
+    /// The estimated heap size of a `Place` with its timer and its two entries in `byTopic`.
     private static final int PLACE_BYTES = 640;
 
     /// Serves the pops.
     interface Server {
-        /// Begins a new search. True if it was answered: the next pop that waits may find something, too.
+        /// Starts a new search. Returns true if the pop was served, in which case the next waiting pop may find
+        /// messages too.
         boolean serve(PendingPop pop);
 
-        /// Takes the next step of a search. `isStale`: messages may have arrived in queues that it has passed.
+        /// Runs the next step of a search. `isStale` means that messages may have arrived in queues that it has
+        /// already visited.
         void resume(PopSearch search, boolean isStale);
 
-        /// Answers that nothing was found in time.
+        /// Responds that no message was found before the deadline.
         void expire(PendingPop pop);
     }
 
-    /// The pops of one group and topic.
+    /// The wake-up state that the pops of one group and topic share.
     private static final class Place {
         /// Counts the times at which messages may have become available.
         private long wakeUps;
@@ -72,17 +74,19 @@ final class WaitingPops {
     private final WaitingPulls<PendingPop.Key, PendingPop> waiting;
     private final WaitingPulls<PendingPop.Key, PopSearch> searching;
     private final DueAlarm deadlines;
-    /// The places, and the pops that are yet to be sent on.
+    /// Accounts for the entries of `places`, and for pops that wait to be rerouted.
     private final MemoryAccount memory;
 
     private final Map<PendingPop.Key, Place> places = new HashMap<>();
-    /// The places that an arrival in a topic concerns: each is listed under its own topic and its group's retry topic.
+    /// The keys to wake when a message arrives in a topic. Each is listed under its own topic and its group's retry
+    /// topic.
     private final Map<String, Set<PendingPop.Key>> byTopic = new HashMap<>();
     private final Set<Connection> watched = new HashSet<>();
     private final Set<String> arrivedIn = new LinkedHashSet<>();
-    /// Places whose pops are to be served again: those that waited before the mark.
+    /// The keys whose pops must be served again, each with a `WaitingPulls.mark`. Only pops parked before the mark
+    /// are woken.
     private final SequencedMap<PendingPop.Key, Long> woken = new LinkedHashMap<>();
-    /// Places with searches, in the order of their next steps.
+    /// The keys that have paused searches, in the order of their next steps.
     private final SequencedSet<PendingPop.Key> turns = new LinkedHashSet<>();
     private boolean isLookDue;
     private boolean isStepDue;
@@ -98,7 +102,8 @@ final class WaitingPops {
         deadlines = new DueAlarm(context, this::expire);
     }
 
-    /// Lets the pop wait for messages until its deadline. Returns the reason if too many wait.
+    /// Parks the pop until messages arrive or its deadline passes. Returns the reason for a rejection if too many
+    /// pops are waiting.
     Optional<String> await(PendingPop pop) {
         var connection = pop.exchange().connection();
         var rejection = waiting.park(new Waiting<>(pop.key(), connection, pop.deadlineNanos(), pop.roughBytes(), pop));
@@ -108,7 +113,8 @@ final class WaitingPops {
         return Optional.empty();
     }
 
-    /// Lets the search continue after the lane's other work. Returns the reason if too many wait for that.
+    /// Schedules the search's next step after the lane's other work. Returns the reason for a rejection if too many
+    /// searches are paused.
     Optional<String> pause(PopSearch search) {
         var pop = search.pop();
         var place = places.get(pop.key());
@@ -154,7 +160,7 @@ final class WaitingPops {
         return List.of(key.topic(), Names.retryTopic(key.group()));
     }
 
-    /// Routes all pops anew, because the node that serves them may have changed.
+    /// Reroutes all pops, because the node that serves them may have changed.
     void sendOn() {
         var all = new ArrayDeque<>(takeAll());
         for (var pop : all) memory.reserve(pop.roughBytes());
@@ -166,7 +172,7 @@ final class WaitingPops {
             var pop = pops.remove();
             memory.release(pop.roughBytes());
             var exchange = pop.exchange();
-            // The leader takes it for newly admitted.
+            // Recheck access, because the leader treats a rerouted pop as freshly authorized.
             parts.access()
                     .revoked(pop.access(), exchange.request())
                     .ifPresentOrElse(exchange::answer, exchange::askAgain);
@@ -205,7 +211,7 @@ final class WaitingPops {
         searching.nextDeadlineNanos().ifPresent(deadlines::atNanos);
     }
 
-    /// A search ended before it had seen everything: a pop that waits takes over.
+    /// Called when a search ends before it is complete. Wakes a waiting pop to take over.
     private void abandoned(PendingPop.Key key) {
         wakeWaiting(key);
         leaveIfEmpty(key);
@@ -232,14 +238,14 @@ final class WaitingPops {
 
     // ---- Waking
 
-    /// Called once for each message: gathers, and looks at the end of the pass.
+    /// Called for each new message. Records its topic, whose pops are woken at the end of the pass.
     void arrived(QueueKey queue) {
         if (!byTopic.containsKey(queue.topic())) return;
         arrivedIn.add(queue.topic());
         scheduleLook();
     }
 
-    /// Messages may have become available to the group in the topic.
+    /// Wakes the pops of a group and topic, because messages may have become available.
     void wake(PendingPop.Key key) {
         var place = places.get(key);
         if (place == null) return;
@@ -247,7 +253,8 @@ final class WaitingPops {
         wakeWaiting(key);
     }
 
-    /// Lets the pops that wait look for messages that a search has left behind. Other searches have missed nothing.
+    /// Wakes the waiting pops to take messages that a search has left behind. Unlike `wake`, this does not mark
+    /// other searches as stale.
     void wakeWaiting(PendingPop.Key key) {
         if (!waiting.anyAt(key)) return;
         woken.put(key, waiting.mark());
@@ -260,8 +267,8 @@ final class WaitingPops {
         context.lane().defer(this::lookAtWoken);
     }
 
-    /// One after the other, until one finds nothing: those behind it would find nothing either, unless they ask for
-    /// another queue.
+    /// Serves woken pops in order until one finds nothing. Later ones would find nothing either, unless they
+    /// request a different queue.
     private void lookAtWoken() {
         for (var topic : arrivedIn) byTopic.getOrDefault(topic, Set.of()).forEach(this::wake);
         arrivedIn.clear();
@@ -278,7 +285,8 @@ final class WaitingPops {
         if (isLookDue) context.lane().yieldThen(this::lookAtWoken);
     }
 
-    /// What the group popped of the topic, or until when, has changed.
+    /// Schedules a wake-up for the earliest due time among the group's deliveries in the topic, which may have
+    /// changed.
     void dueTimesChanged(PendingPop.Key key) {
         if (!places.containsKey(key)) return;
         long dueMillis = Long.MAX_VALUE;
@@ -292,7 +300,7 @@ final class WaitingPops {
         if (dueMillis != Long.MAX_VALUE) visibleAt(key, dueMillis);
     }
 
-    /// Messages that the group popped of the topic become visible again at this time.
+    /// Schedules a wake-up of the waiting pops for `dueMillis`, when popped messages become visible again.
     void visibleAt(PendingPop.Key key, long dueMillis) {
         var place = places.get(key);
         if (place == null) return;

@@ -3,8 +3,8 @@
 ///
 /// Start with `PopHandler`, which serves pops and holds long polls. `PopSource` searches in bounded steps,
 /// `WaitingPops` schedules them, `PopBatch` collects a pop's messages, and `AckHandler` receives their
-/// acknowledgements. Deliveries are broker state (`shard.state.Delivery`): no response is sent before they are safe, so
-/// the next leader knows them too.
+/// acknowledgements. Deliveries are broker state (`shard.state.Delivery`): no response is sent before they are
+/// committed, so the next leader knows them too.
 @NullMarked
 package io.trijet.broker.pop;
 

@@ -14,7 +14,8 @@ import java.util.List;
 /// Reads a queue's messages from the log for an SQL filter, in short steps, because their properties are not
 /// indexed. Owned by the shard's lane.
 final class FilteredMessages {
-    /// Messages, and bytes, that one step looks at; one message always is.
+    /// The maximum number of messages that one step examines. `STEP_BYTES` limits their size, but at least one is
+    /// always examined.
     static final Tunable STEP_MESSAGES = new Tunable("FilteredMessages.STEP_MESSAGES", 64, 1);
 
     static final Tunable STEP_BYTES = new Tunable("FilteredMessages.STEP_BYTES", 256 << 10, 1);
@@ -31,7 +32,7 @@ final class FilteredMessages {
         this.queues = queues;
     }
 
-    /// Takes one step from `scan.nextOffset()` on.
+    /// Runs one step of the scan, starting at `scan.nextOffset()`.
     void look(PendingPull pulling, SqlFilter filter, long visible, PullScan scan) {
         var entries = queues.entries(pulling.queue, scan.nextOffset(), visible, stepMessages);
         long left = stepBytes;
@@ -44,8 +45,8 @@ final class FilteredMessages {
         }
     }
 
-    /// Looks at messages of one record, and returns the bytes that this took. What cannot be read is taken for
-    /// a match, and ends the step: who fetches the matches sees what is wrong with it.
+    /// Filters the messages of one record, and returns the cost in bytes. An unreadable message counts as a match
+    /// and ends the step, so that the error is handled when the matches are read.
     private long lookAtRecord(List<QueueEntry> entries, SqlFilter filter, PullScan scan) {
         long record = entries.getFirst().record();
         int length = (int) (entries.getLast().position() + entries.getLast().size() - record);

@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 
 /// Holds pulls until their queue is woken, their deadline passes or their connection closes. Owned by the shard's lane.
 final class LongPolls {
-    /// Bytes that woken pulls read before the lane does its other work.
+    /// The number of bytes that woken pulls may read before yielding the lane.
     private static final Tunable STEP_BYTES = new Tunable("LongPolls.STEP_BYTES", 1 << 20, 1);
-    /// Waiting pulls that are looked at, or answered, before the lane does its other work.
+    /// The maximum number of waiting pulls that are served or expired before yielding the lane.
     static final Tunable MAX_AT_ONCE = new Tunable("LongPolls.MAX_AT_ONCE", 500, 1);
 
     private final Clock clock;
@@ -35,7 +35,8 @@ final class LongPolls {
     private final WaitingPulls<QueueKey, PendingPull> waiting;
     private final int stepBytes;
     private final int maxAtOnce;
-    /// Queues at which pulls are to be looked at again: those that waited before the mark.
+    /// The queues whose pulls must be served again, each with a `WaitingPulls.mark`. Only pulls parked before the
+    /// mark are woken.
     private final SequencedMap<QueueKey, Long> woken = new LinkedHashMap<>();
 
     private boolean isLookDue;
@@ -57,7 +58,7 @@ final class LongPolls {
         alarm = new DueAlarm(context, this::expire);
     }
 
-    /// From now on no pull waits.
+    /// Wakes all waiting pulls, and stops holding new ones.
     void drain() {
         isDraining = true;
         lookAtAllAgain();
@@ -85,7 +86,7 @@ final class LongPolls {
         setAlarm();
     }
 
-    /// Called once for each message: gathers, and looks at the end of the pass.
+    /// Called for each new message. Records its queue, whose pulls are served at the end of the pass.
     void wake(QueueKey queue) {
         if (!waiting.anyAt(queue)) return;
         woken.put(queue, waiting.mark());
@@ -94,7 +95,8 @@ final class LongPolls {
         lane.defer(this::lookAtWoken);
     }
 
-    /// So many waiting pulls at a time that the lane's other work goes on: all may wait at one queue.
+    /// Serves a bounded number of woken pulls and then yields the lane, because all pulls may be waiting on one
+    /// queue.
     private void lookAtWoken() {
         int left = maxAtOnce;
         long endBytes = answers.workBytes() + stepBytes;
@@ -117,7 +119,7 @@ final class LongPolls {
         waiting.places().forEach(this::wake);
     }
 
-    /// What is due and not answered yet is answered with the next alarm, which is due at once.
+    /// Responds to a bounded number of expired pulls. If more have expired, the alarm fires again immediately.
     private void expire() {
         for (var waiter : waiting.takeDue(clock.nanos(), maxAtOnce))
             waiter.pull().exchange.guard(() -> answers.nothing(waiter.pull()));

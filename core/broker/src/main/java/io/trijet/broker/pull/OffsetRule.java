@@ -3,8 +3,8 @@ package io.trijet.broker.pull;
 
 /// Decides the response to a pull from where its offset lies in the queue. Pure.
 final class OffsetRule {
-    /// The messages of one queue that a node may serve: `[min, visible)`; `next` is the offset the next message
-    /// gets, which is past `visible` while messages are not safe yet.
+    /// The offsets of one queue that a node may serve: `[min, visible)`. `next` is the offset of the next appended
+    /// message, and exceeds `visible` while messages are uncommitted.
     record Range(long min, long visible, long next) {
         Range {
             assert min <= visible : min + " > " + visible;
@@ -28,8 +28,9 @@ final class OffsetRule {
 
     private OffsetRule() {}
 
-    /// Only a leader may say that an offset is wrong (`PULL_OFFSET_MOVED` makes the client commit another one): a
-    /// follower that lags, or that began later, knows less than the consumer who asks it.
+    /// Decides how to respond to a pull at `offset`. Only a leader may declare an offset invalid, because
+    /// `PULL_OFFSET_MOVED` makes the client commit another one. A follower that lags, or whose log starts later,
+    /// may lack a valid offset.
     static Verdict judge(long offset, Range range, boolean leading) {
         if (range.min <= offset && offset < range.visible) return new Verdict.Here();
         if (offset < range.min) return leading ? new Verdict.Moved(range.min) : new Verdict.AtLeader();

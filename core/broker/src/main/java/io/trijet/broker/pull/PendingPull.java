@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One pull request from its arrival to its response. Owned by the shard's lane.
 final class PendingPull {
-    /// What it holds besides its own subscription, its filter and its header fields.
+    /// The estimated heap size of a pending pull, excluding its subscription, filter and header fields.
     private static final int FIXED_BYTES = 304;
 
     private static final int TEXT_BYTES = 40;
@@ -27,25 +27,25 @@ final class PendingPull {
     final QueueKey queue;
     final Rules rules;
     final Exchange exchange;
-    /// The users and policies by which its sender may ask.
+    /// The users and policies under which the sender was authorized.
     final AccessTable access;
-    /// Until when it may wait.
+    /// The time until which the pull may wait for messages.
     final long deadlineNanos;
-    /// Everything before was looked at and does not match. Never before the offset that was asked for.
+    /// The offset at which scanning continues, never below the requested one. No message between the two matches.
     long scanFrom;
-    /// This node led when the consumer asked.
+    /// Whether this node was the leader when the request arrived.
     private final boolean cameToLeader;
-    /// What it asks for cannot be had from this replica.
+    /// Whether the consumer must be redirected, because this replica cannot serve the pull.
     boolean elsewhere;
 
     private boolean isVerified;
 
-    /// Its offset is under validation, and trusted.
+    /// Whether the pull's offset was checked by `StaleOffsets` and is trusted.
     boolean isBelieved;
-    /// What its connection has read since a reset of the queue, while that is tracked.
+    /// Tracks the offsets that the connection has pulled since a reset of the queue; null if no reset applies.
     ResetGuard.@Nullable Reader sinceReset;
 
-    /// Conditions under which a pull was admitted, with the messages that its consumer wants.
+    /// The subscription with which a pull was admitted, and the metadata on which that decision was based.
     record Rules(PullAdmission.Admitted admitted, PullAdmission.Known known) {
         Subscription wanted() {
             return admitted.subscription();
@@ -55,7 +55,7 @@ final class PendingPull {
             return admitted.filter();
         }
 
-        /// Whether it would be admitted to the same messages by what is known now.
+        /// Returns true if the current metadata would admit the pull with the same subscription.
         boolean holdFor(Request.Pull pull, PullAdmission.Known now) {
             if (now.equals(known)) return true;
             return PullAdmission.judge(pull, now) instanceof PullAdmission.Admitted(var wantedNow, var _)
@@ -63,7 +63,7 @@ final class PendingPull {
                     && isSame(known.subscription(), now.subscription());
         }
 
-        /// Restarted members say the same in another version.
+        /// Compares two subscriptions, ignoring their versions, which change when a member restarts.
         private static boolean isSame(@Nullable Subscription one, @Nullable Subscription other) {
             if (one == null || other == null) return one == null && other == null;
             return one.expression().equals(other.expression())
@@ -89,7 +89,7 @@ final class PendingPull {
         scanFrom = pull.queueOffset();
     }
 
-    /// An equal pull whose names take no memory of their own.
+    /// Returns an equal pull that shares its name strings with the catalog, to save memory.
     private static Request.Pull withSharedNames(Request.Pull pull, PullAdmission.Known known) {
         return new Request.Pull(
                 shared(pull.group(), Objects.requireNonNull(known.group()).name()),
@@ -110,8 +110,8 @@ final class PendingPull {
         return own.equals(known) ? known : own;
     }
 
-    /// Frees what it does not need while it waits, and returns the approximate size of the rest. Only a signed pull
-    /// needs its fields, to verify the signature again.
+    /// Releases the data that the pull does not need while it waits, and returns the approximate size of the rest.
+    /// Only a signed pull keeps its header fields, so that its signature can be verified again.
     int shrink() {
         var request = exchange.request();
         var fields = request.user() == null ? Fields.NONE : request.fields();
@@ -125,7 +125,8 @@ final class PendingPull {
         return bytes + 2 * pull.expression().orElse("").length();
     }
 
-    /// Whether the client vouches for its offset. That is remembered, because a waiting pull has no fields.
+    /// Returns true if the client has marked its offset as verified. The result is cached, because a waiting pull
+    /// drops its header fields.
     boolean isVerified() {
         isVerified |= StaleOffsets.isVerified(exchange.request().fields());
         return isVerified;
@@ -139,18 +140,19 @@ final class PendingPull {
         return new StaleOffsets.Reader(exchange.connection().remote(), pull.group(), queue);
     }
 
-    /// Whether its search may take another step: a filter looks at few messages in one.
+    /// Returns true if the scan may take another step. Only an SQL filter needs several, because it examines few
+    /// messages per step.
     boolean mayGoOn(int maxScanned) {
         return rules.filter().isPresent() && scanFrom - pull.queueOffset() < maxScanned;
     }
 
-    /// Whether the consumer's routes name this node as the leader: only then does the official client commit its
-    /// offset with a pull.
+    /// Returns true if the consumer's routes name this node as the leader. The official client commits its offset
+    /// with a pull only in that case.
     boolean hasRouteToLeader() {
         return PullSysFlag.has(pull.sysFlag(), PullSysFlag.COMMIT_OFFSET);
     }
 
-    /// The consumer takes this node for the leader, rightly or not any more.
+    /// Returns true if the consumer believes that this node is the leader, whether or not it still is.
     boolean isForLeader() {
         return cameToLeader || hasRouteToLeader();
     }

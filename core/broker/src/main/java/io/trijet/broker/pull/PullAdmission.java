@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 /// Decides whether a pull may be served, and by which subscription it is filtered, before its offset is
 /// checked (RocketMQ: `PullMessageProcessor.processRequest`). `PopRules` applies the same checks to pops.
 public sealed interface PullAdmission {
-    /// `filter`: of a subscription by SQL.
+    /// The pull may be served. `filter` is present for an SQL subscription.
     record Admitted(Subscription subscription, Optional<SqlFilter> filter) implements PullAdmission {}
 
     record Rejected(int code, String why) implements PullAdmission {}
 
-    /// Broker's knowledge of the topic and the group: null where the topic or the group does not exist,
-    /// where no member is connected, and where the members do not want the topic.
+    /// The broker's metadata for a pull. `topic` and `group` are null if they do not exist, `membership` if no
+    /// member is connected, and `subscription` if the members do not subscribe to the topic.
     record Known(
             @Nullable TopicConfig topic,
             @Nullable GroupConfig group,
@@ -37,7 +37,8 @@ public sealed interface PullAdmission {
         return PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUBSCRIPTION) ? ofRequest(pull) : ofGroup(pull, known);
     }
 
-    /// Why the group cannot read the queue, or any queue of the topic if `queueId` is empty; null if it can.
+    /// Returns the reason why the group cannot read the queue (or the topic, if `queueId` is empty), or null if it
+    /// can.
     static @Nullable Rejected rejection(
             String groupName,
             @Nullable GroupConfig group,
@@ -66,7 +67,8 @@ public sealed interface PullAdmission {
         return filtered(wanted, ResponseCode.SUBSCRIPTION_PARSE_FAILED);
     }
 
-    /// `rejection` is the response code for a filter that cannot be parsed.
+    /// Admits a subscription, parsing its SQL filter if it has one. `rejection` is the response code for an invalid
+    /// filter.
     static PullAdmission filtered(Subscription subscription, int rejection) {
         if (subscription.isTagExpression()) return new Admitted(subscription, Optional.empty());
         return switch (SqlFilter.of(subscription)) {

@@ -25,19 +25,19 @@ import org.jspecify.annotations.Nullable;
 /// Responds to pulls with stored bytes, verified against their records' checksums, or with the offset at which to
 /// continue. Owned by the shard's lane.
 final class PullAnswers {
-    /// Entries taken from the index in one go.
+    /// The maximum number of entries in one read of the index.
     private static final Tunable LOOK_CEILING = new Tunable("PullAnswers.LOOK_CEILING", 2048, 1);
-    /// Looking at an index entry counts like reading so many bytes.
+    /// The cost of examining an index entry, as an equivalent number of bytes read.
     private static final int ENTRY_WORK_BYTES = 64;
 
-    /// Result of a pull whose offset lies among the messages.
+    /// The result of a pull at an offset at which messages exist.
     enum Found {
         ANSWERED,
-        /// Everything looked at is of no interest to the consumer; `PendingPull.scanFrom` has moved.
+        /// No examined message matches the subscription; `PendingPull.scanFrom` has advanced.
         NONE_MATCHED,
         /// The message is in the archive: `archived` says whether it is being fetched.
         ARCHIVED,
-        /// The message is here, and its bytes or its place in the index are damaged.
+        /// The message is stored on this node, but its bytes or its index entry are corrupt.
         UNREADABLE
     }
 
@@ -54,7 +54,7 @@ final class PullAnswers {
     private final Meter meter;
     private final int lookCeiling;
     private long workBytes;
-    /// Why the last message could not be read, if it is in the archive.
+    /// The exception of the last read if it hit an archived message; otherwise null.
     private @Nullable ArchivedRecordException archived;
 
     PullAnswers(
@@ -83,7 +83,7 @@ final class PullAnswers {
         advice.leadership(leadership);
     }
 
-    /// Answers if a message matches, and if the bytes of the first that does can be read.
+    /// Responds with the matching messages, if there are any and the first is readable.
     Found tryMessages(PendingPull pulling) {
         long begunNanos = clock.nanos();
         var scan = scan(pulling, room(pulling));
@@ -111,7 +111,7 @@ final class PullAnswers {
         return Found.ANSWERED;
     }
 
-    /// Grows with the bytes of messages and index entries that pulls read.
+    /// Returns the cumulative cost, in bytes, of the messages and index entries that pulls have read.
     long workBytes() {
         return workBytes;
     }
@@ -132,7 +132,7 @@ final class PullAnswers {
         pulling.exchange.answer(response(pulling, ResponseCode.SUCCESS, null, scan.nextOffset(), suggested), views);
     }
 
-    /// Nothing for this consumer, and where it goes on: past what does not match.
+    /// Responds without messages. The next offset in the response skips any messages that did not match.
     void nothing(PendingPull pulling) {
         long suggested =
                 pulling.elsewhere ? advice.elsewhere(pulling) : advice.forReaderAt(log.end(), log.end(), pulling);
@@ -154,7 +154,7 @@ final class PullAnswers {
                                 suggested));
     }
 
-    /// The offset is none of the queue's: the consumer goes on at another.
+    /// Responds that the requested offset is invalid, and that the consumer must continue at `offset`.
     void moved(PendingPull pulling, long offset) {
         pulling.exchange.answer(response(
                 pulling,
@@ -170,7 +170,8 @@ final class PullAnswers {
                 Math.clamp(pulling.pull.maxBytes(), 1, maxBytes));
     }
 
-    /// Looks at as many entries as may match, and at more and more while too few do.
+    /// Selects the messages for a response. Reads as many index entries as the response can hold, and doubles that
+    /// number while too few match.
     private PullScan scan(PendingPull pulling, PullScan.Room room) {
         long visible = queues.range(pulling.queue).visible();
         var scan = new PullScan(pulling.scanFrom, pulling.rules.wanted(), room);
@@ -191,7 +192,8 @@ final class PullAnswers {
         return scan;
     }
 
-    /// Returns how many of the chosen messages the views hold: those before the first damage.
+    /// Reads the selected messages into `views`, stopping at the first corrupt or archived record. Returns the
+    /// number of messages read.
     private int readInto(List<LogView> views, List<PullScan.Stretch> stretches) {
         int messages = 0;
         for (var stretch : stretches) {
@@ -201,7 +203,7 @@ final class PullAnswers {
                 archived = e;
                 return messages;
             } catch (CorruptRecordException _) {
-                // The log has reported where.
+                // The log has already reported the position.
                 meter.add(BrokerMetric.DAMAGED_READS, 1);
                 return messages;
             }

@@ -43,12 +43,13 @@ import java.util.function.BiConsumer;
 ///
 /// Owned by the shard's lane. Serves on the leader and on followers, strictly below the node's safe end, which is what
 /// the consume queues hold. A waiting pull is re-evaluated when a message arrives in its queue, in the same pass in
-/// which the message became safe. It keeps waiting if no new message matches; it stops waiting if its group's
+/// which the message was committed. It keeps waiting if no new message matches; it stops waiting if its group's
 /// subscription has changed or its read permission was revoked.
 public final class PullHandler implements Feature {
-    /// Deadlines are rounded up to this, so that many pulls share one timer.
+    /// The granularity to which deadlines are rounded up, so that many pulls share one timer.
     private static final long TICK_NANOS = 10_000_000L;
-    /// How long a consumer is kept that must go to another replica: it may not know the way yet.
+    /// How long a pull is held before its consumer is redirected to another replica, for which it may have no route
+    /// yet.
     private static final long DETOUR_NANOS = 1_000_000_000L;
 
     /// Parts of the shard that messages are read from.
@@ -94,9 +95,9 @@ public final class PullHandler implements Feature {
     private final Lane lane;
     private final Replication replication;
     private final LongPolls polls;
-    /// The pulls that wait for the next step of their search.
+    /// The memory of pulls that wait for the next step of their scan.
     private final MemoryAccount searching;
-    /// The pulls that wait until a reset is safe.
+    /// The memory of pulls that wait for an offset reset to be committed.
     private final RequestMemory moving;
 
     public PullHandler(ShardContext context, Messages messages, Consumers consumers, SummedGauges gauges) {
@@ -156,7 +157,7 @@ public final class PullHandler implements Feature {
     }
 
     private void pull(Request.Pull pull, Exchange exchange) {
-        // In this order: another lane may complete the registrations in between.
+        // The order matters: another lane may complete the registrations between these two reads.
         boolean mayBeElsewhere =
                 peers.areMissing() && !memberships.subscriptions(pull.group()).containsKey(pull.topic());
         // An offset that had to wait may be older than one committed meanwhile; the next pull commits it again.
@@ -198,8 +199,9 @@ public final class PullHandler implements Feature {
                 members == null ? null : members.subscriptions().get(pull.topic()));
     }
 
-    /// What it was admitted by may have changed while it waited: then it ends with nothing, also in the eyes of
-    /// the client, which filters by what it wanted when it asked. The next pull is judged anew.
+    /// Serves a pull that has waited. If it would no longer be admitted with the same subscription, it gets an
+    /// empty response, because the client filters by the subscription that it had when it sent the request. The
+    /// next pull is checked afresh.
     private void serveAgain(PendingPull pulling, boolean first) {
         pulling.exchange.guard(() -> serveIfStillAdmitted(pulling, first));
     }
@@ -214,7 +216,7 @@ public final class PullHandler implements Feature {
 
     private void serveWoken(PendingPull pulling) {
         if (pulling.rules.filter().isEmpty()) serveAgain(pulling, false);
-        // A filter reads the messages themselves: one such pull is a step.
+        // An SQL filter reads the messages themselves, so each such pull gets its own step.
         else serveInNextStep(pulling, false);
     }
 
@@ -246,8 +248,8 @@ public final class PullHandler implements Feature {
         return Math.ceilDiv(clock.nanos() + nanos, TICK_NANOS) * TICK_NANOS;
     }
 
-    /// With `first`, the request has just arrived: if nothing matches, the consumer is notified immediately so that
-    /// it can commit its progress.
+    /// Serves a pull, applying any offset reset. `first` means that the request has just arrived: if nothing
+    /// matches, the consumer is notified immediately so that it can commit its progress.
     private void serve(PendingPull pulling, boolean first) {
         switch (resets.checkPull(pulling.client(), pulling.pull.group(), pulling.queue, pulling.pull.queueOffset())) {
             case PullCheck.Unaffected() -> serveAtOffset(pulling, first);
@@ -277,7 +279,8 @@ public final class PullHandler implements Feature {
         }
     }
 
-    /// Tools pull at any offset, and do not register.
+    /// Moves the consumer to `offset`. Skipped messages count as drops only for a group with registered members,
+    /// because tools pull at arbitrary offsets without registering.
     private void move(PendingPull pulling, long offset) {
         var group = pulling.pull.group();
         if (groups.exists(group) && memberships.of(group) != null)
@@ -299,15 +302,16 @@ public final class PullHandler implements Feature {
         }
     }
 
-    /// Waits as for a message that has not arrived yet, but returns the reason if the message cannot be fetched.
+    /// Parks the pull while its message is fetched from the archive, or rejects it with the reason if the message
+    /// cannot be fetched.
     private void awaitArchive(PendingPull pulling) {
         var why = answers.archived();
         if (why.isOnItsWay()) polls.park(pulling, Math.max(later(DETOUR_NANOS), pulling.deadlineNanos));
         else pulling.exchange.reject(ResponseCode.SYSTEM_ERROR, String.valueOf(why.getMessage()));
     }
 
-    /// A pull that was meant for the leader waits only briefly once another node is the leader, because this log
-    /// may have stalled.
+    /// Parks the pull until messages arrive. A pull that was meant for the leader waits only briefly on a follower,
+    /// whose log may have stalled.
     private void await(PendingPull pulling) {
         whenAllPulled.accept(pulling.pull.group(), pulling.queue);
         pulling.elsewhere = pulling.isForLeader() && !queues.isLeading();

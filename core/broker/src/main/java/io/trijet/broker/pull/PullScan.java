@@ -11,10 +11,10 @@ import java.util.List;
 /// Selects at least one message if one matches, however large it is. Everything before `nextOffset` has been
 /// checked.
 final class PullScan {
-    /// Limits for one answer.
+    /// The limits of one response.
     record Room(int messages, int bytes) {}
 
-    /// Neighbours in one record: read, checked and sent as one.
+    /// A run of adjacent messages in one record, which is read, verified and sent as a unit.
     record Stretch(long record, long position, int length, int messages) {
         private static Stretch of(QueueEntry entry) {
             return new Stretch(entry.record(), entry.position(), entry.size(), 1);
@@ -42,7 +42,7 @@ final class PullScan {
         this.room = room;
     }
 
-    /// The entries from `nextOffset` on.
+    /// Examines consecutive entries starting at `nextOffset`, and selects those whose tag hash matches.
     void look(List<QueueEntry> entries) {
         for (var entry : entries) {
             if (wanted.matches(entry.tagHash())) {
@@ -56,13 +56,13 @@ final class PullScan {
         full = chosen.size() == room.messages || chosenBytes >= room.bytes;
     }
 
-    /// The entry at `nextOffset`, where a filter has looked at the message.
+    /// Examines the entry at `nextOffset`, whose message an SQL filter has already evaluated.
     void look(QueueEntry entry, boolean matches) {
         if (matches) look(List.of(entry));
         else nextOffset++;
     }
 
-    /// Nothing more fits.
+    /// Returns true if no more messages fit into the response.
     boolean isFull() {
         return full;
     }

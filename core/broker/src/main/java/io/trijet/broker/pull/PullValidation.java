@@ -5,8 +5,8 @@ import io.trijet.broker.group.ConsumerOffsets;
 import io.trijet.broker.group.StaleOffsets;
 import io.trijet.protocol.PullSysFlag;
 
-/// Judges the offsets in a pull: first whether they may belong to an earlier generation (`StaleOffsets`), then where
-/// they lie in the queue (`OffsetRule`). On the shard's lane; stateless.
+/// Validates the offsets in a pull: first whether they may belong to an earlier generation (`StaleOffsets`), then where
+/// they lie in the queue (`OffsetRule`). Stateless; used on the shard's lane.
 record PullValidation(StaleOffsets stale, ConsumerOffsets offsets, PullableQueues queues) {
     boolean admitsCommit(PendingPull pulling) {
         if (isBeyondEnd(pulling)) return false;
@@ -34,7 +34,7 @@ record PullValidation(StaleOffsets stale, ConsumerOffsets offsets, PullableQueue
         return OffsetRule.judge(pulling.scanFrom, range, queues.isLeading());
     }
 
-    /// Some clients ask for the end of a queue with the largest number that they have.
+    /// Returns true if `offset` is the maximum integer value with which some clients request the end of a queue.
     private static boolean meansLatest(long offset, long end) {
         return offset > end && (offset == Long.MAX_VALUE || offset == Integer.MAX_VALUE);
     }
@@ -48,7 +48,8 @@ record PullValidation(StaleOffsets stale, ConsumerOffsets offsets, PullableQueue
         return stale.areSought() && stale.isChecked(pulling.reader()) && !pulling.isVerified();
     }
 
-    /// A pull that does not wait may only be looking for the end.
+    /// Returns true if an unverified long poll on the leader requests an offset beyond the queue's end. Other pulls
+    /// are exempt, because they may only be probing for the end.
     private boolean isBeyondEnd(PendingPull pulling) {
         return isLongPoll(pulling)
                 && pulling.pull.queueOffset() > queues.range(pulling.queue).next()

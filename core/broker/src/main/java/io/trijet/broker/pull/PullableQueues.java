@@ -14,7 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The queues as consumers may see them: only the safe messages.
+/// The queues as consumers may see them, with only the committed messages.
 ///
 /// Owned by the shard's lane. Notifies `whenMore` of each queue that has new visible messages.
 final class PullableQueues implements QueueListener {
@@ -47,12 +47,12 @@ final class PullableQueues implements QueueListener {
         return new OffsetRule.Range(index.minOffset(queue), max, Math.max(max, writer.nextOffset(queue)));
     }
 
-    /// The offset after the last safe message.
+    /// Returns the offset after the last committed message.
     long maxOffset(QueueKey queue) {
         return index.maxOffset(queue);
     }
 
-    /// Entries from the offset on, below `visible`.
+    /// Returns up to `maxCount` entries in the range `[offset, visible)`.
     List<QueueEntry> entries(QueueKey queue, long offset, long visible, int maxCount) {
         int count = (int) Math.min(maxCount, visible - offset);
         try {
@@ -62,14 +62,15 @@ final class PullableQueues implements QueueListener {
         }
     }
 
-    /// Until its term is safe, a leader that has crashed may not have indexed which messages are kept.
+    /// Returns true if the queues' minimum offsets are reliable. After a crash, a leader may not have indexed its
+    /// kept messages until the first record of its term is committed.
     boolean knowsMinOffsets() {
         if (index.knowsLogStart()) return true;
         var terms = log.terms();
         return !terms.isEmpty() && index.position() > terms.getLast().position();
     }
 
-    /// Only a leader knows which offsets exist.
+    /// Returns true if this node is the leader, which alone knows which offsets exist.
     boolean isLeading() {
         return replication.leadership() instanceof Leadership.Leading;
     }

@@ -25,7 +25,7 @@ import java.util.Optional;
 /// Owned by the shard's lane.
 final class ReplicaAdvice {
     static final long LEADER = 0;
-    /// As long as a consumer may have routes from before this node took over.
+    /// How long a consumer may still have routes from before this node became the leader.
     private static final long OLD_ROUTES_NANOS = 60_000_000_000L;
 
     private static final long LOOK_NANOS = 1_000_000_000L;
@@ -55,9 +55,10 @@ final class ReplicaAdvice {
         }
     }
 
-    /// For a consumer that was just given, or waits for, what lies at `position` of a log that ends at `end`.
+    /// Returns the broker id to suggest to a consumer that reads or waits at `position`, in a log that ends at
+    /// `end`.
     long forReaderAt(long position, long end, PendingPull pulling) {
-        // On another connection it would be moved to the reset offset again.
+        // On another connection, the consumer would be moved to the reset offset again.
         if (pulling.sinceReset != null) return LEADER;
         // An offset under validation is trusted only on this connection.
         long behind = pulling.isBelieved ? 0 : end - position;
@@ -68,7 +69,8 @@ final class ReplicaAdvice {
         };
     }
 
-    /// For a consumer whose bytes are not to be had here: another replica, or this one if there is none.
+    /// Returns the broker id to suggest when this replica cannot serve the pull: another replica's, or this one's
+    /// if there is no other.
     long elsewhere(PendingPull pulling) {
         return switch (replication.leadership()) {
             case Leadership.Leading _ -> anyFollower(pulling.queue.queueId());
@@ -82,7 +84,8 @@ final class ReplicaAdvice {
         };
     }
 
-    /// There is no leader yet: whichever node is elected can be reached from the one returned.
+    /// Returns the id of another live replica, if any, for use while there is no leader. The consumer can reach the
+    /// next leader from there.
     private long another() {
         return replication.view().replicas().stream()
                 .filter(replica -> !replica.node().equals(config.self()) && replica.state() == MemberHealth.State.ALIVE)
@@ -91,8 +94,8 @@ final class ReplicaAdvice {
                 .orElse(ownId());
     }
 
-    /// This node is the leader. A pull that was not meant for the leader may have come by this node's own id, from
-    /// stale routes.
+    /// Returns the broker id that leads the consumer back to this node, the leader. A consumer with stale routes
+    /// may have reached it by its own id instead of the leader's.
     private long here(PendingPull pulling) {
         boolean mayBeOld = formerLeader.isPresent()
                 && !pulling.hasRouteToLeader()
@@ -107,7 +110,7 @@ final class ReplicaAdvice {
         return known.isEmpty() ? LEADER : known.get(queueId % known.size());
     }
 
-    /// The followers in sync, as of the last second.
+    /// Returns the broker ids of the in-sync followers, cached for up to a second.
     private List<Long> inSync() {
         long now = clock.nanos();
         if (!looked || now - lookedNanos >= LOOK_NANOS) {

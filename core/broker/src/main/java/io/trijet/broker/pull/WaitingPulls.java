@@ -22,12 +22,12 @@ import java.util.TreeSet;
 /// request over a limit is rejected, and its client retries later. Every operation costs O(log n) per pull it touches
 /// and never scans all pulls.
 public final class WaitingPulls<K, P> {
-    /// A `Waiting` and its entry among the deadlines.
+    /// The estimated heap size of a `Waiting` and its entry in the deadline set.
     private static final int ENTRY_BYTES = 88;
-    /// A place or a connection in its map.
+    /// The estimated heap size of the map entry for one key or connection.
     private static final int KEY_BYTES = 48;
 
-    /// Limits for the pulls that wait at once; `bytes` is the sum of what each says it holds.
+    /// The limits on concurrently waiting pulls. `bytes` applies to the sum of their declared sizes.
     public record Limits(int count, int perConnection, long bytes) {
         public Limits {
             if (count < 1 || perConnection < 1 || bytes < 1) {
@@ -44,8 +44,8 @@ public final class WaitingPulls<K, P> {
         }
     }
 
-    /// One request and where it waits. It is a link in two rings, of its place and of its connection, each in the order
-    /// of arrival: sets would take twice the memory.
+    /// A waiting request. It is a node in two circular lists, those of its key and of its connection, each in
+    /// arrival order. Sets would take twice the memory.
     public static final class Waiting<K, P> {
         private final K place;
         private final Connection connection;
@@ -75,7 +75,7 @@ public final class WaitingPulls<K, P> {
         }
 
         private int compareDeadline(Waiting<K, P> other) {
-            // The difference, not the values: the clock's origin is arbitrary and may be near the end of the range.
+            // Compare by difference: the clock's origin is arbitrary, so its values may overflow.
             int byDeadline = Long.signum(deadlineNanos - other.deadlineNanos);
             return byDeadline != 0 ? byDeadline : Long.compare(number, other.number);
         }
@@ -99,7 +99,7 @@ public final class WaitingPulls<K, P> {
         }
     }
 
-    /// The requests of one place or connection; never empty.
+    /// The circular list of the requests of one key or connection; never empty.
     private static final class Ring<K, P> {
         private Waiting<K, P> first;
         private int count;
@@ -108,7 +108,7 @@ public final class WaitingPulls<K, P> {
             this.first = first;
         }
 
-        /// True if it was the last one.
+        /// Accounts for the removal of a request, and returns true if the list is now empty.
         boolean remove(Waiting<K, P> waiting, Waiting<K, P> next) {
             if (first.number == waiting.number) first = next;
             return --count == 0;
@@ -128,7 +128,7 @@ public final class WaitingPulls<K, P> {
         memory = budget.open(MemoryShare.POLLS);
     }
 
-    /// Returns the reason if a limit would be passed: nothing waits then.
+    /// Adds a waiting request. If that would exceed a limit, returns the reason and adds nothing.
     public Optional<String> park(Waiting<K, P> waiting) {
         var rejection = rejection(waiting);
         if (rejection.isPresent()) return rejection;
@@ -161,13 +161,12 @@ public final class WaitingPulls<K, P> {
         memory.set(bytes + (long) KEY_BYTES * (byPlace.size() + byConnection.size()));
     }
 
-    /// A number that pulls which come from now on have, or a higher one.
+    /// Returns the sequence number of the next request to be parked. All requests parked so far have lower numbers.
     public long mark() {
         return parkedSoFar;
     }
 
-    /// Takes out those that wait here since before `mark`, in the order they came, at most `max` of
-    /// them.
+    /// Removes and returns up to `max` requests that were parked on `place` before `mark`, in arrival order.
     public List<Waiting<K, P>> takeAt(K place, long mark, int max) {
         var taken = new ArrayList<Waiting<K, P>>();
         var ring = byPlace.get(place);
@@ -176,7 +175,7 @@ public final class WaitingPulls<K, P> {
         return taken;
     }
 
-    /// Takes out those of a connection.
+    /// Removes and returns all requests of a connection.
     public List<Waiting<K, P>> takeOf(Connection connection) {
         var taken = new ArrayList<Waiting<K, P>>();
         var ring = byConnection.get(connection);
@@ -184,7 +183,7 @@ public final class WaitingPulls<K, P> {
         return taken;
     }
 
-    /// Takes out those whose time is over, earliest deadline first, at most `max` of them.
+    /// Removes and returns up to `max` expired requests, earliest deadline first.
     public List<Waiting<K, P>> takeDue(long nowNanos, int max) {
         var due = new ArrayList<Waiting<K, P>>();
         while (due.size() < max && !byDeadline.isEmpty() && byDeadline.first().deadlineNanos - nowNanos <= 0) {
@@ -193,7 +192,7 @@ public final class WaitingPulls<K, P> {
         return due;
     }
 
-    /// Where any waits.
+    /// Returns the keys on which requests are waiting.
     public List<K> places() {
         return List.copyOf(byPlace.keySet());
     }

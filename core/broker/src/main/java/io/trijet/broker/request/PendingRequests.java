@@ -14,12 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Requests that wait until their shard has a leader, or until its term is safe, in order of arrival.
+/// Requests that wait, in arrival order, until their shard has a leader or that leader has committed the first record
+/// of its term.
 ///
 /// Owned by the shard's lane. A request that has timed out, or whose client has gone, is never served: its connection
 /// is closed without a response.
 public final class PendingRequests {
-    /// A request that waits, with bytes of its own.
+    /// A waiting request, which owns a copy of its bytes.
     private static final class Parked {
         private final ArrivedRequest request;
         private Lane.Timer timer = () -> {};
@@ -37,7 +38,7 @@ public final class PendingRequests {
     private final Lane lane;
     private final Clock clock;
     private final Set<Parked> parked = new LinkedHashSet<>();
-    /// Has each open connection that has parked a request.
+    /// The parked requests of each connection. An entry remains, even if empty, until its connection closes.
     private final Map<Connection, Set<Parked>> byConnection = new HashMap<>();
 
     public PendingRequests(RequestRoom room, Lane lane, Clock clock) {
@@ -46,12 +47,14 @@ public final class PendingRequests {
         this.clock = clock;
     }
 
-    /// Returns the reason if there is no room. `deadlineNanos` may be over: then its connection is closed at once.
+    /// Parks a request, or returns the reason if there is no room. Its connection is closed at the deadline, or at
+    /// once if that has passed.
     public Optional<String> park(ArrivedRequest own, long deadlineNanos) {
         return park(own, deadlineNanos, PendingRequests::close);
     }
 
-    /// The same, but passes an expired request to `whenOver` instead of closing its connection.
+    /// Parks a request, or returns the reason if there is no room. At the deadline the request is passed to
+    /// `whenOver`.
     public Optional<String> park(ArrivedRequest own, long deadlineNanos, Consumer<ArrivedRequest> whenOver) {
         if (deadlineNanos - clock.nanos() <= 0) {
             whenOver.accept(own);
@@ -78,7 +81,7 @@ public final class PendingRequests {
         return takeFirst(count());
     }
 
-    /// The same for at most `max` of them.
+    /// Removes and returns up to `max` requests, in arrival order.
     List<ArrivedRequest> takeFirst(int max) {
         var first = parked.stream().limit(max).toList();
         for (var one : first) remove(one);

@@ -12,10 +12,10 @@ import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import java.util.function.Supplier;
 
-/// What a replica knows about the offset in a consumer's request. Owned by the shard's lane.
+/// Checks the offset in a consumer's request against this replica's state. Owned by the shard's lane.
 ///
-/// Only the leader may move a consumer, and one behind a load balancer cannot go there itself. So a follower forwards
-/// the pulls that may need moving.
+/// Only the leader may move a consumer to another offset, and a consumer behind a load balancer cannot choose to
+/// connect to the leader. A follower therefore forwards the pulls whose offset may have to be moved.
 public final class ReplicaOffsets {
     private final Supplier<BrokerState> state;
     private final RecentForks forks;
@@ -27,32 +27,33 @@ public final class ReplicaOffsets {
         this.queues = queues;
     }
 
-    /// See `StaleOffsets`.
+    /// Returns true if the pull's offset must be validated by `StaleOffsets`.
     boolean isValidated(Request.Pull pull, ArrivedRequest request) {
         var client = request.connection().remote();
         return forks.lowestFor(pull.group(), pull.topic(), client).isPresent()
                 && !StaleOffsets.isVerified(request.fields());
     }
 
-    /// See `OffsetResets`.
+    /// Returns true if the pull's group has a pending reset in the queue; see `OffsetResets`.
     boolean isReset(Request.Pull pull) {
         return state.get().pendingReset(pull.group(), queue(pull)).isPresent();
     }
 
-    /// Whether a consumer asks for deleted messages. Tools read the replica that they have chosen.
+    /// Returns true if a consumer requests deleted messages. Tools are exempt, because they read the replica that
+    /// they have chosen.
     boolean isExpired(Request.Pull pull) {
         return pull.queueOffset() < queues.minOffset(queue(pull))
                 && !pull.group().equals(Names.TOOLS_GROUP);
     }
 
-    /// Whether the request could move a consumer past kept messages that the index does not show yet.
+    /// Returns true if the request could move a consumer past kept messages that are not in the index yet.
     boolean maySkipKept(ArrivedRequest request) {
         return request.isPoll()
                 && !queues.knowsLogStart()
                 && (!(request.content() instanceof Request.Pull pull) || isExpired(pull));
     }
 
-    /// See `LateCommits`.
+    /// Adds this replica's offset to a commit that is being forwarded; see `LateCommits`.
     ArrivedRequest withKnownOffset(ArrivedRequest request) {
         return LateCommits.withKnownOffset(request, state.get());
     }

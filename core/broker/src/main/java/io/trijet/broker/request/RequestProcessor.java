@@ -40,17 +40,18 @@ import java.util.function.LongSupplier;
 /// Owned by the shard's lane. Until the shard is ready, requests that any replica could serve are rejected by closing
 /// their connection, so clients move to another node immediately.
 public final class RequestProcessor {
-    /// The most bytes of requests that wait to change from other event loops to this shard's.
+    /// The maximum total size of the requests that other event loops have queued for this shard's lane.
     public static final Tunable MAX_HANDED_OVER_BYTES =
             new Tunable("RequestProcessor.MAX_HANDED_OVER_BYTES", 32 << 20, 65_536);
 
-    /// Smaller requests are limited only by their number, so that large sends do not crowd out commits.
+    /// The size up to which queued requests are limited only by their number, so that large sends do not crowd out
+    /// commits.
     private static final int SMALL_REQUEST_BYTES = 1 << 10;
 
     private static final Tunable POLLS_PER_STEP = new Tunable("RequestProcessor.POLLS_PER_STEP", 100, 1);
 
-    /// Destinations of a request that is not served here: a leader that can be reached,
-    /// or the room of those that wait for one.
+    /// The components for requests that are not served here, which are forwarded to a reachable leader or parked
+    /// until there is one.
     public record Elsewhere(Forwarder forwarder, FailureDetector detector, RequestRoom parked) {}
 
     private final ShardContext context;
@@ -70,7 +71,7 @@ public final class RequestProcessor {
     private final Clock clock;
     private final Meter meter;
     private boolean isLeaving;
-    /// The parked polls that are yet to be resumed. One that is parked again is not among them.
+    /// The number of parked polls still to be resumed, excluding those that have been parked again.
     private int duePollCount;
 
     private boolean isResumingPolls;
@@ -112,7 +113,7 @@ public final class RequestProcessor {
         }
     }
 
-    /// Any thread.
+    /// Handles a request on the shard's lane. Thread-safe.
     public void handle(ArrivedRequest request) {
         if (context.lane().isCurrent()) {
             serve(request);
@@ -144,7 +145,7 @@ public final class RequestProcessor {
         request.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] " + why);
     }
 
-    /// False if too many tasks or bytes wait for the lane.
+    /// Queues a task on the shard's lane. Returns false if too many tasks or bytes are queued.
     private boolean handOver(long bytes, Runnable task) {
         if (bytes <= SMALL_REQUEST_BYTES) return context.lane().offer(task);
         if (!handedOver.take(bytes)) return false;
@@ -156,7 +157,7 @@ public final class RequestProcessor {
         return isTaken;
     }
 
-    /// What a client answers to a question of this node. Any thread.
+    /// Handles a client's response to a request that this node sent. Thread-safe.
     public void answered(Frame answer, Connection client) {
         if (context.lane().isCurrent()) {
             respond(answer, client);
@@ -176,7 +177,8 @@ public final class RequestProcessor {
         else if (!guard.run(request.command(), () -> route(request))) request.answer(RequestGuard.FAILED);
     }
 
-    /// These requests of members change replication without an append, so any exception in them ends the node.
+    /// Returns true for the inter-node requests that change replication state without an append. Any exception in
+    /// them stops the node.
     private static boolean changesReplication(ArrivedRequest request) {
         return request.content() instanceof AdminRequest.TransferLeader
                 || request.content() instanceof AdminRequest.ChangeNodes
@@ -202,7 +204,8 @@ public final class RequestProcessor {
                 && leadership.leader().filter(leader -> !isDown(leader)).isPresent();
     }
 
-    /// A follower cannot tell a message that it does not have yet from one that does not exist.
+    /// Returns true if the request looks up a message beyond the indexed log. A follower cannot distinguish a
+    /// message that it has not received yet from one that does not exist.
     private boolean isAhead(ArrivedRequest request) {
         return request.content() instanceof AdminRequest.ViewMessage view
                 && MessageWriter.position(view.physicalOffset()) >= indexedEnd.getAsLong();
@@ -212,7 +215,8 @@ public final class RequestProcessor {
         return elsewhere.forwarder.oneWayRequests().adopt(request);
     }
 
-    /// A leader that is to give up its replica stays leader until the new voters have theirs, which may take hours.
+    /// Returns true if this node stores the shard's messages. A leader always does, even if its replica is being
+    /// moved: it remains the leader until the new voters have caught up, which may take hours.
     private boolean keepsMessages() {
         return leadership.isHere()
                 || context.config()
@@ -220,8 +224,8 @@ public final class RequestProcessor {
                         .keeps(context.number(), context.config().self());
     }
 
-    /// A question that the leader cannot answer before its term is safe waits for that, as a send does: no
-    /// client asks again after an error.
+    /// Handles a request on this node. If it requires the first record of the leader's term to be committed, it
+    /// waits for that like a send, because clients do not retry after an error.
     private void serveHere(ArrivedRequest request) {
         boolean needsSafeTerm = request.command().by() == By.LEADER_OF_SAFE_TERM || offsets.maySkipKept(request);
         boolean isTooEarly = needsSafeTerm && leadsAndServes() && !leadership.isTermSafe();
@@ -237,7 +241,7 @@ public final class RequestProcessor {
         var exchange = new Exchange(request, answers, again, guard);
         if (changesReplication(request)) dispatch(exchange);
         else exchange.guard(() -> dispatch(exchange));
-        // Polls have a share of their own.
+        // Polls are counted in their own memory share.
         if (request.command().needsLeader() && !request.isPoll()) exchange.holdIn(memory);
     }
 
@@ -252,8 +256,8 @@ public final class RequestProcessor {
         return leadership.isHere() && isServing.getAsBoolean();
     }
 
-    /// The request has had no effect. If the node is shutting down, the client is redirected while the node is
-    /// still up, because closing the connection would fail its other pending calls.
+    /// Rejects a request that has had no effect. During shutdown the client is redirected while the node is still
+    /// up, because closing the connection would fail its other pending calls.
     private void turnAway(ArrivedRequest request) {
         boolean isReported =
                 isLeaving && !request.isForwarded() && request.format().knowsGoAway();
@@ -266,8 +270,8 @@ public final class RequestProcessor {
         }
     }
 
-    /// Only the leader may respond, and this node is not the leader, or not yet: forwards the request, or parks it.
-    /// In modes without elections, the handlers respond that an operator must promote a node.
+    /// Forwards or parks a request that needs the leader, while this node is not the leader or not ready. In modes
+    /// without elections, the handlers respond that an operator must promote a node.
     private void serveElsewhere(ArrivedRequest arrived) {
         var request = arrived.pollingFrom(clock.nanos());
         var leader = leadership.leader();
@@ -297,13 +301,14 @@ public final class RequestProcessor {
         else turnAway(request);
     }
 
-    /// A node that shuts down stays for the one-way requests that it adopted, if another node can take them.
+    /// Returns true if a node that is shutting down keeps the request for the next leader. It does so for the
+    /// one-way requests that it has adopted, if the cluster has another node.
     private boolean awaitsSuccessor(ArrivedRequest request) {
         return OneWayRequests.isAdopted(request) && context.config().members().size() > 1;
     }
 
-    /// A client's request could not be forwarded, and none of it left this node: it may still be served, here or by
-    /// the next leader.
+    /// Called when a client's request could not be forwarded and none of its bytes were sent. It may still be
+    /// served, here or by the next leader.
     public void unsent(ArrivedRequest returned, NodeId unreached) {
         var own = returned.delayed();
         if (leadsAndServes()) serveHere(own);
@@ -311,9 +316,9 @@ public final class RequestProcessor {
         else serveElsewhere(own);
     }
 
-    /// A client's request was forwarded to `by`, which is not the leader. If this node did not know that, the
-    /// request waits until it learns of the change. In modes without elections that may take an operator's
-    /// intervention, so the client is sent elsewhere.
+    /// Called when the node `by` returns a forwarded request because it is not the leader. If this node did not
+    /// know that, the request waits until it learns of the change. In modes without elections that may take an
+    /// operator's intervention, so the client is sent elsewhere.
     public void givenBack(ArrivedRequest own, NodeId by) {
         boolean isBehind = leadership.leader().equals(Optional.of(by));
         if (isBehind && !context.config().electsLeaders())
@@ -321,7 +326,8 @@ public final class RequestProcessor {
         else unsent(own, by);
     }
 
-    /// It is still taken for the leader, and the next is about to be elected.
+    /// Returns true if the failure detector considers the member down. A failed leader remains the known leader
+    /// until its successor is elected.
     private boolean isDown(NodeId member) {
         return elsewhere.detector.health(member).state() == MemberHealth.State.DOWN;
     }
@@ -332,8 +338,8 @@ public final class RequestProcessor {
         hasParked(pending.park(request.delayed().own(), deadline(request, wait)), request);
     }
 
-    /// Where an operator promotes, the first record may wait for a replica that does not come: then the handler
-    /// says so.
+    /// Parks a request until the first record of the leader's term is committed. In modes without elections that
+    /// record may wait indefinitely for a replica, so at the deadline the handler reports the error.
     private void awaitTerm(ArrivedRequest request) {
         if (context.config().electsLeaders()) park(request);
         else
@@ -351,20 +357,21 @@ public final class RequestProcessor {
         if (!request.isOneWay()) rejection.ifPresent(request.connection()::close);
     }
 
-    /// The member is reachable: resumes the requests that wait to be forwarded to it.
+    /// Called when a member becomes reachable. Resumes the requests that wait to be forwarded to it.
     public void reached(NodeId member) {
         if (leadership.leader().equals(Optional.of(member))) serveParked();
     }
 
-    /// The safe end has advanced: resumes the requests that waited for the start of the term.
+    /// Called when the safe end has advanced. Resumes the requests that waited for the term's first record to
+    /// commit.
     public void progressed() {
         leadership.completeChecks();
         boolean isAnyParked = pendingRequests.count() + pendingPolls.count() > 0;
         if (isAnyParked && leadsAndServes() && leadership.isTermSafe()) serveParked();
     }
 
-    /// A leader is known and can be reached, or is this node: those who waited for it go on. Only polls do
-    /// so in steps, because later sends must not overtake parked ones.
+    /// Resumes the parked requests once a leader is reachable, or this node is the leader. Only polls are resumed
+    /// in steps, because later sends must not overtake parked ones.
     public void serveParked() {
         pendingRequests.takeAll().forEach(this::resume);
         duePollCount = pendingPolls.count();

@@ -23,7 +23,8 @@ import java.util.OptionalInt;
 /// that the operator has seen.
 public record Redrive(String group, String id, StoredMessage letter, long knownUntil)
         implements OperatorCall<CallOutcome.Applied> {
-    /// Even a group that allows a negative number of retries gets one attempt.
+    /// The retry limit of the send. It overrides the group's, so that even a group with a negative limit gets one
+    /// attempt.
     private static final OptionalInt MAX_RETRIES = OptionalInt.of(0);
 
     @Override
@@ -56,7 +57,7 @@ public record Redrive(String group, String id, StoredMessage letter, long knownU
         return CallOutcome.ofChange(result);
     }
 
-    /// The copy is not a dead letter and is not delayed.
+    /// Returns the dead letter's properties without its dead-letter, delay and retry markers, and with its id.
     private MessageProperties properties() {
         return letter.properties()
                 .edit()

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Decides how often a dead letter was redriven, from searches by key in its shard.
+/// Determines how often a dead letter was redriven, from key searches in its shard.
 ///
-/// A redrive counts once if its `RedriveMark` or its copy is found. The copy is deleted with the log, but is all there
-/// is of a redrive below feature level 5, or of one whose leader failed between the two records.
+/// A redrive counts once if its `RedriveMark` or its copy is found. The copy is deleted with the log, but is the only
+/// evidence of a redrive below feature level 5, or of one whose leader failed between the two records.
 public final class RedriveHistory {
     private static final int MAX_FOUND = 64;
 
@@ -56,7 +56,7 @@ public final class RedriveHistory {
         return Optional.of(found.physicalOffset()).filter(_ -> RedriveGuard.isCopyOf(letterId, found));
     }
 
-    /// When the dead letter was redriven, newest first.
+    /// Returns the times at which the dead letter was redriven, newest first.
     public List<Long> timesMillis() {
         return List.copyOf(redrives.descendingMap().values());
     }

@@ -35,7 +35,7 @@ public final class SendBackHandler implements Feature {
     private static final long WAIT_NANOS = Duration.ofSeconds(1).toNanos();
     private static final Tunable MAX_WAITING = new Tunable("SendBackHandler.MAX_WAITING", 10_000, 1);
 
-    /// Parts of the shard that decide about a returned message.
+    /// The shard components needed to handle a message that is sent back.
     public record Sources(
             ShardLeadership leadership,
             MessageFinder finder,
@@ -80,7 +80,7 @@ public final class SendBackHandler implements Feature {
         });
     }
 
-    /// The group wants no retries: as in RocketMQ, the message is done with.
+    /// Drops the message because its group has disabled retries, as RocketMQ does.
     private void drop(Request.SendBack request, Exchange exchange) {
         if (!sources.pending.hasRoom(0)) {
             exchange.reject(

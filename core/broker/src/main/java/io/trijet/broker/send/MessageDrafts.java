@@ -31,8 +31,8 @@ final class MessageDrafts {
         this.clock = clock;
     }
 
-    /// A message that is found invalid only after its batch is unpacked, or after the broker's own properties are
-    /// added.
+    /// Thrown if a message is found to be invalid only after its batch is unpacked, or after the broker's own
+    /// properties are added.
     static final class IllegalMessageException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -48,7 +48,8 @@ final class MessageDrafts {
         }
     }
 
-    /// Throws `IllegalMessageException`, and `MalformedMessageException` for a batch that cannot be opened.
+    /// Returns the messages to store for a send. Throws `IllegalMessageException` for an invalid message, and
+    /// `MalformedMessageException` for a batch that cannot be unpacked.
     List<MessageDraft> of(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId) {
         var topic = accept.topic().name();
         if (send.isBatch()) return batch(send, bornHost, accept, queueId);
@@ -61,8 +62,8 @@ final class MessageDrafts {
                 .orElse(message));
     }
 
-    /// A message that a consumer failed with names the level at which it waits. A dead letter names none, so that it
-    /// does not wait either when somebody sends it again, but where it came from.
+    /// Returns the properties of a message that a consumer failed to process. A retry gets its delay level. A dead
+    /// letter gets its origin, and no delay level, so that it is not delayed if it is resent.
     private static MessageProperties retried(MessageProperties given, Decision.Accept accept) {
         var editor = WaitingMessage.withoutDelay(given).edit();
         accept.schedule()

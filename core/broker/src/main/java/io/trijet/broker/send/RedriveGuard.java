@@ -21,12 +21,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Rejects the redrive of a dead letter if the log has a copy of it that the operator has not seen. So a request that
-/// arrives twice, on any nodes, stores one copy.
+/// Rejects the redrive of a dead letter if the log has a copy of it that the operator has not seen. A request that
+/// arrives twice, even at different nodes, therefore stores one copy.
 ///
-/// Owned by the shard's lane. Copies are found by their unique key; those of this term also until they are indexed.
+/// Owned by the shard's lane. Copies are found by their unique key; those appended in this term are tracked in memory
+/// until they are indexed.
 public final class RedriveGuard {
-    /// Header field of a redrive: up to this position its sender knows the messages with the dead letter's key.
+    /// The header field of a redrive that holds the position up to which its sender has seen the messages with the
+    /// dead letter's key.
     public static final String KNOWN_UNTIL = "trijetRedriveAfter";
 
     private static final int MAX_HITS = 64;
@@ -39,7 +41,7 @@ public final class RedriveGuard {
     private final KeyIndex keys;
     private final MessageFinder finder;
 
-    /// By the id of the dead letter.
+    /// The redrives that were appended but may not be indexed yet, by dead letter id.
     private final Map<String, Appended> unindexed = new HashMap<>();
 
     public RedriveGuard(
@@ -55,7 +57,8 @@ public final class RedriveGuard {
         return send.producerGroup().equals(Names.OPERATOR_PRODUCER) && Names.isRetryTopic(send.topic());
     }
 
-    /// Nodes of earlier versions send no `KNOWN_UNTIL`, and are not checked.
+    /// Returns the error response if the redrive must be rejected. Requests from nodes of earlier versions lack
+    /// `KNOWN_UNTIL`, and are not checked.
     Optional<Response> rejection(Request.Send redrive, Exchange exchange) {
         var known = exchange.request().fields().get(KNOWN_UNTIL);
         if (known == null) return Optional.empty();
@@ -71,7 +74,7 @@ public final class RedriveGuard {
                 : Optional.empty();
     }
 
-    /// The copy, or its mark, is the last record of the log.
+    /// Records a redrive. Must be called while its copy or its mark is the log's last record.
     void appended(Request.Send redrive) {
         forgetIndexed();
         unindexed.put(letter(redrive), new Appended(leadership.term(), log.end()));
@@ -93,7 +96,8 @@ public final class RedriveGuard {
         }
     }
 
-    /// Retries of a copy name the same dead letter, but have attempts.
+    /// Returns true if the message is a redriven copy of the dead letter. Retries of that copy carry the same id,
+    /// but have a nonzero retry count.
     public static boolean isCopyOf(String letter, StoredMessage message) {
         return message.reconsumeTimes() == 0
                 && message.properties().get(PropertyNames.SENT_AGAIN_FROM).equals(Optional.of(letter));

@@ -15,15 +15,15 @@ import java.util.Optional;
 /// follows the redriven copy in the log, and is kept for as long as the dead letter. Pure.
 public final class RedriveMark {
     static final QueueKey QUEUE = new QueueKey(Names.REDRIVE_TOPIC, 0);
-    /// The physical offset of the copy.
+    /// The name of the property that holds the physical offset of the redriven copy.
     private static final String COPY = "REDRIVEN_COPY";
-    /// A message id ends with the physical offset, in hexadecimal.
+    /// The number of hexadecimal digits at the end of a message id that encode the physical offset.
     private static final int OFFSET_DIGITS = 16;
 
     private RedriveMark() {}
 
-    /// The key of a dead letter's marks. It has the group, so a sender can mark only its own dead letters, and omits
-    /// the id's store host, which a lookup ignores.
+    /// Returns the key of a dead letter's marks. It includes the group, so that a sender can mark only its own dead
+    /// letters, and omits the id's store host, which a lookup ignores.
     public static String key(String group, String letterId) {
         return group
                 + '@'
@@ -45,8 +45,8 @@ public final class RedriveMark {
                 QUEUE.topic(), QUEUE.queueId(), 0, 0, copy.bornTimestamp(), copy.bornHost(), 0, 0, properties, nothing);
     }
 
-    /// The physical offset of the copy that a mark follows. Earlier versions did not reserve the topic, so anything may
-    /// be there.
+    /// Returns the physical offset of the copy that a mark refers to, or empty if the message is not a valid mark.
+    /// Earlier versions did not reserve the topic, so it may contain any message.
     public static Optional<Long> copyOffset(StoredMessage mark) {
         return mark.properties()
                 .get(COPY)

@@ -44,12 +44,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Handles sends and messages that consumers send back: validates them, appends each as one record, and responds when
-/// the record is safe.
+/// the record is committed.
 ///
-/// Owned by the shard's lane. Besides its bytes, a send costs a draft, its properties with the broker's added, its
+/// Owned by the shard's lane. Besides its bytes, a send allocates a draft, its properties with the broker's added, its
 /// stored location, and the pending response.
 public final class SendHandler implements Feature {
-    /// Parts of the shard that the decision about a send depends on, and those that count it.
+    /// The shard components used to validate and count sends.
     public record Parts(
             ShardLeadership leadership,
             Housekeeping housekeeping,
@@ -80,8 +80,8 @@ public final class SendHandler implements Feature {
     private final FeatureLevel level;
     private int turn;
 
-    /// A message that came to be stored. `bornHost` is where one was born that a consumer sends back; null for a
-    /// producer's, which is born where it comes from.
+    /// An incoming send. `bornHost` is the original producer's host for a message that a consumer sends back, and
+    /// null for a producer's send, which uses its connection's address.
     private record Arrival(
             Request.Send send, Exchange exchange, @Nullable WireHost bornHost) {
         boolean isSentBack() {
@@ -93,7 +93,7 @@ public final class SendHandler implements Feature {
         }
     }
 
-    /// `isConsumedInOrder` knows consumer groups by name.
+    /// Creates a handler. `isConsumedInOrder` tests whether the named consumer group consumes in order.
     public SendHandler(
             ShardContext context,
             Parts parts,
@@ -134,7 +134,7 @@ public final class SendHandler implements Feature {
         rejected.describe(view);
     }
 
-    /// Why no send is taken now, or null.
+    /// Returns the reason why all sends are currently rejected, or null.
     private @Nullable String rejection() {
         if (!parts.leadership.isHere()) return parts.leadership.rejection();
         var full = parts.housekeeping.rejection(0);
@@ -143,7 +143,7 @@ public final class SendHandler implements Feature {
                 : parts.site.rejection(context::isKeptBy).orElse(null);
     }
 
-    /// Takes a message that a consumer could not process, as a send to the retry topic of its group.
+    /// Handles a message that a consumer could not process, as a send to its group's retry topic.
     public void sendBack(Request.Send send, WireHost bornHost, Exchange exchange) {
         take(new Arrival(send, exchange, bornHost));
     }
@@ -161,7 +161,7 @@ public final class SendHandler implements Feature {
         }
     }
 
-    /// The send is judged anew once the topic is there.
+    /// Creates the topic, and then validates the send again.
     private void makeTopic(Arrival arrival, TopicConfig topic) {
         var body = HeapBytes.copyOf(arrival.send.body());
         var kept = new Arrival(arrival.send.withBody(body), arrival.exchange, arrival.bornHost);
@@ -200,7 +200,7 @@ public final class SendHandler implements Feature {
             reject(arrival, ResponseCode.SYSTEM_BUSY, transactions.reject(), RejectedSends.Reason.TRANSACTIONAL);
             return;
         }
-        // A rejected retry would stay with its consumer, and hold up the queue.
+        // Retries are exempt: a rejected retry would stay with its consumer and block the queue.
         if (accept.schedule().isPresent() && !Names.isRetryTopic(arrival.send.topic())) {
             var full = parts.housekeeping.delayed().rejection();
             if (full.isPresent()) {
@@ -244,7 +244,7 @@ public final class SendHandler implements Feature {
             }
             meter.add(BrokerMetric.TOPICS_CREATED_BY_SENDS, 1);
         }
-        // Comes last, because it sets memory aside that a rejection would not free.
+        // This check comes last, because it reserves memory that a later rejection would not release.
         if (full == null && !Names.isRetryTopic(arrival.send.topic()))
             full = parts.indexes.rejection(new QueueKey(accept.topic().name(), queueId), drafts, bytes);
         if (full != null) {
@@ -271,9 +271,9 @@ public final class SendHandler implements Feature {
         count(arrival, accept, drafts, bytes);
     }
 
-    /// Responds to the consumer when the copy is safe, and also when it is stored but not yet safe. The offset that
-    /// the consumer commits afterwards follows the copy in the same log, so a log that loses the copy also loses
-    /// the commit, and the original message is redelivered.
+    /// Returns a listener that responds to the consumer once the copy is stored, even if it could not be committed
+    /// yet. The offset that the consumer commits afterwards follows the copy in the same log, so a log that loses
+    /// the copy also loses the offset, and the original message is redelivered.
     private static AppendListener sentBackAnswer(Exchange exchange) {
         return outcome -> exchange.endStored(
                 outcome,
@@ -287,7 +287,7 @@ public final class SendHandler implements Feature {
             int queueId,
             List<MessageDraft> drafts,
             MessageWriter.Stored stored) {
-        // A batch has none of its own.
+        // A batch has no transaction id.
         var transactionId = drafts.size() == 1
                 ? drafts.getFirst().properties().get(PropertyNames.UNIQUE_KEY).orElse(null)
                 : null;
@@ -317,7 +317,8 @@ public final class SendHandler implements Feature {
         meter.add(BrokerMetric.MESSAGE_BYTES_IN, bytes);
     }
 
-    /// Only a message with a time of its own can be recalled, as in RocketMQ.
+    /// Returns the recall handle, or null. As in RocketMQ, only a message with its own delivery time can be
+    /// recalled, not one with a delay level.
     private @Nullable String recallHandle(Decision.Accept accept, MessageDraft draft) {
         if (accept.schedule().isEmpty() || accept.schedule().get().level() > 0) return null;
         var key = draft.properties().get(PropertyNames.UNIQUE_KEY).orElse("");

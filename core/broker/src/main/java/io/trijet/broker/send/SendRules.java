@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class SendRules {
     static final int READ_WRITE = Permission.READ_WRITE;
 
-    /// One pass over the properties distinguishes an ordinary message from the others.
+    /// The properties that need special handling. One pass over a message's properties checks for all of them.
     private static final String[] NOT_ORDINARY = {
         PropertyNames.PRIORITY, PropertyNames.LITE_TOPIC, PropertyNames.MULTI_DISPATCH
     };
@@ -54,20 +54,20 @@ public final class SendRules {
             @Nullable String tooNew,
             long nowMillis) {}
 
-    /// Fault of a message itself.
+    /// The reason why a message itself is invalid.
     record Illegal(RejectedSends.Reason reason, String why) {}
 
     /// Decision about a send.
     public sealed interface Decision {
-        /// Nothing is stored; `why` is shown to the user.
+        /// The send is rejected and nothing is stored; `why` is shown to the user.
         record Reject(int code, String why, RejectedSends.Reason reason) implements Decision {
             Reject(int code, String why) {
                 this(code, why, RejectedSends.Reason.OTHER);
             }
         }
 
-        /// It is stored in this topic, which is created first if `isNew`. `queueId` below 0: any writable
-        /// queue. Consumers get it at once, or when `schedule` says.
+        /// The message is stored in `topic`, which is created first if `isNew`. A negative `queueId` means any
+        /// writable queue. The message is delivered immediately unless it has a `schedule`.
         record Accept(TopicConfig topic, boolean isNew, int queueId, Optional<Schedule> schedule) implements Decision {
             Accept(TopicConfig topic, boolean isNew, int queueId) {
                 this(topic, isNew, queueId, Optional.empty());
@@ -108,7 +108,8 @@ public final class SendRules {
         return newTopic(topic, send.queueId(), facts);
     }
 
-    /// A consumer sends a message back by itself when request 36 failed.
+    /// Chooses the retry or the dead-letter topic for a send to a retry topic. A consumer sends there directly if
+    /// its send-back request (36) has failed.
     private static Decision retryTarget(Request.Send send, Facts facts) {
         var group = facts.retryGroup();
         if (group == null) {
@@ -116,7 +117,7 @@ public final class SendRules {
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "no consumer group for retry topic " + send.topic());
         }
         int max = send.maxReconsumeTimes().orElse(group.maxRetries());
-        // An ordered consumer has tried it as often as it may, and older ones do not say so.
+        // An ordered consumer sends a message here only after its last attempt; older clients do not indicate that.
         boolean isGivenUp = facts.isConsumedInOrder() && !RedriveGuard.isRedrive(send);
         if (send.reconsumeTimes() > max || isGivenUp) return deadLetterTarget(group, facts);
         if (facts.topic() != null) return new Decision.Accept(facts.topic(), false, send.queueId());
@@ -156,7 +157,7 @@ public final class SendRules {
         if (send.isBatch() && isRetry) {
             return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, "a batch cannot be sent to a retry topic");
         }
-        // A consumer gives back what it got, with what the broker added.
+        // Skip validation: a consumer returns the message as it received it, including the broker's properties.
         if (isRetry) return schedule(send, accept, facts, true);
         var properties = send.properties();
         boolean isOrdinary = !properties.containsAny(NOT_ORDINARY);
@@ -169,8 +170,9 @@ public final class SendRules {
         return schedule(send, new Decision.Accept(topic, accept.isNew(), queueId), facts, false);
     }
 
-    /// A priority is a queue id, whatever queue the sender chose; those above the last queue share it. RocketMQ takes
-    /// anything but a number from 0 on for none, and ignores it beside a delay, a message group or a transaction.
+    /// Returns the queue id for the message's priority, which overrides the sender's choice and is capped at the
+    /// last queue. As in RocketMQ, a priority is ignored if it is not a non-negative integer, or if the message has
+    /// a delay, a message group or a transaction.
     private static OptionalInt priorityQueue(MessageProperties properties, TopicConfig topic) {
         var text = properties.get(PropertyNames.PRIORITY).orElse("");
         boolean counts = text.matches("[0-9]{1,10}")
@@ -182,7 +184,7 @@ public final class SendRules {
                 : OptionalInt.empty();
     }
 
-    /// When the message is delivered. Dead letters and their redriven copies do not wait.
+    /// Decides when the message is delivered. Dead letters and their redriven copies are not delayed.
     private static Decision schedule(Request.Send send, Decision.Accept accept, Facts facts, boolean isRetry) {
         if (isRetry) {
             boolean waits = facts.tooNew() == null
@@ -236,8 +238,8 @@ public final class SendRules {
                         + (isCompressed ? " (after compression by the client, which makes some bodies longer)" : ""));
     }
 
-    /// What is wrong with the properties of a message in a batch, which is stored with the others or not at all; or
-    /// null.
+    /// Returns the reason why the properties of a message in a batch are invalid, or null. A batch is stored
+    /// completely or not at all.
     static @Nullable Illegal illegalPart(
             MessageProperties properties, Decision.Accept batch, Limits limits, long nowMillis) {
         var illegal = illegalSize(properties, limits);
@@ -266,7 +268,7 @@ public final class SendRules {
                         + " are accepted");
     }
 
-    /// What would have no effect here is rejected.
+    /// Returns an error for properties that would have no effect in Trijet, or null if there are none.
     private static @Nullable Illegal unsupported(MessageProperties properties) {
         if (!properties.get(PropertyNames.LITE_TOPIC).orElse("").isBlank())
             return new Illegal(
@@ -279,7 +281,8 @@ public final class SendRules {
         return null;
     }
 
-    /// Whether it waits for its transaction. What consumers send back is through with that.
+    /// Returns true for a half message, which waits for its transaction. A message that a consumer sends back is
+    /// never one, because its transaction has ended.
     static boolean isHalf(Request.Send send) {
         return isTransactional(send.properties()) && !Names.isRetryTopic(send.topic());
     }

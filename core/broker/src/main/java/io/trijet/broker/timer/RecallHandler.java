@@ -31,11 +31,11 @@ import java.util.Optional;
 /// Cancels pending delayed messages (RocketMQ: `RecallMessageProcessor`) by logging a record that prevents their
 /// delivery. Owned by the shard's lane.
 public final class RecallHandler implements Feature {
-    /// A message has one copy for each time that the oldest part of the log was about to be deleted, and keys may
-    /// share a hash.
+    /// The maximum number of key index hits to examine. A message is copied each time retention is about to delete
+    /// it, and different keys may share a hash.
     private static final int MAX_HITS = 64;
 
-    /// Where the message stands in the log, once for each time that it was stored.
+    /// One stored copy of a delayed message, with its timer.
     private record Copy(StoredMessage message, TimerKey timer) {}
 
     private final ShardContext context;
@@ -96,7 +96,8 @@ public final class RecallHandler implements Feature {
         return Optional.empty();
     }
 
-    /// A producer that received no response may have sent the message again, so every pending copy is cancelled.
+    /// Cancels every pending copy of the message, because a producer that received no response may have sent it
+    /// again.
     private void recall(RecallHandle handle, Exchange exchange) {
         try {
             var copies = copies(handle);
@@ -118,7 +119,8 @@ public final class RecallHandler implements Feature {
         }
     }
 
-    /// Throws `CorruptRecordException` for a pending copy that cannot be read: it would be delivered after its repair.
+    /// Returns the stored copies of the message. Throws `CorruptRecordException` if a pending copy cannot be read,
+    /// because it would be delivered after its repair.
     private List<Copy> copies(RecallHandle handle) throws IOException {
         var copies = new ArrayList<Copy>();
         var key = MessageKeys.indexed(Names.TIMER_TOPIC, handle.uniqueKey());
@@ -141,7 +143,7 @@ public final class RecallHandler implements Feature {
                         .equals(Optional.of(Long.toString(handle.dueMillis())));
     }
 
-    /// Once the last note is safe, all are.
+    /// Appends a recall record for each copy, and responds once the last is committed, which implies that all are.
     private void recall(List<Copy> copies, RecallHandle handle, Exchange exchange) {
         AppendListener waiter = outcome -> exchange.endStored(
                 outcome, "leadership was lost while a message was being recalled", () -> answer(handle, exchange));

@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
 public final class TimerDelivery implements Feature {
     private static final Tunable STEP_COUNT = new Tunable("TimerDelivery.STEP_COUNT", 32, 1);
     private static final long SHORTEST_WAIT_MILLIS = 1;
-    /// A change of the wall clock, or any other change without a notification, is noticed within this time.
+    /// The maximum wait between checks. It bounds the time to notice a wall clock change, or any other change
+    /// without a notification.
     private static final long LONGEST_WAIT_MILLIS = 1000;
 
     private static final long REPAIR_NANOS = Duration.ofSeconds(5).toNanos();
@@ -50,11 +51,13 @@ public final class TimerDelivery implements Feature {
     private final TrafficCounters traffic;
     private Lane.@Nullable Timer alarm;
     private boolean isLeading;
-    /// Counts the times that what was taken became void.
+    /// An epoch that is incremented whenever all taken timers are returned to the index, to invalidate older
+    /// callbacks.
     private long leadership;
     private boolean isWoken;
     private boolean isWorking;
-    /// The backoff for changes without a notification. It doubles until a message is delivered or none is due.
+    /// The backoff while delivery is blocked by a condition that sends no notification. It doubles until a message
+    /// is delivered or none is due.
     private long patienceMillis = SHORTEST_WAIT_MILLIS;
 
     public TimerDelivery(
@@ -68,12 +71,14 @@ public final class TimerDelivery implements Feature {
         roller = new TimerRoller(context, log, timers.index(), writer);
     }
 
-    /// Whether no message waits below this position. If not, it will be true some time later.
+    /// Returns true if no pending delayed message is stored below `position`. Otherwise starts copying them
+    /// forward, so that a later call returns true.
     public boolean isClearBelow(long position) {
         return roller.isClearBelow(position);
     }
 
-    /// One more message waits, or one is delivered, or there is room again.
+    /// Called for each indexed message. Wakes delivery if the pending delayed messages have changed, or if the
+    /// writer may have room again.
     public void arrived(QueueKey queue, long queueOffset, int tagHash) {
         if (isLeading && (writer.isFull() || WaitingMessage.isTopic(queue.topic()))) wake();
     }
@@ -90,7 +95,7 @@ public final class TimerDelivery implements Feature {
         forget();
     }
 
-    /// What was appended and is not safe is in the log, or lost.
+    /// Forgets the deliveries in flight. Their uncommitted records are either in the log or lost.
     private void forget() {
         leadership++;
         timers.index().giveBack();
@@ -98,7 +103,7 @@ public final class TimerDelivery implements Feature {
         patienceMillis = SHORTEST_WAIT_MILLIS;
     }
 
-    /// At the end of the pass, when the indexes have all that it made safe.
+    /// Schedules delivery for the end of the pass, when the indexes include every record committed in it.
     private void wake() {
         if (isWoken || isWorking) return;
         isWoken = true;
@@ -141,7 +146,7 @@ public final class TimerDelivery implements Feature {
         }
     }
 
-    /// False if some must be tried again later.
+    /// Delivers the due messages. Returns false if some must be retried later.
     private boolean deliver(List<TimerKey> due) {
         for (int i = 0; i < due.size(); i++) {
             var timer = due.get(i);
@@ -164,7 +169,7 @@ public final class TimerDelivery implements Feature {
         return true;
     }
 
-    /// The others do not wait for one that is damaged until it is repaired.
+    /// Retries a corrupt message later, so that other messages do not wait for its repair.
     private void postpone(TimerKey timer) {
         logger.error("a message that is due cannot be read: position={} broker={}", timer.position(), context.name());
         long of = leadership;
@@ -184,7 +189,8 @@ public final class TimerDelivery implements Feature {
         alarm = context.after(Duration.ofMillis(millis).toNanos(), this::work);
     }
 
-    /// Each waiting message is counted once, where it will be delivered from. Reads the clock often enough.
+    /// Updates the gauges. Only the leader reports pending messages, so that each is counted once. This also
+    /// ensures that the clock is read regularly.
     @Override
     public void everySecond() {
         long now = timers.clock().wallMillis();

@@ -9,7 +9,7 @@ import io.trijet.shard.message.MessageWriter;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 
-/// Parts of the shard that delayed messages are read from, and those that write their delivery or end.
+/// The shard components used to read delayed messages, and to log their delivery or cancellation.
 public record TimerLog(
         Log log,
         ConsumeQueues queues,

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Protects pending delayed messages from log retention: those in the oldest part of the log are appended again.
 ///
-/// The leader advances the start of the log only once the copies are safe. Each round scans all timers, so it copies
-/// ahead where `DelayedSpace` allows that. Owned by the shard's lane.
+/// The leader advances the start of the log only once the copies are committed. Each round scans all timers, so it
+/// copies ahead where `DelayedSpace` allows that. Owned by the shard's lane.
 final class TimerRoller {
     private static final Tunable STEP_ENTRIES = new Tunable("TimerRoller.STEP_ENTRIES", 1024, 1);
     private static final Tunable STEP_COPIES = new Tunable("TimerRoller.STEP_COPIES", 32, 1);
@@ -42,20 +42,21 @@ final class TimerRoller {
         this.writer = writer;
     }
 
-    /// Leadership began or ended, or the log was cut.
+    /// Discards all progress. Called when leadership changes or the log is truncated.
     void forget() {
         forgetScan();
         clearBelow = 0;
     }
 
-    /// Gives back a timer that was taken in an earlier pass. A scan may have skipped it meanwhile, and must start over.
+    /// Returns a timer that was taken in an earlier pass to the index. A scan may have skipped it meanwhile, and
+    /// must start over.
     void giveBack(TimerKey timer) {
         index.giveBack(timer);
         if (timer.position() < limit) forgetScan();
     }
 
-    /// Whether no message waits below this position. If that is not known, or one does, it will be true some
-    /// time later.
+    /// Returns true if it is known that no pending delayed message is stored below `position`. Otherwise starts a
+    /// scan that copies them forward, so that a later call returns true.
     boolean isClearBelow(long position) {
         if (position <= clearBelow || index.pendingCount() == 0) return true;
         if (scan == null) begin(position);
@@ -72,7 +73,7 @@ final class TimerRoller {
     private void goOn(TimerScan begun) {
         if (scan != begun || !log.isOpen()) return;
         try {
-            // Before it knows all, this leader may have copied some in an earlier term.
+            // Until all earlier terms are indexed, messages that were copied in them may still appear pending.
             boolean isStuck = !writer.knowsAll() || !copySome(begun);
             if (isStuck) forgetScan();
             else if (!begun.isOver() && !writer.isFull()) context.lane().yieldThen(() -> goOn(begun));
@@ -95,13 +96,14 @@ final class TimerRoller {
         return true;
     }
 
-    /// Retention asks again.
+    /// Abandons the current scan. The next retention check starts a new one if needed.
     private void forgetScan() {
         scan = null;
         found.clear();
     }
 
-    /// A message that is delivered meanwhile needs no copy. False if nothing can be written now.
+    /// Appends a copy of the message, unless it has been delivered meanwhile. Returns false if it cannot be read or
+    /// written now.
     private boolean copy(TimerKey timer, TimerScan from) throws IOException {
         if (!from.take(timer)) return true;
         var waiting = writer.read(timer.position());

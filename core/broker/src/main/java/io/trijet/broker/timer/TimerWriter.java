@@ -23,7 +23,7 @@ import java.util.Optional;
 final class TimerWriter {
     private static final Tunable MAX_COUNT = new Tunable("TimerWriter.MAX_COUNT", 2048, 1);
     private static final Tunable MAX_BYTES = new Tunable("TimerWriter.MAX_BYTES", 16 << 20, 1);
-    /// What other records find when the disk is full and waiting messages are written once more.
+    /// The space that is left for other records when delayed messages are written to a nearly full disk.
     private static final long LEFT_BYTES = 1L << 20;
 
     private final TimerLog log;
@@ -34,7 +34,7 @@ final class TimerWriter {
     private int count;
     private long bytes;
 
-    /// `whenRoom` is called when an append in flight completes.
+    /// Creates a writer. `whenRoom` is called when a completed append brings it back below its limits.
     TimerWriter(TimerLog log, Runnable whenRoom, Tuning tuning) {
         maxBytes = tuning.get(MAX_BYTES);
         maxCount = tuning.get(MAX_COUNT);
@@ -43,7 +43,7 @@ final class TimerWriter {
         this.whenRoom = whenRoom;
     }
 
-    /// Whether this leader may append, and its index has what all terms before its own wrote.
+    /// Returns true if this node is the leader and has indexed all records of earlier terms.
     boolean knowsAll() {
         return log.leadership().isHere() && log.leadership().isTermSafe();
     }
@@ -52,34 +52,35 @@ final class TimerWriter {
         return count >= maxCount || bytes >= maxBytes;
     }
 
-    /// Empty if the log no longer has the message, or if it is damaged and may be repaired.
+    /// Reads a delayed message. Returns empty if the log no longer has it, or if it is corrupt and awaits repair.
     Optional<StoredMessage> read(long position) {
         return log.finder()
                 .bytesAt(position - RecordLayout.HEADER_BYTES, position)
                 .map(found -> MessageCodec.decode(found, 0));
     }
 
-    /// What is appended when the message is due.
+    /// Returns the message to append when a delayed message is due.
     MessageDraft delivered(StoredMessage waiting, TimerKey timer) {
         return isForNobody(waiting, timer)
                 ? WaitingMessage.recalled(waiting, timer.position())
                 : WaitingMessage.delivered(waiting, timer.position());
     }
 
-    /// What is appended for the log to let go of it.
+    /// Returns the message to append so that retention can delete the original of a pending delayed message.
     MessageDraft again(StoredMessage waiting, TimerKey timer) {
         return isForNobody(waiting, timer)
                 ? WaitingMessage.recalled(waiting, timer.position())
                 : WaitingMessage.again(waiting, timer.position());
     }
 
-    /// Its topic was deleted meanwhile. One of the same name begins empty.
+    /// Returns true if the message's topic was deleted after it was stored. A recreated topic with the same name
+    /// must start empty.
     private boolean isForNobody(StoredMessage waiting, TimerKey timer) {
         var topic = waiting.properties().get(PropertyNames.REAL_TOPIC).orElseThrow();
         return log.queues().deletedAt(topic) > timer.position();
     }
 
-    /// False if nothing can be appended now. The listener is notified later.
+    /// Appends a message, and notifies `waiter` of the outcome later. Returns false if nothing can be appended now.
     boolean append(MessageDraft message, AppendListener waiter) {
         int size = size(message);
         boolean fits = log.space().mayDeliverOnFullDisk()
@@ -90,8 +91,8 @@ final class TimerWriter {
         return true;
     }
 
-    /// The same for a copy that allows old log to be deleted: accepted even if the disk is too full for other
-    /// appends.
+    /// Appends a copy that allows old segments to be deleted, even if the disk is too full for other appends.
+    /// Returns false if there is no room.
     boolean appendAgain(MessageDraft message) {
         int size = size(message);
         if (!log.pending().hasRoom(size) || !hasRoom(size)) return false;

@@ -44,7 +44,7 @@ public final class DeletedStateCleaner implements Feature {
         }
     }
 
-    /// What another broker name alone was asked for changes nothing here.
+    /// Applies the deletion, unless the request is limited to other broker names.
     private void delete(StateChange change, Exchange exchange) {
         if (BrokerScope.of(exchange, context.config().shards()).contains(context.name()))
             changes.free(List.of(change), exchange, Response.ok());

@@ -30,7 +30,7 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /// Creates missing topics for this shard's messages. Topics are in the first shard's log, so that shard's leader
-/// creates them, wherever it is; waiting requests resume once this node knows the topics to be safe.
+/// creates them, wherever it is; waiting requests resume once this node knows that the topics are committed.
 ///
 /// Owned by the shard's lane. Bounded by the node's capacity for parked requests, and in time by the request budget: a
 /// message that has waited longer is never stored, because its sender may have given up.
@@ -39,9 +39,10 @@ public final class TopicCreator {
     /// Request that waits for a topic.
     private record Waiter(Exchange exchange, long bytes, Runnable then) {}
 
-    /// One topic that is being made.
+    /// A topic creation in progress.
     private static final class Making {
-        /// By number, so that a timer does not keep a message after its wait.
+        /// The waiting requests by serial number. Timers refer only to the number, so they do not keep a message in
+        /// memory after its wait.
         final Map<Long, Waiter> waiters = new LinkedHashMap<>();
 
         boolean isMade;
@@ -62,19 +63,20 @@ public final class TopicCreator {
     private final Map<String, Making> makings = new HashMap<>();
     private long waiterCount;
 
-    /// `shared` is where shards other than the first see that a topic is made.
+    /// Creates an instance. Shards other than the first learn from `shared` that a topic has been created.
     public TopicCreator(ShardContext context, Parts parts, SharedCatalog shared) {
         this.context = context;
         this.parts = parts;
         if (!context.isFirst()) shared.listen(() -> context.lane().post(this::look));
     }
 
-    /// True where topics are made in the shard's own log.
+    /// Returns true on the first shard, which creates topics in its own log.
     public boolean isHere() {
         return context.isFirst();
     }
 
-    /// False for a FIFO topic that other broker names have: more queues would move its keys.
+    /// Returns false for a FIFO topic that exists on other broker names, because adding queues would remap its
+    /// keys.
     public boolean mayCreate(String topic) {
         return !TopicConfig.isAnyFifo(onEach(topic).values());
     }
@@ -83,7 +85,8 @@ public final class TopicCreator {
         return parts.catalog.get().topicOnEach(context.config().shards(), topic);
     }
 
-    /// Where topics are made in the shard's own log: makes this one, or returns why the replicas cannot hold it.
+    /// Creates the topic in this shard's log, or returns the reason why the replicas cannot hold it. Valid only on
+    /// the first shard.
     public Optional<String> makeHere(TopicConfig topic) {
         var records = EditPlanner.autoCreate(context.config(), parts.machine.state(), parts.level, List.of(topic));
         var admission = parts.machine.admission();
@@ -92,7 +95,8 @@ public final class TopicCreator {
         return Optional.empty();
     }
 
-    /// Runs `then` once the topic can be used, or ends the exchange. `bytes` is what waits with it.
+    /// Requests the topic's creation and runs `then` once it can be used; on failure, ends the exchange. `bytes` is
+    /// the memory that the request holds while it waits.
     public void make(TopicConfig topic, long bytes, Exchange exchange, Runnable then) {
         if (!parts.parked.take(bytes)) {
             exchange.abandon(parts.parked.rejection());
@@ -153,7 +157,7 @@ public final class TopicCreator {
         exchange.reject(code, "topic " + topic + " could not be created: " + answer.remark());
     }
 
-    /// To a sender these would mean that its message is stored.
+    /// Returns true for the error codes that a producer would interpret as "message stored".
     private static boolean saysStored(int code) {
         return code == ResponseCode.FLUSH_DISK_TIMEOUT
                 || code == ResponseCode.SLAVE_NOT_AVAILABLE

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 
 /// Handles queries for the offset ranges of a topic's queues in this shard (202). Owned by the shard's lane.
 public final class TopicStatistics implements Feature {
-    /// So many index entries are read for an estimate of a topic's size.
+    /// The number of index entries that are sampled to estimate a topic's size.
     private static final int SAMPLES = 64;
 
     private final String brokerName;
@@ -69,8 +69,8 @@ public final class TopicStatistics implements Feature {
         exchange.answer(Response.ok(wantsBytes ? estimate(ranges) : Fields.NONE, body));
     }
 
-    /// The number of messages times the average size of some that are spread evenly over all queues. No field if none
-    /// of those can be read.
+    /// Estimates the topic's size as its message count times the average size of samples spread evenly over all
+    /// queues. Returns no field if no sample can be read.
     private Fields estimate(Map<MessageQueue, TopicStats.QueueRange> ranges) {
         long count = ranges.values().stream()
                 .mapToLong(range -> range.maxOffset() - range.minOffset())

@@ -27,12 +27,13 @@ import java.util.Map;
 
 /// Handles producers' decisions on their half messages (RocketMQ: `EndTransactionProcessor`).
 ///
-/// Owned by the shard's lane. The first decision wins and later ones change nothing, so a decision that is not yet safe
-/// when this node loses leadership is forwarded to the next leader. Producers send decisions one-way: one that is
-/// rejected, or lost in a crash, is resolved by the next check. Checks are limited in number, so a decision waits
-/// instead of being rejected while too many appends are unacknowledged.
+/// Owned by the shard's lane. The first decision wins and later ones change nothing, so a decision that is not yet
+/// below the safe end when this node loses leadership is forwarded to the next leader. Producers send decisions
+/// one-way: one that is rejected, or lost in a crash, is resolved by the next check. Checks are limited in number, so a
+/// decision waits instead of being rejected while too many appends are unacknowledged.
 final class EndTransactionHandler implements Feature {
-    /// Decisions that wait for the index or for room at most; one more is left to the next check.
+    /// The maximum number of decisions that wait for indexing or for append capacity. Further ones are rejected,
+    /// and resolved by the next transaction check.
     static final Tunable MAX_WAITING = new Tunable("EndTransactionHandler.MAX_WAITING", 10_000, 1);
 
     private static final Tunable STEP = new Tunable("EndTransactionHandler.STEP", 50, 1);
@@ -45,9 +46,9 @@ final class EndTransactionHandler implements Feature {
     private final TransactionLog decisions;
     private final ShardLeadership leadership;
     private final int maxWaiting;
-    /// In the order they came.
+    /// The waiting decisions, in arrival order.
     private final ArrayDeque<Decision> waiting = new ArrayDeque<>();
-    /// How many of them there are for each half message, by its position.
+    /// The number of waiting decisions for each half message, keyed by its position.
     private final Map<Long, Integer> waitingCounts = new HashMap<>();
     private boolean isPosted;
     private boolean isBusy;
@@ -78,12 +79,14 @@ final class EndTransactionHandler implements Feature {
         while (!waiting.isEmpty() && !leadership.isHere()) takeFirst().exchange.askAgain();
     }
 
-    /// True while decisions wait until fewer appends are unacknowledged. The answers to further checks would pile up.
+    /// Returns true while decisions are waiting because too many appends are unacknowledged. Further transaction
+    /// checks would only add to them.
     boolean isOverloaded() {
         return isBusy && !waiting.isEmpty();
     }
 
-    /// True if a decision on this half message has arrived and is not in the log yet. It must not be given up then.
+    /// Returns true if a decision on this half message has arrived but is not in the log yet. Such a transaction
+    /// must not be given up.
     boolean hasWaitingDecision(long halfPosition) {
         return waitingCounts.containsKey(halfPosition);
     }
@@ -104,7 +107,7 @@ final class EndTransactionHandler implements Feature {
                 || request.outcome() == MessageSysFlag.TRANSACTION_ROLLBACK;
         long position = MessageWriter.position(request.physicalOffset());
         if (!isDecided) {
-            exchange.answer(Response.ok()); // The producer does not know yet: it will be asked.
+            exchange.answer(Response.ok()); // The outcome is still unknown; a later check asks again.
         } else if (!leadership.isHere()) {
             exchange.answer(leadership.notLeader());
         } else if (parts.writer().physicalOffset(position) != request.physicalOffset()
@@ -134,7 +137,8 @@ final class EndTransactionHandler implements Feature {
         });
     }
 
-    /// The producer may decide before the index has the half message.
+    /// Applies a bounded number of waiting decisions. A decision that arrives before its half message is indexed
+    /// keeps waiting.
     private void decideSome() {
         isBusy = false;
         for (int i = 0; i < context.tuned(STEP) && isNextReady(); i++) {
@@ -157,7 +161,7 @@ final class EndTransactionHandler implements Feature {
             return;
         }
         switch (parts.finder().find(decision.request, decision.exchange.request())) {
-            // One that is damaged may be repaired: the producer will be asked.
+            // A corrupt half message may be repaired; a later check then asks the producer again.
             case Found.Rejected(var answer) -> reject(decision.exchange, answer);
             case Found.Message(var bytes) -> {
                 var half = MessageCodec.decode(bytes, 0);
@@ -178,7 +182,8 @@ final class EndTransactionHandler implements Feature {
         else decision.exchange.answer(full);
     }
 
-    /// Only an elected successor is sure to have the same half message at that position.
+    /// Completes a decision once its append has an outcome. If the outcome is unknown, the decision is rerouted
+    /// only in modes with elections, where the next leader is sure to have the same half message at that position.
     private void stored(Exchange exchange, AppendOutcome outcome) {
         if (outcome == AppendOutcome.UNKNOWN && context.config().electsLeaders()) exchange.askAgain();
         else

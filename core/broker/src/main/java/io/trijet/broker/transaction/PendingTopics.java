@@ -17,7 +17,7 @@ import java.util.Iterator;
 final class PendingTopics implements Feature {
     private static final Tunable STEP = new Tunable("PendingTopics.STEP", 20, 1);
     private static final Tunable STEP_BYTES = new Tunable("PendingTopics.STEP_BYTES", 256 << 10, 1);
-    /// Before half messages that could not be read are tried again.
+    /// The backoff before retrying half messages that could not be read.
     private static final int PAUSE_SECONDS = 10;
 
     private final ShardContext context;

@@ -66,7 +66,8 @@ record TransactionAdministration(
         }
     }
 
-    /// False if there may be a decision that the operator has not seen.
+    /// Returns true if the operator may still decide the transaction, and false if it may have a decision that the
+    /// operator has not seen.
     private boolean isOpen(DecideTransaction request) {
         if (request.verdictEnd() != parts.writer().nextOffset(HalfMessages.VERDICTS)) return false;
         return switch (request.stage()) {

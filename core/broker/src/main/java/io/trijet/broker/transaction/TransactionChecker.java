@@ -25,20 +25,21 @@ import java.util.Optional;
 /// `TransactionalMessageServiceImpl.check`).
 ///
 /// Owned by the shard's lane. Runs only on the leader, once a second, in small steps. The number of checks is in the
-/// log, so the next leader continues the count. For a limited time, a check does not count if no producer is connected
-/// that is known to answer it. Checks go on beyond their number until this leader has asked every producer.
+/// log, so the next leader continues the count. For a limited time, a check does not count if no connected producer is
+/// known to respond to checks. Checks continue beyond the maximum until this leader has asked every producer.
 final class TransactionChecker implements Feature {
     private static final Tunable STEP_LOOKED_AT = new Tunable("TransactionChecker.STEP_LOOKED_AT", 1000, 1);
     private static final Tunable STEP_READ = new Tunable("TransactionChecker.STEP_READ", 20, 1);
     private static final Tunable STEP_READ_BYTES = new Tunable("TransactionChecker.STEP_READ_BYTES", 256 << 10, 1);
-    /// What producers are asked within one second at most.
+    /// The maximum number of half messages that are read and checked per second.
     private static final Tunable ROUND_READ = new Tunable("TransactionChecker.ROUND_READ", 1000, 16);
 
     private static final Tunable ROUND_READ_BYTES =
             new Tunable("TransactionChecker.ROUND_READ_BYTES", 16 << 20, 65_536);
 
-    /// A check that is due. `transaction` has the turns as they are after it. There is no `call` without a producer, or
-    /// for a damaged half message: that check is counted, too, because the message may never be repaired.
+    /// A transaction check that is due. `transaction` holds the producer rotation after this check. `call` is empty
+    /// if there is no producer or the half message is corrupt; in the latter case the check still counts, because
+    /// the message may never be repaired.
     private record Check(
             PendingTransaction transaction, boolean isCounted, Optional<PushToClient> call, boolean isRepeated) {}
 
@@ -90,7 +91,8 @@ final class TransactionChecker implements Feature {
         if (left.hasNext()) context.lane().yieldThen(this::lookOn);
     }
 
-    /// False if there is no room to count the checks: nobody is asked then.
+    /// Checks the next batch of due transactions. Returns false, and sends no checks, if there is no room to log
+    /// their count.
     private boolean lookAtSome() {
         long now = context.clock().nanos();
         long endCount = (long) readCount + context.tuned(STEP_READ);
@@ -118,13 +120,13 @@ final class TransactionChecker implements Feature {
         var check = half.isPresent() ? nextCheck(transaction, half.get()) : unheardCheck(transaction, true);
         if (check.isPresent()) return check;
 
-        // If it stayed due, it would be read in every round, in place of later transactions.
+        // Reschedule the transaction: if it stayed due, it would be read in every round and starve later ones.
         if (!knowsAllProducers) pending.asked(transaction);
         else decisions.giveUp(transaction, half);
         return Optional.empty();
     }
 
-    /// Empty if the transaction has had all its checks.
+    /// Returns the transaction's next check, or empty if it has used up all its checks.
     private Optional<Check> nextCheck(PendingTransaction transaction, StoredMessage half) {
         var candidates = producers.candidates(half);
         var numbers = candidates.ids().navigableKeySet();
@@ -143,8 +145,9 @@ final class TransactionChecker implements Feature {
                 new Check(asked, isCounted, Optional.of(call), turn.get().isRepeated()));
     }
 
-    /// A version 5 sender gets the odd checks, because the other producers of its topic may have no checker. They get
-    /// the rest, in case the sender is stuck. It also gets those that do not count, whose number stays.
+    /// Returns true if the next check goes to the version 5 client that sent the message. The sender gets the
+    /// odd-numbered checks, because the other producers of its topic may have no checker; they get the rest, in
+    /// case it is stuck. The sender also gets uncounted checks, which do not advance the number.
     private static boolean isSendersTurn(PendingTransaction transaction, ProducerRoster.Candidates candidates) {
         return transaction.checks() % 2 == 0 || !candidates.isAnswerable();
     }

@@ -30,11 +30,11 @@ record TransactionLists(ShardContext context, Transactions.Parts parts, Transact
     private static final Tunable PAGE = new Tunable("TransactionLists.PAGE", 64, 1);
     private static final int PAGE_BYTES = 256 << 10;
 
-    /// What a list has at an index.
+    /// The result of looking up a list entry by its index.
     sealed interface Lookup {
         record Present(StoredMessage message) implements Lookup {}
 
-        /// It has been decided, or has expired.
+        /// The transaction has been decided, or has expired.
         record Absent() implements Lookup {}
 
         record Corrupt() implements Lookup {}

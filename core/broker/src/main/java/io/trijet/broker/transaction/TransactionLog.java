@@ -39,7 +39,7 @@ final class TransactionLog {
     private final Clock clock;
     private final Meter meter;
     private final WireHost host;
-    /// Decisions below are those of earlier terms.
+    /// The log's end at the start of this term. Decisions below it belong to earlier terms.
     private long knownFrom = Long.MAX_VALUE;
 
     TransactionLog(ShardContext context, Transactions.Parts parts) {
@@ -51,30 +51,32 @@ final class TransactionLog {
         host = WireHost.of(context.storeHost());
     }
 
-    /// A term began: what the log has by now may decide half messages, too.
+    /// Called when a term starts. The records already in the log may decide half messages, and must be indexed
+    /// before new decisions.
     void begin() {
         knownFrom = parts.log().end();
         pending.forgetUnsafe();
     }
 
-    /// Whether this node leads and knows every decision of earlier terms.
+    /// Returns true if this node is the leader and knows every decision of earlier terms.
     boolean isReady() {
         return parts.leadership().isHere() && pending.position() >= knownFrom;
     }
 
-    /// False once the shard is closed: nothing may be read then.
+    /// Returns false once the shard is closed, after which nothing may be read.
     boolean isOpen() {
         return parts.log().isOpen();
     }
 
-    /// Empty if its bytes are damaged: they may be repaired.
+    /// Reads a transaction's half message. Returns empty if it is corrupt; it may be repaired later.
     Optional<StoredMessage> read(PendingTransaction transaction) {
         return parts.finder()
                 .bytesAt(transaction.record(), transaction.position())
                 .map(bytes -> MessageCodec.decode(bytes, 0));
     }
 
-    /// Stores the real message, which is delivered once it is safe. Says why not if there is no room.
+    /// Commits a transaction by appending the real message, which is delivered once it is below the safe end.
+    /// Returns an error response if there is no room, and otherwise null.
     @Nullable
     Response commit(StoredMessage half, AppendListener waiter) {
         var topic = parts.topics().find(HalfMessages.realTopic(half));
@@ -82,7 +84,8 @@ final class TransactionLog {
         int bytes = (int) writer.payloadBytes(List.of(draft));
         var full = writer.rejection(bytes);
         if (full != null) return full;
-        // No consumer can read it, unless the topic is created again. The count may take the last room.
+        // No consumer can read the message unless its topic is recreated. The drop record may use up the remaining
+        // append capacity.
         if (topic == null) parts.state().drop(Drop.of(Drop.ANY, draft.topic(), DropReason.DELETION, 1));
         writer.append(new QueueKey(draft.topic(), draft.queueId()), List.of(draft), bytes, waiter);
         pending.decided(MessageWriter.position(half.physicalOffset()));
@@ -102,8 +105,9 @@ final class TransactionLog {
         return HalfMessages.rolledBack(halfPhysicalOffset, clock.wallMillis(), host);
     }
 
-    /// Nobody knew the outcome: the message goes to where operators find it, unless it is damaged. Without
-    /// room it stays pending.
+    /// Gives up a transaction that no producer has decided. Its message is moved to the queue of given-up
+    /// transactions for operators, or discarded if it is corrupt. If there is no room, the transaction stays
+    /// pending.
     void giveUp(PendingTransaction transaction, Optional<StoredMessage> half) {
         long physicalOffset = writer.physicalOffset(transaction.position());
         var draft = half.map(message -> HalfMessages.undecided(message, transaction.checks()))
@@ -120,7 +124,7 @@ final class TransactionLog {
         meter.add(BrokerMetric.TRANSACTIONS_UNDECIDED, 1);
     }
 
-    /// Stores an operator's decision. Says why not if there is no room.
+    /// Appends an operator's decision. Returns an error response if there is no room, and otherwise null.
     @Nullable
     Response addVerdict(MessageDraft verdict, AppendListener waiter) {
         var full = decide(verdict.preparedTransactionOffset(), verdict, waiter);
@@ -129,7 +133,7 @@ final class TransactionLog {
         return full;
     }
 
-    /// Counts that producers were asked about these. False if there is no room.
+    /// Logs one more check for each of the transactions. Returns false if there is no room.
     boolean countChecks(List<PendingTransaction> asked) {
         var positions = asked.stream().mapToLong(PendingTransaction::position).toArray();
         var record = HalfMessages.checks(positions, clock.wallMillis(), host);
