@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/// Passes tasks to one event loop, in order. Any thread.
+/// Passes tasks to one event loop, in order. Thread-safe.
 ///
-/// A task from another of the node's loops leaves at the end of that loop's pass, as bytes for a socket do. So no
-/// receiver acts on a pass that is half done, just as with one loop and in the simulator, and it is woken once per
-/// pass.
+/// A task from another of the node's loops is submitted at the end of that loop's pass, like a socket write. The
+/// receiver therefore never acts on a half-finished pass, just as with one loop and in the simulator, and is woken once
+/// per pass.
 final class LoopInbox implements Executor {
     private final SingleThreadEventLoop loop;
     private final Map<SingleThreadEventLoop, EventLoopPass> passes;
 
-    /// `passes` has all loops of the node, and no longer changes.
+    /// Creates the inbox of `loop`. `passes` must contain all of the node's loops, and must not change afterwards.
     LoopInbox(SingleThreadEventLoop loop, Map<SingleThreadEventLoop, EventLoopPass> passes) {
         this.loop = loop;
         this.passes = passes;
@@ -37,7 +37,7 @@ final class LoopInbox implements Executor {
         try {
             loop.execute(task);
         } catch (RejectedExecutionException e) {
-            // When the node stops, its loops end one after the other.
+            // This is expected during shutdown, when the loops terminate one after another.
             if (!loop.isShuttingDown()) throw e;
         }
     }

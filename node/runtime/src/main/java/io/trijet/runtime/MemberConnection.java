@@ -24,29 +24,29 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the network's loop. Until the handshake completes it accepts only short messages, for a short time, and
 /// delivers nothing. Any error closes it; the side that dialled then reconnects.
 final class MemberConnection extends ByteToMessageDecoder {
-    /// Callbacks to the network, on the loop.
+    /// The callbacks through which a connection notifies the network, all called on the network's loop.
     interface Owner {
         void established(MemberConnection connection, NodeId peer);
 
         void received(MemberConnection connection, NodeId peer, Received message);
 
-        /// Called once. `peer` is null if it never authenticated.
+        /// Called once when the connection has closed. `peer` is null if the peer never authenticated.
         void closed(MemberConnection connection, @Nullable NodeId peer);
 
-        /// The connection is about to be closed because of invalid data; `proven` is the peer if it had
-        /// authenticated.
+        /// Called before the connection is closed because of invalid data or a failed handshake. `proven` is true
+        /// if the peer had authenticated.
         void rejected(MemberConnection connection, boolean proven, String why);
 
-        /// The connection is about to be closed because nothing arrived for too long.
+        /// Called before the connection is closed because nothing was received within the timeout.
         void silent(MemberConnection connection);
     }
 
-    /// How many times longer a silent member is kept where the kernel detects dead machines: such a member
-    /// usually lacks a processor. Longer than an election waits for a silent leader.
+    /// The multiplier of the silence timeout with epoll. There the kernel detects dead machines, so a silent member
+    /// is usually just starved of CPU. The result is longer than the election timeout.
     private static final int STARVATION_FACTOR = 3;
 
     private static final int MIN_READ_BYTES = 1 << 11;
-    /// A whole append usually fits, and is then not copied to join its parts.
+    /// The maximum size of one socket read. A whole append usually fits, which avoids copying to reassemble it.
     private static final int MAX_READ_BYTES = 1 << 19;
 
     private static final int READS_PER_PASS = 8;
@@ -58,13 +58,14 @@ final class MemberConnection extends ByteToMessageDecoder {
     private final MemberSilence silence;
     private final MemberMemory memory;
     private final BufferGauge unread;
-    /// The next four are null until the channel is active, or the handshake is done.
+    /// The channel's context. Like `outbox` and `deadline`, it is null until the channel is active; `streams` is
+    /// null until the handshake completes.
     private @Nullable ChannelHandlerContext context;
     private @Nullable SocketWriter outbox;
     private @Nullable Future<?> deadline;
     private @Nullable Streams streams;
 
-    /// State that exists once the peer is known.
+    /// The authenticated peer and the checksum state of both directions.
     private record Streams(NodeId peer, Checksums sending, Checksums receiving) {}
 
     MemberConnection(HandshakeSide side, MemberLimits limits, MemberMemory memory, EventLoops loops, Owner owner) {
@@ -123,7 +124,7 @@ final class MemberConnection extends ByteToMessageDecoder {
             var frame = in.skipBytes(MemberFrame.LENGTH_BYTES).readSlice(length);
             if (ctx.channel().isActive()) handle(ctx, frame);
         } else if (streams != null) {
-            // A proven member sends what it announces: the buffer grows once, not with each part that arrives.
+            // The length from an authenticated member is trusted, so grow the buffer once, not with each read.
             in.ensureWritable(MemberFrame.LENGTH_BYTES + length - in.readableBytes());
         }
     }
@@ -167,7 +168,7 @@ final class MemberConnection extends ByteToMessageDecoder {
         var _ = ctx.writeAndFlush(buffer.writeInt(message.length).writeBytes(message));
     }
 
-    /// Adds a message to be sent at the end of the pass. False if it was dropped.
+    /// Queues a message to be sent at the end of the pass. Returns false if the message was dropped.
     boolean send(byte[] channel, MemorySegment head, MemorySegment body) {
         var known = streams;
         var box = outbox;
@@ -184,7 +185,7 @@ final class MemberConnection extends ByteToMessageDecoder {
         return box == null ? 0 : box.queuedBytes();
     }
 
-    /// Whether one end is no member and only asks to become one.
+    /// Returns whether one end is a non-member that requests to join.
     boolean isVisit() {
         return side.isVisit();
     }
@@ -193,7 +194,7 @@ final class MemberConnection extends ByteToMessageDecoder {
         return context == null ? "unknown" : context.channel().remoteAddress();
     }
 
-    /// Closes it after everything that was sent.
+    /// Flushes the queued messages and closes the connection.
     void end() {
         var box = outbox;
         if (box != null && !box.isClosed()) box.writeAll();

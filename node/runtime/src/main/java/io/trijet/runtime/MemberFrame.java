@@ -24,7 +24,7 @@ final class MemberFrame {
 
     private MemberFrame() {}
 
-    /// Encoded size of a message of this size.
+    /// Returns the frame size for a message of `messageBytes` on the given channel.
     static long size(byte[] channel, long messageBytes) {
         return LENGTH_BYTES + CHECKSUM_BYTES + 1 + channel.length + messageBytes;
     }
@@ -59,7 +59,7 @@ final class MemberFrame {
         return new Received(channel, MemorySegment.ofBuffer(frame.nioBuffer(message, frame.writerIndex() - message)));
     }
 
-    /// A message and its channel; the bytes are valid as long as the frame's.
+    /// A received message and its channel. The bytes are valid only as long as the frame's buffer is.
     record Received(String channel, MemorySegment message) {}
 
     /// Thrown if the stream is damaged: the connection cannot continue.

@@ -15,13 +15,14 @@ final class MemberLink {
     final NodeId peer;
     final Address address;
 
-    /// Of the messages that other threads have sent, and that the network's loop has not taken yet.
+    /// The total size of the messages that other threads have submitted and the network's loop has not yet
+    /// processed.
     final AtomicLong handedOverBytes = new AtomicLong();
 
     private final MemberLimits limits;
     private Duration pause;
     private boolean wasTls;
-    /// Null while there is none.
+    /// The current connection; null while disconnected.
     volatile @Nullable MemberConnection connection;
 
     MemberLink(NodeId peer, Address address, MemberLimits limits) {
@@ -31,8 +32,8 @@ final class MemberLink {
         this.pause = limits.firstPause();
     }
 
-    /// Whether the next connection is to use TLS. Where both ways are allowed they alternate, TLS first, until
-    /// one of them reaches the peer.
+    /// Decides whether the next connection attempt uses TLS. In permissive mode, attempts alternate between TLS and
+    /// plaintext, starting with TLS, until one succeeds.
     boolean usesTls(TlsMode mode) {
         if (mode != TlsMode.PERMISSIVE) return mode == TlsMode.ENFORCING;
         wasTls = !wasTls;
@@ -44,7 +45,8 @@ final class MemberLink {
         pause = limits.firstPause();
     }
 
-    /// Delay before the next attempt, longer each time; `chance` in [0, 1) spreads the members' attempts.
+    /// Returns the delay before the next connection attempt, with exponential backoff. `chance` is a random number
+    /// in `[0, 1)` that adds jitter.
     Duration nextPause(double chance) {
         var now = pause;
         var doubled = pause.multipliedBy(2);

@@ -5,15 +5,16 @@ import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 
-/// The memory of the member network, over all members and lanes. Thread-safe.
+/// Accounts for the memory of the member network, across all members and lanes. Thread-safe.
 ///
-/// Socket buffers count in the share `MEMBERS`. Copies on their way between event loops are on the heap: they count in
-/// `REQUESTS`, so that clients give way, but have their own bound, so that clients cannot stop replication. A message
-/// that does not fit is dropped, like one above the limits of its link or lane.
+/// Socket buffers count in the share `MEMBERS`. Messages copied between event loops are on the heap. They count in
+/// `REQUESTS`, which leaves less for clients, but have their own bound, so that clients cannot stop replication. A
+/// message that does not fit is dropped, like one above the limits of its link or lane.
 final class MemberMemory {
-    /// Heartbeats, votes and acknowledgements are smaller, and are never dropped for the budget.
+    /// The size up to which a message is never dropped for lack of memory. It covers heartbeats, votes and
+    /// acknowledgements.
     private static final int SMALL_BYTES = 1 << 10;
-    /// A link may always queue this much, so that slow members do not stop the others.
+    /// The number of bytes that a link may always queue, so that slow members do not block the others.
     private static final int FAIR_BYTES = 1 << 20;
     private static final int HEAP_PER_COPIED_BYTE = 8;
 
@@ -31,7 +32,7 @@ final class MemberMemory {
         return bytes <= SMALL_BYTES || queuedBytes < FAIR_BYTES || buffers.hasRoom(bytes);
     }
 
-    /// The socket buffers grew, or shrank (negative).
+    /// Records a change in the size of the socket buffers; negative if they shrank.
     void addBuffers(long bytes) {
         if (bytes != 0) buffers.reserve(bytes);
     }
@@ -40,7 +41,7 @@ final class MemberMemory {
         return bytes <= SMALL_BYTES || copies.heldBytes() < maxCopiedBytes;
     }
 
-    /// The copies grew, or shrank (negative).
+    /// Records a change in the total size of the messages copied between loops; negative on release.
     void addCopies(long bytes) {
         copies.reserve(bytes);
     }

@@ -39,17 +39,17 @@ final class MemberSilence {
     void begin(ChannelHandlerContext context) {
         sendKeepAlive.run();
         long nanos = limit.toNanos() / KEEP_ALIVES;
-        // A delay and not a rate: after a pause of this process one message is late, and the received bytes
-        // are read next.
+        // Use a fixed delay, not a fixed rate: after a process pause only one late check runs before pending input
+        // is read.
         keepAlives = context.executor().scheduleWithFixedDelay(this::keepAlive, nanos, nanos, TimeUnit.NANOSECONDS);
     }
 
-    /// Some bytes arrived.
+    /// Called whenever bytes are received from the peer.
     void heard() {
         hasHeard = true;
     }
 
-    /// The other end sends keep-alives.
+    /// Called when a keep-alive is received, which shows that the peer supports them. Enables the timeout.
     void expect() {
         isExpected = true;
     }

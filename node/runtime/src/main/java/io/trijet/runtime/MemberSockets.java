@@ -14,7 +14,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
-/// Opens the TCP sockets between members, on the network's event loop. `begin` gets each new one.
+/// Opens the TCP sockets between members, on the network's event loop. The `begin` callback initializes each new
+/// channel.
 record MemberSockets(EventLoops loops, SingleThreadEventLoop loop, MemberLimits limits) {
     private static final int CONNECT_MILLIS = 1_000;
 

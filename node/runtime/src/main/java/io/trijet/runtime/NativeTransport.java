@@ -14,13 +14,14 @@ import org.slf4j.LoggerFactory;
 /// directory, but hardened machines mount that without execute permission; then the data directory is used.
 public final class NativeTransport {
     private static final Logger LOG = LoggerFactory.getLogger(NativeTransport.class);
-    /// Read by Netty when its first native library is loaded.
+    /// The system property for the directory into which Netty extracts native libraries. Netty reads it when it
+    /// loads the first one.
     private static final String DIRECTORY = "io.netty.native.workdir";
 
     private NativeTransport() {}
 
-    /// Must be called before any Netty class is used. Logs the reason if the node has to do without the
-    /// library.
+    /// Selects the directory, and logs a warning if the native library is unavailable. Must be called before any
+    /// Netty class is used.
     public static void prepare(Path data) {
         var temporary = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
         if (System.getProperty(DIRECTORY) == null)
@@ -32,13 +33,14 @@ public final class NativeTransport {
                     temporary);
     }
 
-    /// The first usable directory; empty if that is the temporary directory, or if there is none.
+    /// Returns the data directory if it permits execution and the temporary directory does not; otherwise empty.
     static Optional<Path> directory(Path temporary, Path data) {
         if (mayExecute(temporary) || !mayExecute(data)) return Optional.empty();
         return Optional.of(data.toAbsolutePath());
     }
 
-    /// On a file system mounted with `noexec` the kernel denies execution, whatever the file's permissions.
+    /// Tests whether a file in the directory can be executed. On a `noexec` mount the kernel denies execution
+    /// regardless of the file's permissions.
     private static boolean mayExecute(Path directory) {
         try {
             var executable = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));

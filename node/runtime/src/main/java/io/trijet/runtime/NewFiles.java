@@ -29,35 +29,35 @@ public final class NewFiles {
 
     private static final Integer ROOT = 0;
 
-    /// Numbers, because a user need not have a name.
+    /// A file's user and group as numeric ids, because a user need not have a name.
     private record Owner(Object user, Object group) {
         static Owner of(Path file) throws IOException {
             return new Owner(Files.getAttribute(file, "unix:uid"), Files.getAttribute(file, "unix:gid"));
         }
     }
 
-    /// Empty if files belong to the right user by themselves.
+    /// The owner to assign to new files; empty if their ownership needs no change.
     private final Optional<Owner> heir;
 
     private NewFiles(Optional<Owner> heir) {
         this.heir = heir;
     }
 
-    /// For the files of a directory that exists.
+    /// Returns the ownership policy for files created in an existing directory.
     public static NewFiles in(Path directory) throws IOException {
         if (!"root".equals(System.getProperty("user.name"))) return new NewFiles(Optional.empty());
         return new NewFiles(
                 Optional.of(Owner.of(directory)).filter(owner -> !owner.user().equals(ROOT)));
     }
 
-    /// To be called for each file that was created.
+    /// Assigns a file to the directory's owner if necessary. Must be called for every new file.
     public void give(Path file) throws IOException {
         if (heir.isEmpty()) return;
         Files.setAttribute(file, "unix:gid", heir.get().group());
         Files.setAttribute(file, "unix:uid", heir.get().user());
     }
 
-    /// Creates a directory, and those above it that are missing.
+    /// Creates a directory and any missing parents.
     static void createDirectories(Path directory) throws IOException {
         var parent = directory.getParent();
         if (parent == null || Files.isDirectory(directory)) return;
@@ -66,7 +66,7 @@ public final class NewFiles {
         in(parent).give(directory);
     }
 
-    /// Keeps other users out of a directory that is there. One that belongs to somebody else stays as it is.
+    /// Removes other users' permissions from an existing directory. Does nothing if another user owns it.
     static void close(Path directory) throws IOException {
         var permissions = EnumSet.noneOf(PosixFilePermission.class);
         permissions.addAll(Files.getPosixFilePermissions(directory));
@@ -74,7 +74,7 @@ public final class NewFiles {
         try {
             Files.setPosixFilePermissions(directory, permissions);
         } catch (FileSystemException _) {
-            // Only its owner may.
+            // Only the directory's owner may change its permissions.
         }
     }
 }

@@ -8,7 +8,7 @@ import java.lang.management.ManagementFactory;
 public final class OpenFiles {
     private OpenFiles() {}
 
-    /// The current limit (`ulimit -n`), which can also be changed from outside (`prlimit`).
+    /// Returns the current limit (`ulimit -n`), which `prlimit` can change while the process runs.
     public static long allowed() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 ? system.getMaxFileDescriptorCount()

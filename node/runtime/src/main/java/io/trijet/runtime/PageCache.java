@@ -35,9 +35,8 @@ final class PageCache {
         return linker.downcallHandle(address, FunctionDescriptor.of(ValueLayout.JAVA_INT, arguments));
     }
 
-    /// Frees the cache of `[position, position + window.byteSize())` of a file, as far as it is on the disk.
-    /// `window` is a mapping of these bytes, which must be released too, because the kernel keeps mapped
-    /// pages.
+    /// Evicts the clean pages of a file's range `[position, position + window.byteSize())` from the cache. `window`
+    /// is a mapping of that range, whose pages must be released too, because the kernel keeps mapped pages.
     static void drop(Path file, long position, MemorySegment window) {
         OF_LINUX.ifPresent(cache -> {
             try {
@@ -48,8 +47,8 @@ final class PageCache {
         });
     }
 
-    /// Java does not expose a channel's descriptor, so the file is opened once more; the advice holds for all
-    /// descriptors.
+    /// Calls `madvise` and `posix_fadvise`. Opens the file again, because Java does not expose a channel's
+    /// descriptor; the advice applies to all descriptors.
     private void dropNow(Path file, long position, MemorySegment window) throws Throwable {
         int _ = (int) madvise.invokeExact(window, window.byteSize(), MADV_DONTNEED);
         try (var arena = Arena.ofConfined()) {

@@ -34,9 +34,9 @@ public final class SecretFile {
         return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
 
-    /// Which other users can read a file with these permissions. Empty if even a file created for its owner
-    /// only, with the permissions `ownersOnly`, is shown as readable by others: such a file system (Windows
-    /// drives under WSL) does not store permissions.
+    /// Returns a permission that lets other users read or write the file, if there is one. `ownersOnly` supplies
+    /// the permissions reported for a test file created with mode 600. If even that file appears accessible, the
+    /// file system does not store permissions (Windows drives under WSL), and the result is empty.
     static Optional<PosixFilePermission> openFor(
             Set<PosixFilePermission> permissions, Supplier<Set<PosixFilePermission>> ownersOnly) {
         return permissions.stream()
@@ -45,7 +45,8 @@ public final class SecretFile {
                 .filter(_ -> ownersOnly.get().stream().noneMatch(FOR_OTHERS::contains));
     }
 
-    /// Empty if no file can be created: then the permissions are trusted.
+    /// Creates a temporary file with mode 600 next to the given file, and returns its reported permissions. Returns
+    /// an empty set if that fails, in which case the file system's permissions are trusted.
     private static Set<PosixFilePermission> ownersOnly(Path beside) {
         var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         try {

@@ -24,10 +24,11 @@ import org.slf4j.LoggerFactory;
 /// before adding.
 public final class SocketWriter {
 
-    /// A full buffer is passed to the channel, and a new one begun.
+    /// The buffer size at which the collected bytes are passed to the channel and a new buffer is started.
     static final int CHUNK = 64 * 1024;
 
-    /// From this size on an extra buffer in the system call is cheaper than a copy.
+    /// The minimum size of a body that is sent without copying. From this size on, an extra buffer in the system
+    /// call is cheaper than a copy.
     static final int BORROW_FROM = 8 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(SocketWriter.class);
@@ -37,7 +38,7 @@ public final class SocketWriter {
     private final EventLoopPass passEnd;
     private final Executor inbox;
     private final AtomicLong queued = new AtomicLong();
-    /// Null while nothing is collected.
+    /// The buffer that collects outgoing bytes; null while there are none.
     private @Nullable ByteBuf gathering;
 
     private boolean writeAsked;
@@ -45,7 +46,7 @@ public final class SocketWriter {
     private long borrowed;
 
     private LongPredicate memory = _ -> true;
-    /// Of the borrowed bytes, those that TLS has copied.
+    /// The number of borrowed bytes that TLS has copied for encryption.
     private long encryptedBytes;
     private int gatheringBytes;
     private boolean isDropping;
@@ -56,8 +57,8 @@ public final class SocketWriter {
         this.passEnd = passEnd;
     }
 
-    /// Reports each change of the writer's memory. Once `account` returns false, the connection is about to be closed,
-    /// and nothing more is sent.
+    /// Sets the callback that receives each change in the writer's memory use. Once `account` returns false, the
+    /// connection is about to be closed, and nothing more is sent.
     public void countIn(LongPredicate account) {
         memory = account;
     }
@@ -66,22 +67,22 @@ public final class SocketWriter {
         if (!memory.test(bytes)) isDropping = true;
     }
 
-    /// Bytes that were added and have not reached the socket. Any thread.
+    /// Returns the number of bytes that were added but not yet written to the socket. Thread-safe.
     public long queuedBytes() {
         return queued.get();
     }
 
-    /// Of the queued bytes, those that were copied and so take memory. On the loop.
+    /// Returns the number of queued bytes that were copied and so use memory. Must be called on the channel's loop.
     public long copiedBytes() {
         return queued.get() - borrowed;
     }
 
-    /// Bytes that reached the socket. On the loop.
+    /// Returns the number of bytes written to the socket. Must be called on the channel's loop.
     public long sentBytes() {
         return sent;
     }
 
-    /// Adds a copy of `bytes`, in pieces: one large buffer could take twice its size from the pool.
+    /// Queues a copy of `bytes` in chunks, because one large buffer could take twice its size from the pool.
     public void add(MemorySegment bytes) {
         if (isClosed()) return;
         for (long at = 0; at < bytes.byteSize(); at += CHUNK) {
@@ -90,7 +91,8 @@ public final class SocketWriter {
         }
     }
 
-    /// Runs `task` on the channel's loop. If it fails, a frame may be incomplete, so the channel is closed. Any thread.
+    /// Runs `task` on the channel's loop. If the task fails, a frame may be incomplete, so the channel is closed.
+    /// Thread-safe.
     public void onLoop(Runnable task) {
         inbox.execute(() -> {
             try {
@@ -106,13 +108,14 @@ public final class SocketWriter {
         var _ = channel.close();
     }
 
-    /// True if `addBorrowed` keeps `body` until it is sent. A part on the heap would stay there as long, uncounted.
+    /// Returns whether `addBorrowed` holds on to `body` until it is sent, which requires all parts to be off-heap.
+    /// A heap part would be retained without being counted.
     public static boolean borrows(List<MemorySegment> body) {
         for (var part : body) if (!part.isNative()) return false;
         return true;
     }
 
-    /// Sends the parts of `body`, which stay valid until `whenDone` runs, after the collected bytes.
+    /// Queues the parts of `body` after the collected bytes. The parts must stay valid until `whenDone` runs.
     public void addBorrowed(List<MemorySegment> body, Runnable whenDone) {
         if (!borrows(body)) {
             body.forEach(this::add);
@@ -155,7 +158,7 @@ public final class SocketWriter {
         encryptedBytes = bytes;
     }
 
-    /// A buffer into which the caller must write exactly `bytes` bytes at once.
+    /// Reserves space, and returns a buffer into which the caller must immediately write exactly `bytes` bytes.
     ByteBuf room(int bytes) {
         if (gathering != null && gathering.readableBytes() + bytes > CHUNK) handOver();
         if (gathering == null) gathering = channel.alloc().ioBuffer(Math.max(FIRST_SIZE, bytes));

@@ -52,7 +52,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     private final Meter meter;
     private final RejectionLog rejections;
     private final SecureRandom random = new SecureRandom();
-    /// Changed on the loop.
+    /// The link to each other member. Modified only on the network's loop.
     private final Map<NodeId, MemberLink> links = new ConcurrentSkipListMap<>();
     private final ChannelReceivers receivers;
     private final JoinConnections visits;
@@ -104,14 +104,14 @@ public final class TcpNetwork implements Network, AutoCloseable {
         });
     }
 
-    /// While open, any peer that knows the secret may connect under any name: a joining node may be configured with
-    /// nodes that have since left the cluster.
+    /// Sets whether any peer that knows the secret may connect under any name. A joining node needs this, because
+    /// it may be configured with nodes that have since left the cluster.
     public void open(boolean toAll) {
         loop.execute(() -> isOpen = toAll);
     }
 
-    /// Whether this node, which is no member, asks the configured ones to take it in: on connections of their own,
-    /// whose only channel is `JOINING`.
+    /// Opens or closes the connections over which this non-member requests to join the configured members. They
+    /// carry only the `JOINING` channel.
     public void visit(boolean asks) {
         loop.execute(() -> {
             if (asks) visits.begin().forEach(this::resolve);
@@ -126,7 +126,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     @Override
     public void send(NodeId to, String channel, MemorySegment head, MemorySegment body) {
         var link = channel.equals(JOINING) ? visits.find(to) : links.get(to);
-        // Without a link it has left the cluster, or has not come yet.
+        // A node without a link has left the cluster, or has not joined yet.
         if (link == null || isMuted || link.handedOverBytes.get() > limits.outboundBytes()) {
             meter.add(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);
             return;
@@ -152,7 +152,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
         });
     }
 
-    /// While muted, all messages to members are dropped. Any thread.
+    /// Mutes or unmutes the network. While it is muted, all messages to members are dropped. Thread-safe.
     public void mute(boolean wanted) {
         isMuted = wanted;
     }
@@ -183,7 +183,8 @@ public final class TcpNetwork implements Network, AutoCloseable {
         return link == null ? 0 : link.queuedBytes();
     }
 
-    /// A configured address counts, not this one: the machine may have moved since.
+    /// Adds a link to a member unless one exists. A configured address therefore takes precedence over `address`,
+    /// since the machine may have moved.
     @Override
     public void admit(NodeId member, Address address) {
         inbox.execute(() -> {
@@ -210,7 +211,8 @@ public final class TcpNetwork implements Network, AutoCloseable {
         return links.get(link.peer) == link || visits.find(link.peer) == link;
     }
 
-    /// Host names are resolved on another thread: a slow answer must not block the loop.
+    /// Resolves the peer's host name and then connects. Resolves on another thread, so that slow DNS cannot block
+    /// the loop.
     private void resolve(MemberLink link) {
         Thread.ofVirtual().name("resolve-" + link.peer).start(() -> {
             try {
@@ -287,7 +289,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
 
     /// Handles events of one connection, on the loop.
     private final class Owner implements MemberConnection.Owner {
-        /// The link for which it was dialled; null if it was accepted.
+        /// The link for which this node opened the connection; null for an incoming connection.
         private final @Nullable MemberLink dialled;
 
         Owner(@Nullable MemberLink dialled) {
@@ -303,10 +305,10 @@ public final class TcpNetwork implements Network, AutoCloseable {
                 else visits.established(connection, peer);
                 return;
             }
-            // Nobody ever dials one that came so.
+            // A peer that is admitted this way is never dialled, so its address is a placeholder.
             if (isOpen) links.putIfAbsent(peer, new MemberLink(peer, addresses.listen(), limits));
             var link = links.get(peer);
-            if (link == null) connection.close(); // It was dismissed during the handshake.
+            if (link == null) connection.close(); // The member was removed during the handshake.
             else up(link, connection);
         }
 

@@ -21,12 +21,12 @@ final class AddedBrokerNames implements AutoCloseable {
             1, Thread.ofPlatform().name("new-broker-names").daemon().factory());
     private boolean isWaiting;
 
-    /// What the process does for a broker name besides its log.
+    /// The steps that the process performs for a new broker name, other than opening its log.
     interface Host {
-        /// Lets clients connect. After a failure it is asked again.
+        /// Opens the shard's client ports. Called again after a failure.
         void listen(Lacking shard) throws IOException;
 
-        /// The node answers for it now.
+        /// Called once the node serves the shard.
         void served(Lacking shard);
     }
 
@@ -71,7 +71,8 @@ final class AddedBrokerNames implements AutoCloseable {
         }
     }
 
-    /// Waits a moment for a log that is being formatted; the next start formats it again.
+    /// Stops the worker, waiting briefly for a log that is being formatted. If formatting does not finish, the next
+    /// start repeats it.
     @Override
     public void close() {
         worker.shutdown();

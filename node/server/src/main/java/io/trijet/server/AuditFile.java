@@ -19,12 +19,13 @@ import org.slf4j.LoggerFactory;
 /// The audit log, `audit-file`: who changed what, and who was denied. It is rotated daily and at 64 MiB.
 final class AuditFile {
     private static final String CHANGES = "audit";
-    /// Denials also go to the node's log.
+    /// The name of the logger for denied requests, which also writes to the node's log.
     private static final String REJECTIONS = "io.trijet.dispatch.access.AccessLog";
 
     private static final FileSize LARGEST = FileSize.valueOf("64MB");
     private static final int DAYS = 90;
-    /// As in `logback.xml`: one event is one line, whatever strangers' text is in it.
+    /// The line pattern. As in `logback.xml`, it replaces control characters, so that untrusted text cannot split
+    /// an event across lines.
     private static final String LINE =
             "time=%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} " + "%replace(%message){'[\\p{C}\\u2028\\u2029]','?'}%n%nopex";
 
@@ -54,7 +55,7 @@ final class AuditFile {
     private static void replace(Logger logger, RollingFileAppender<ILoggingEvent> appender) {
         logger.detachAppender(appender.getName());
         logger.addAppender(appender);
-        // Whatever `log-level` is.
+        // Audit events are logged regardless of `log-level`.
         logger.setLevel(Level.INFO);
     }
 

@@ -78,13 +78,13 @@ final class Bootstrap {
         return config.node().members().stream().map(NodeConfig.Member::node).toList();
     }
 
-    /// From now on this node has others taken into the cluster that ask for it (`raft`).
+    /// Starts handling other nodes' requests to join the cluster. Applies only in mode `raft`.
     void admit(BrokerNode node, Environment environment) {
         if (config.node().electsLeaders())
             new JoinRequests(new ListedNodes(config, node), node.config(), node.disks(), environment, lane).start();
     }
 
-    /// What is missing, for people; empty once a broker may run.
+    /// Describes what the bootstrap is waiting for; empty once a broker may run.
     Optional<String> waitsFor() {
         return Optional.ofNullable(joining)
                 .flatMap(ClusterJoining::waitsFor)

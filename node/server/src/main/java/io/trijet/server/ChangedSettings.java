@@ -13,7 +13,7 @@ final class ChangedSettings {
 
     private ChangedSettings() {}
 
-    /// Before the broker starts.
+    /// Subscribes to changes of the settings. Must be called before the broker starts.
     static void follow(ServerConfig config) {
         config.node().live().listen(changes -> changed(config, changes));
     }

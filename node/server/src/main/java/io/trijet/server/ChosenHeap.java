@@ -20,7 +20,7 @@ final class ChosenHeap {
         this.heapAt = heapAt;
     }
 
-    /// Empty if the operator has chosen the heap.
+    /// Finds the launcher's heap options in a command line; empty if the operator set the heap size.
     static Optional<ChosenHeap> in(List<String> command) {
         int at = command.size() - 2;
         while (at > 0 && !command.get(at).startsWith(HEAP)) at--;
@@ -28,7 +28,8 @@ final class ChosenHeap {
         return isChosen ? Optional.of(new ChosenHeap(command, at)) : Optional.empty();
     }
 
-    /// The command line with this heap, as far as the ceiling allows. A larger heap stays.
+    /// Returns the command line with the heap raised to `neededMebibytes`, capped at the ceiling. Never shrinks the
+    /// heap.
     List<String> raisedTo(long neededMebibytes) {
         long heap = Math.max(mebibytes(heapAt, HEAP), Math.min(neededMebibytes, mebibytes(heapAt + 1, CEILING)));
         var raised = new ArrayList<>(command);

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// It is kept open and at its full size while the node runs, so it can be written even if the disk is full or the
 /// process is out of file descriptors. It is never fsynced, since it only has to survive the process. An I/O error on
-/// it does not prevent a node from starting. Any thread.
+/// it does not prevent a node from starting. Thread-safe.
 final class FailureFile implements AutoCloseable {
     static final String NAME = "FAILED";
     static final int BYTES = 1024;
@@ -45,7 +45,7 @@ final class FailureFile implements AutoCloseable {
         replace(failure.line());
     }
 
-    /// The node was shut down cleanly.
+    /// Erases the recorded failure after a clean shutdown.
     void clear() {
         replace("");
     }

@@ -45,22 +45,24 @@ final class GrpcEntrance {
         this.listener = listener;
     }
 
-    /// Empty before `listen`, and on a node without one.
+    /// Returns the gRPC port; empty before `listen`, or if the node has none.
     Optional<GrpcPort> port() {
         return port;
     }
 
-    /// What an operator should see to.
+    /// Returns the gRPC service's warnings for operators.
     List<String> warnings() {
         return service.map(MessagingService::warnings).orElse(List.of());
     }
 
-    /// Why the node is not ready yet, although it serves the clients that come.
+    /// Returns the reason why the node is not ready while the port's TLS is being prepared. Clients that connect in
+    /// the meantime are still served.
     Optional<String> preparing() {
         return port.filter(open -> !open.isPrepared()).map(_ -> ReplicationReport.PREPARING);
     }
 
-    /// Where it listens from now on. The usual port may be another program's: then the node does without.
+    /// Opens the gRPC port and returns its address. Returns empty if gRPC is disabled, or if the default port is
+    /// unavailable, in which case the node runs without gRPC.
     Optional<Address> listen(BrokerNode broker, BooleanSupplier isReady) throws IOException {
         if (config.listening().grpc().isEmpty()) return Optional.empty();
         var address = config.listening().grpc().get();

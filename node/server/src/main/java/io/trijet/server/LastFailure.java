@@ -22,22 +22,23 @@ public record LastFailure(Instant at, boolean isOfDisk, String reason) {
     private static final String OTHER = "other";
     private static final String TOO_MANY_FILES = "Too many open files";
 
-    /// Of the exception that ended a lane.
+    /// Creates a failure record from the root cause of the exception that stopped a lane or the node's startup.
     static LastFailure of(Throwable why, Instant now) {
         var root = why;
         while (root.getCause() != null && !root.getCause().equals(root)) root = root.getCause();
         return new LastFailure(now, isOfDisk(root), root.toString());
     }
 
-    /// Of a process that left no reason. A node that fails notes one, unless its disk does not take it.
+    /// Creates a failure record from the exit code of a process that recorded no reason. A failing node records one
+    /// unless its disk rejects the write, so `Exit.INTERNAL` counts as a disk failure.
     static LastFailure ofExit(int code, Instant now) {
         if (code == Exit.INTERNAL)
             return new LastFailure(now, true, "the reason could not be written to the disk either");
         return new LastFailure(now, false, "the process was killed or crashed, exit code " + code);
     }
 
-    /// If the operating system failed a read or write, the exception comes from the Java runtime. This program's
-    /// own exceptions report what it detected, such as a diverged log.
+    /// Returns whether the exception is a disk error. If the operating system fails a read or write, the JDK throws
+    /// the exception; Trijet's own exceptions report problems that it detected, such as a diverged log.
     private static boolean isOfDisk(Throwable root) {
         var trace = root.getStackTrace();
         boolean isOwn = trace.length > 0 && trace[0].getClassName().startsWith("io.trijet.");
@@ -46,7 +47,8 @@ public record LastFailure(Instant at, boolean isOfDisk, String reason) {
                 && !String.valueOf(root.getMessage()).contains(TOO_MANY_FILES);
     }
 
-    /// What the data directory has of it. It is advice only: a node starts whether or not it can be read.
+    /// Reads the failure recorded in a data directory. It is only informational, so an unreadable file yields empty
+    /// and does not prevent a start.
     static Optional<LastFailure> in(Path data) {
         try {
             return parse(new String(Files.readAllBytes(data.resolve(FailureFile.NAME)), StandardCharsets.UTF_8));
@@ -61,7 +63,7 @@ public record LastFailure(Instant at, boolean isOfDisk, String reason) {
         try {
             return Optional.of(new LastFailure(Instant.parse(parts[0]), parts[1].equals(DISK), parts[2]));
         } catch (DateTimeParseException _) {
-            // Damaged, or half written.
+            // The line is corrupt or partly written.
             return Optional.empty();
         }
     }
@@ -76,7 +78,7 @@ public record LastFailure(Instant at, boolean isOfDisk, String reason) {
                 TimeUnit.SECONDS.toNanos(at.getEpochSecond()));
     }
 
-    /// For people, with what to do.
+    /// Returns the warning for operators, including the remedy.
     String warning() {
         var remedy = isOfDisk
                 ? "check the kernel log, and replace the disk if it is the cause"

@@ -26,7 +26,7 @@ final class LogEncoders {
         });
     }
 
-    /// A started encoder; `pattern` is for text.
+    /// Returns a started encoder. `pattern` applies only to the text format.
     static Encoder<ILoggingEvent> of(LogFormat format, LoggerContext log, String pattern) {
         return switch (format) {
             case JSON -> json(log);
@@ -40,7 +40,7 @@ final class LogEncoders {
         };
     }
 
-    /// With what the text has, and no more.
+    /// Returns a JSON encoder that writes only the fields of the text format.
     private static Encoder<ILoggingEvent> json(LoggerContext log) {
         var encoder = new JsonEncoder();
         encoder.setContext(log);

@@ -52,9 +52,10 @@ public final class Main {
 
     public static void main(String[] arguments) {
         GrpcTls.ignoreServerNames();
-        // Netty's sampling of buffers costs a gRPC send an eighth of its time on the event loop.
+        // Netty's leak detection takes an eighth of a gRPC send's time on the event loop.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
-        // The launcher allows twice the heap as direct memory. Network buffers leave the rest of it to the logs.
+        // The launcher allows twice the heap as direct memory. Cap the network buffers, to leave the rest for the
+        // logs.
         System.getProperties()
                 .putIfAbsent(
                         "io.netty.maxDirectMemory",
@@ -79,7 +80,7 @@ public final class Main {
                 .execute(arguments);
     }
 
-    /// With `--help` the library ignores a sub-command that does not exist.
+    /// Runs the command after rejecting an unknown subcommand, which picocli ignores if `--help` is given.
     private static int execute(CommandLine.ParseResult parsed) {
         var last = parsed.asCommandLineList().getLast();
         var unmatched = last.getUnmatchedArguments();
@@ -88,7 +89,8 @@ public final class Main {
         return new CommandLine.RunLast().execute(parsed);
     }
 
-    /// The library would suggest what is spelled most alike, even a command or an option that destroys data.
+    /// Prints the error and the usage without suggestions. Picocli would suggest the most similar name, even a
+    /// command or option that destroys data.
     private static int showUsage(CommandLine.ParameterException e) {
         var line = e.getCommandLine();
         line.getErr().println(e.getMessage());
@@ -110,7 +112,7 @@ public final class Main {
         return Exit.CONFIGURATION;
     }
 
-    /// What the JDK says about a file is often its name, and no more.
+    /// Returns a readable error message. The message of the JDK's file exceptions is often only the file name.
     private static String reason(Exception e) {
         if (e instanceof AccessDeniedException denied) {
             var user = System.getProperty("user.name");

@@ -62,10 +62,11 @@ import org.slf4j.LoggerFactory;
 /// accepted, appended messages are fsynced and acknowledged, and only then are the sockets closed. If a lane fails the
 /// process exits at once, because its state can no longer be trusted; the next start recovers.
 public final class Node implements AutoCloseable {
-    /// Longest time for a graceful stop.
+    /// The timeout for a graceful shutdown.
     static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(4);
 
-    /// Time in which clients that have not noticed the stop still get answers that send them elsewhere.
+    /// The grace period after draining, in which clients that have not noticed the shutdown still get responses
+    /// that redirect them.
     private static final Duration STOP_NOTICE = Duration.ofMillis(100);
 
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
@@ -87,15 +88,18 @@ public final class Node implements AutoCloseable {
     private final ShardPorts ports;
     private final AddedBrokerNames addedNames;
     private final AtomicBoolean closed = new AtomicBoolean();
-    /// Written by the thread that opens the node, before clients are accepted.
+    /// The bound address of the member port. Written by the thread that opens the node, before clients are
+    /// accepted.
     private Address member;
-    /// Those of the shards, each before it serves.
+    /// The shards' lanes. Each is added before its shard serves requests.
     private final List<EventLoopLane> lanes = new CopyOnWriteArrayList<>();
-    /// Answers a watchdog's probes; empty until the data directory is locked. Written like `member`.
+    /// The socket for a watchdog's probes; empty until the data directory is locked. Written by the thread that
+    /// opens the node, before clients are accepted.
     private Optional<LivenessSocket> liveness = Optional.empty();
-    /// Empty without `health-listen`. Written like `member`.
+    /// The health check port; empty without `health-listen`. Written by the thread that opens the node, before
+    /// clients are accepted.
     private Optional<HealthPort> health = Optional.empty();
-    /// Clients are accepted, so HTTP requests about the broker can be answered.
+    /// Whether the node has started accepting clients, so that HTTP requests about the broker can be served.
     private volatile boolean serving;
 
     private Node(
@@ -239,8 +243,9 @@ public final class Node implements AutoCloseable {
         return Optional.ofNullable(node.get()).flatMap(known -> known.bootstrap.waitsFor());
     }
 
-    /// A blocked loop makes the node reject clients after the same delay as a lost quorum. If other loops still run,
-    /// they fall silent toward the members, or the node would keep leaderships that no client can reach.
+    /// Starts the blocked-loop detector. A blocked loop makes the node reject clients after the same delay as a
+    /// lost quorum. Any other loops stop sending to the members; otherwise the node would remain a leader that no
+    /// client can reach.
     private static BlockedLoopDetector detector(
             EventLoops loops, ServerConfig config, SystemClock clock, Listener listener, TcpNetwork network) {
         var delays = config.node().settings().admission();
@@ -256,7 +261,8 @@ public final class Node implements AutoCloseable {
         return BlockedLoopDetector.start(loops, clock, delays.shut(), delays.open(), reaction);
     }
 
-    /// Without it a watchdog uses HTTP, where other callers can delay it.
+    /// Opens the liveness socket; empty on failure. A watchdog then probes over HTTP, where other callers can delay
+    /// it.
     private static Optional<LivenessSocket> liveness(ServerConfig config, NodeQueries queries) {
         try {
             return Optional.of(LivenessSocket.listen(config.data(), queries::isAlive));
@@ -328,8 +334,8 @@ public final class Node implements AutoCloseable {
         return broker().orElseThrow(() -> new IllegalStateException("the log is not recovered yet"));
     }
 
-    /// Handles one frame of a client on the loop of its connection. `shard` is the number of the shard whose
-    /// address it came to. An exception in the broker ends a lane of this loop, and with it the node.
+    /// Handles a client's frame on its connection's loop. `shard` is the index of the shard whose port received it.
+    /// An exception in the broker fails a lane of this loop, which stops the node.
     private void handle(MemorySegment bytes, Connection connection, int shard) throws MalformedFrameException {
         var frame = FrameCodec.decode(bytes, config.node().settings().protocol());
         var node = recovered();

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /// hook ends it.
 final class ParentProcess implements Watchdog.Nodes {
     private static final Logger LOG = LoggerFactory.getLogger(ParentProcess.class);
-    /// Longer than a node needs to drain.
+    /// The time that the node gets to shut down before it is killed; longer than its drain timeout.
     private static final Duration LEAVES_WITHIN = Duration.ofSeconds(10);
     private static final Duration DIES_WITHIN = Duration.ofSeconds(5);
 
@@ -41,7 +41,8 @@ final class ParentProcess implements Watchdog.Nodes {
     private volatile Optional<Process> child = Optional.empty();
     private volatile boolean isLeaving;
 
-    /// `command` starts the node; `data` is its data directory, and `live` its liveness URL.
+    /// Creates the parent of the node that `command` starts. `data` is the node's data directory, and `live` its
+    /// liveness URL.
     ParentProcess(String name, List<String> command, Path data, URI live) {
         this.name = name;
         this.command = List.copyOf(command);
@@ -86,7 +87,7 @@ final class ParentProcess implements Watchdog.Nodes {
         }
     }
 
-    /// The state may have outgrown the heap since the launcher measured it.
+    /// Raises the heap for the next run if the stored state has outgrown it since the launcher measured it.
     private void fitToState(ChosenHeap heap) {
         try {
             long needed = StoredState.heapMebibytes(data);
@@ -95,20 +96,20 @@ final class ParentProcess implements Watchdog.Nodes {
                 LOG.warn("heap raised for the stored state node={} neededMiB={}", name, needed);
             command = raised;
         } catch (IOException | RuntimeException e) {
-            // The node reports what is wrong with its data.
+            // Restart anyway: the node itself reports any problem with its data.
             LOG.warn("stored state cannot be measured node={} why=\"{}\"", name, e.toString());
         }
     }
 
-    /// Passes the last run's exit code to the next run, because the last one may have been unable to record a
-    /// reason.
+    /// Returns the command line for a restart. It passes on the exit code, because the previous run may have been
+    /// unable to record a reason.
     private List<String> after(int code) {
         var line = new ArrayList<>(command);
         line.addAll(List.of(ProcessCommand.LAST_EXIT, Integer.toString(code)));
         return line;
     }
 
-    /// True if the node itself was asked to stop, which does not count as a crash.
+    /// Returns whether the exit code means that the node was asked to stop, which does not count as a crash.
     private static boolean hasLeft(int code) {
         return code == Exit.DONE || code == Exit.INTERRUPTED || code == Exit.TERMINATED;
     }
@@ -157,7 +158,8 @@ final class ParentProcess implements Watchdog.Nodes {
         process.get().destroyForcibly().waitFor(DIES_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /// The shutdown hook. If no node runs, this process ends with the code that it has.
+    /// Runs as the shutdown hook: stops the node and exits with its code. If no node is running, this process keeps
+    /// its own exit code.
     private void leave() {
         lock.lock();
         try {

@@ -21,7 +21,7 @@ final class ProcessCommand {
         return Arrays.asList(Files.readString(OWN).split("\0", -1));
     }
 
-    /// True if the option is on the command line itself, and not only in an argument file.
+    /// Returns whether the option is on the command line itself, and not only in an argument file.
     static boolean has(String option) throws IOException {
         return own().stream().anyMatch(argument -> sets(argument, option));
     }
@@ -30,14 +30,15 @@ final class ProcessCommand {
         return argument.equals(option) || argument.startsWith(option + "=");
     }
 
-    /// The same program and options without `--watchdog`, set to end together with this process.
+    /// Returns this process's command line without `--watchdog` and with `--stop-with-parent`.
     static List<String> asChild() throws IOException {
         var arguments = own();
         var java = ProcessHandle.current().info().command().orElse(arguments.getFirst());
         return asChild(java, arguments);
     }
 
-    /// `arguments` begins with the program's name and ends with the arguments after the last separator.
+    /// Builds the child's command line. `arguments` is `/proc/self/cmdline` split at NUL, so it starts with the
+    /// program name and ends with an empty string.
     static List<String> asChild(String java, List<String> arguments) {
         var line = new ArrayList<String>();
         line.add(java);

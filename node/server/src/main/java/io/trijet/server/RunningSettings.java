@@ -27,7 +27,7 @@ final class RunningSettings {
             boolean isRunning = LivenessSocket.ask(config.data(), PATIENCE).isPresent();
             return (isRunning ? new ChangedConfiguration(values).with(changes(config)) : values).print();
         } catch (ConfigException _) {
-            // No node runs with it, and the values show why.
+            // No node can run with an invalid configuration; the printed values help to find the error.
             return values.print();
         } catch (IOException e) {
             return values.print() + "# runtime changes are not included: " + e.getMessage() + System.lineSeparator();

@@ -54,9 +54,10 @@ import picocli.CommandLine.Option;
         })
 final class ServerCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
-    /// Longest time that a failed node takes to say why.
+    /// The maximum time that a failed node spends recording the reason before it halts.
     private static final Duration LAST_WORDS = Duration.ofMillis(300);
-    /// A watchdog waits less before it starts a node again.
+    /// The maximum age at which a recorded failure is attributed to the previous run. It exceeds the watchdog's
+    /// longest restart backoff.
     private static final Duration JUST_NOW = Duration.ofSeconds(30);
 
     @Option(
@@ -123,7 +124,8 @@ final class ServerCommand implements Callable<Integer> {
         return run(values);
     }
 
-    /// The exit code stays 0: a file that is not finished can be printed, too.
+    /// Prints a warning if the configuration is invalid. The exit code stays 0, so that an incomplete file can be
+    /// printed too.
     private static void reportIfRejected(Configuration values) {
         try {
             ServerConfig.of(values, "any");
@@ -136,7 +138,7 @@ final class ServerCommand implements Callable<Integer> {
         var http = values.get(Keys.HTTP_LISTEN);
         if (http.port() == 0)
             throw new ConfigException("--watchdog needs a fixed port in http-listen, where it probes the node");
-        // The child would read the same file and start a child of its own, without end.
+        // Otherwise the child would read the same argument file and start its own child, endlessly.
         if (!ProcessCommand.has(ProcessCommand.WATCHDOG))
             throw new ConfigException("--watchdog must be on the command line: move it out of the argument file");
         if (stopWithParent) leaveWithParent();
@@ -165,7 +167,7 @@ final class ServerCommand implements Callable<Integer> {
         return Exit.DONE;
     }
 
-    /// With the broker names that the cluster got since it was formed.
+    /// Returns the node's configuration, including the broker names that were added since the cluster was formed.
     private static NodeConfig grown(ServerConfig config) throws IOException {
         var node = config.node();
         if (!Files.exists(config.data().resolve(StoredNodes.FILE))) return node;
@@ -175,13 +177,14 @@ final class ServerCommand implements Callable<Integer> {
         return node.grown();
     }
 
-    /// A disk that fails now may work at the next start: unlike wrong data, that is no reason to stay down.
+    /// Opens the node. A disk error exits as a failure, which allows a restart: unlike invalid data, it may be gone
+    /// at the next start.
     private static Node open(ServerConfig config, DataDirectoryCheck data, FailureFile failures)
             throws ConfigException, IOException {
         try {
             return Node.open(config, data.disk(), why -> fail(why, failures));
         } catch (IOException e) {
-            // Others are about a file's name or rights.
+            // Subclasses of `IOException` concern a file's name or permissions, not the disk.
             boolean isRejected = e.getClass().equals(IOException.class);
             if (isRejected && LastFailure.of(e, Instant.now()).isOfDisk()) fail(e, failures);
             throw e;
@@ -197,13 +200,13 @@ final class ServerCommand implements Callable<Integer> {
         return file;
     }
 
-    /// The lane's state is no longer trusted, so the process ends at once, without draining. The disk or the
-    /// reader of the log may hang: they get a moment only.
+    /// Halts the process without draining, because the lane's state is no longer trusted. Waits only briefly for
+    /// the reason to be recorded, since the disk or the reader of the log output may hang.
     private static void fail(Throwable why, FailureFile failures) {
         var lastWords = Thread.ofPlatform().name("last words").daemon(true).start(() -> {
             failures.write(LastFailure.of(why, Instant.now()));
             LOG.error("node failed, stopping exit={} reason=\"{}\"", Exit.INTERNAL, why.toString());
-            // Waits for the line that another thread is writing, and takes no more.
+            // Stopping the logger waits for a line that another thread is writing, and accepts no further lines.
             if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) log.stop();
         });
         try {
@@ -214,7 +217,8 @@ final class ServerCommand implements Callable<Integer> {
         Runtime.getRuntime().halt(Exit.INTERNAL);
     }
 
-    /// The shutdown hook runs after a signal, but also when this method throws.
+    /// Registers the shutdown hook and starts serving. The hook runs after a signal, but also if this method
+    /// throws.
     private static void serve(Node node, FailureFile failures) throws IOException {
         var hasFailed = new AtomicBoolean();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> leave(node, failures, hasFailed.get()), "leave"));
@@ -226,7 +230,8 @@ final class ServerCommand implements Callable<Integer> {
         }
     }
 
-    /// A node that has failed to start drains too, but keeps its exit code and its last failure.
+    /// Drains and closes the node. A node that failed to start is drained too, but keeps its exit code and its
+    /// recorded failure.
     private static void leave(Node node, FailureFile failures, boolean hasFailed) {
         LOG.info("node stopping");
         boolean drained = node.drain();

@@ -14,12 +14,11 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the client ports of the shards, and those of the VIP channel. Each is added to the `addresses` that the
-/// process
-/// reports.
+/// Opens the client ports of the shards, and those of the VIP channel. Each shard's port is added to the `addresses`
+/// that the process reports.
 ///
-/// Where several shards have a port each, its connections run on their shard's event loop, so that a request does not
-/// change threads. A port for everything spreads its connections over all loops.
+/// If each shard has its own port, connections run on their shard's event loop, so that a request does not switch
+/// threads. A single shared port spreads its connections over all loops.
 final class ShardPorts {
     private static final Logger LOG = LoggerFactory.getLogger(ShardPorts.class);
 
@@ -28,7 +27,7 @@ final class ShardPorts {
     private final EventLoops loops;
     private final Handler handler;
 
-    /// Takes a frame that came to the address of the shard with this number.
+    /// Handles a frame that was received on the port of the shard with the given index.
     interface Handler {
         void handle(MemorySegment frame, Connection connection, int shard) throws MalformedFrameException;
     }
@@ -40,7 +39,7 @@ final class ShardPorts {
         this.handler = handler;
     }
 
-    /// Of the first shard. Returns the bound address.
+    /// Opens the first shard's client port, and returns the bound address.
     Address openFirst() throws IOException {
         return listen(config.node().shards().getFirst(), 0, config.listening().broker());
     }
@@ -53,7 +52,7 @@ final class ShardPorts {
                 hasPortEach || number > 0 ? loops.lane(shard).loop() : loops.group());
     }
 
-    /// Of the other shards that the node starts with.
+    /// Opens the remaining client ports and the VIP ports of the shards that exist at startup.
     void open(List<String> shards, Map<String, String> addresses) throws IOException {
         int configuredCount = config.node().shards().size();
         for (var address : config.listening().more())
@@ -62,7 +61,7 @@ final class ShardPorts {
             openAdded(shards.get(number), number, addresses);
     }
 
-    /// Of a broker name that the cluster got since it was configured.
+    /// Opens the ports of a broker name that was added after the cluster was configured.
     void openAdded(String shard, int number, Map<String, String> addresses) throws IOException {
         var first = config.listening().broker();
         int port = config.node().addressOf(number).port();

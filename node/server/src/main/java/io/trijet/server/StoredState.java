@@ -15,12 +15,12 @@ import java.util.List;
 
 /// The heap that the replicated state in a data directory needs, found without loading the state.
 final class StoredState {
-    /// State holds at most about so many times the size of its checkpoint.
+    /// The approximate maximum ratio of the state's heap size to the size of its checkpoint.
     private static final int MAX_EXPANSION = 8;
 
     private StoredState() {}
 
-    /// Throws with the heap to set if the node cannot load its checkpoints.
+    /// Throws `ConfigException` with the required heap size if the checkpoints cannot be loaded into `heapBytes`.
     static void requireLoadable(Path data, long heapBytes) throws IOException, ConfigException {
         var checkpoints = checkpoints(data);
         long atMost = MAX_EXPANSION
@@ -30,7 +30,8 @@ final class StoredState {
         if (!size.canBeLoaded(heapBytes)) throw new ConfigException(size.advice());
     }
 
-    /// The value of `-Xmx` for the checkpoints, or the one that the node asked for when later state stopped it.
+    /// Returns the heap size (`-Xmx`) that the checkpoints need or, if larger, the size that the node requested
+    /// when it last stopped because newer state did not fit.
     static long heapMebibytes(Path data) throws IOException {
         long asked = StateSize.advisedMebibytes(
                 LastFailure.in(data).map(LastFailure::reason).orElse(""));

@@ -12,14 +12,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// Probes whether the event loops of nodes on this machine respond: through the socket in the data directory, or over
-/// HTTP if there is none. Blocks the calling thread for at most the given time. Any thread.
+/// HTTP if there is none. Blocks the calling thread for at most the given time. Thread-safe.
 public final class LivenessProbe implements AutoCloseable {
     private final HttpClient client = HttpClient.newBuilder()
             .connectTimeout(Duration.ofMillis(300))
             .sslContext(OwnNodes.context())
             .build();
 
-    /// `live` is the node's `/health/live`. False also if nothing answers.
+    /// Returns whether the node reports in time that it is alive. `live` is the URL of its `/health/live`.
     public boolean isLive(Path data, URI live, Duration within) throws InterruptedException {
         long deadline = System.nanoTime() + within.toNanos();
         var reported = LivenessSocket.ask(data, within);

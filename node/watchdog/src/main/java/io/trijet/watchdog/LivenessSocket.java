@@ -39,7 +39,8 @@ public final class LivenessSocket implements AutoCloseable {
         this.isAlive = isAlive;
     }
 
-    /// The caller holds the data directory's lock, so an existing socket was left by a process that died.
+    /// Starts listening, replacing any existing socket file. The caller holds the data directory's lock, so such a
+    /// file was left by a dead process.
     public static LivenessSocket listen(Path data, BooleanSupplier isAlive) throws IOException {
         var file = data.resolve(NAME);
         Files.deleteIfExists(file);
@@ -62,7 +63,7 @@ public final class LivenessSocket implements AutoCloseable {
                 Thread.ofVirtual().name("liveness-answer").start(() -> answer(caller));
             }
         } catch (IOException e) {
-            close(); // Closed, or out of files: a watchdog then asks over HTTP.
+            close(); // Closed, or out of file descriptors: a watchdog then probes over HTTP.
         }
     }
 
@@ -70,12 +71,13 @@ public final class LivenessSocket implements AutoCloseable {
         try (caller) {
             caller.write(ByteBuffer.wrap(new byte[] {isAlive.getAsBoolean() ? ALIVE : HUNG}));
         } catch (IOException e) {
-            // The watchdog did not wait for the answer.
+            // The watchdog did not wait for the response.
         }
     }
 
-    /// The answer of the node with this data directory; false if none comes within `patience`. Empty if nobody
-    /// listens there: the node is starting, has ended, or is older than this socket.
+    /// Returns whether the node with this data directory is alive; false if it does not respond within the timeout.
+    /// Returns empty if nothing is listening: the node is starting, has exited, or is a version without this
+    /// socket.
     public static Optional<Boolean> ask(Path data, Duration patience) throws InterruptedException {
         var answer = new FutureTask<>(() -> read(data.resolve(NAME)));
         var asking = Thread.ofVirtual().name("liveness-question").start(answer);
@@ -103,7 +105,7 @@ public final class LivenessSocket implements AutoCloseable {
             server.close();
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            // The next start deletes it.
+            // The next start deletes the socket file.
         }
     }
 }

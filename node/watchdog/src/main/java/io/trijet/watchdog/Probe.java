@@ -4,10 +4,11 @@ package io.trijet.watchdog;
 /// Result of one liveness probe of a node.
 enum Probe {
     ANSWERED,
-    /// The node did not answer although it had a processor.
+    /// The node did not respond, although it was not starved of CPU.
     MISSED,
-    /// The node did not answer and waited for a processor: it is slow, and perhaps not hung.
+    /// The node did not respond, but was waiting for a CPU, so it may be slow rather than hung.
     STARVED,
-    /// The node did not answer, but the watchdog itself was late or no node answered it: no evidence.
+    /// The node did not respond, but the probe is inconclusive because the watchdog itself was late or no node
+    /// responded.
     TELLS_NOTHING
 }

@@ -25,8 +25,8 @@ final class ProcessorWait {
         this.processes = processes;
     }
 
-    /// True if the node's threads waited for at least half of the time since the last call. False at the first
-    /// call.
+    /// Returns whether the node's threads together waited for a CPU for at least half the time since the previous
+    /// call. The first call returns false.
     boolean isStarved(Watchdog.Watched node, long nowNanos) {
         var waited = waitedNanos(node.pid());
         if (waited.isEmpty()) return false;
@@ -34,7 +34,7 @@ final class ProcessorWait {
         return before != null && (waited.getAsLong() - before.waitedNanos()) * 2 >= nowNanos - before.atNanos();
     }
 
-    /// Starts over: the node answered, or is another process.
+    /// Discards the node's last sample, after it has responded or was restarted.
     void forget(String node) {
         seen.remove(node);
     }
@@ -55,8 +55,8 @@ final class ProcessorWait {
         return isCounted ? OptionalLong.of(sum) : OptionalLong.empty();
     }
 
-    /// The file holds: time on a processor, time waiting for one, number of time slices. Empty for a thread
-    /// that has ended.
+    /// Reads a thread's wait time; empty if the thread has ended. The file's fields are the time on a CPU, the time
+    /// waiting for one, and the number of time slices.
     private static OptionalLong waitedNanos(Path schedstat) {
         try {
             var fields = Files.readString(schedstat).strip().split(" ", -1);

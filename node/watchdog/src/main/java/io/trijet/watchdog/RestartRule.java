@@ -9,7 +9,7 @@ import java.util.Set;
 /// Usually it is restarted at once, because its clients have one node fewer until then. The backoff grows if a node
 /// dies repeatedly right after its start; eventually it is left to an operator.
 public final class RestartRule {
-    /// Exit codes above are this and the number of the signal that ended the process.
+    /// The base of the exit code of a process killed by a signal; the signal's number is added to it.
     public static final int ENDED_BY_SIGNAL = 128;
 
     static final int MAX_QUICK_DEATHS = 8;
@@ -21,17 +21,18 @@ public final class RestartRule {
 
     private RestartRule() {}
 
-    /// True if the node lived so short a time that another start will hardly do better.
+    /// Returns whether the node died so soon after starting that a restart is unlikely to help.
     public static boolean isQuick(long livedNanos) {
         return livedNanos < QUICK.toNanos();
     }
 
-    /// True if the node rejected its arguments, configuration or data.
+    /// Returns whether the exit code means that the node rejected its arguments, configuration or data.
     public static boolean isRejection(int exitCode) {
         return REJECTED.contains(exitCode);
     }
 
-    /// `quickDeaths` is the number of short lives in a row.
+    /// Returns whether the node should be restarted. `quickDeaths` is the number of consecutive runs that ended
+    /// soon after starting.
     public static boolean mayRestart(int exitCode, int quickDeaths) {
         return !isRejection(exitCode) && quickDeaths < MAX_QUICK_DEATHS;
     }

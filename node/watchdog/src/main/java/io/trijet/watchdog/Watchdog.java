@@ -31,14 +31,13 @@ public final class Watchdog implements AutoCloseable {
 
     /// The nodes to watch, and how to probe and kill them.
     public interface Nodes {
-        /// Nodes that run and were not paused on purpose.
+        /// Returns the nodes that are running and were not deliberately paused.
         List<Watched> watched();
 
-        /// True if the node's event loop answered in time. Several nodes are probed at once.
+        /// Returns whether the node's event loop responded in time. Called concurrently for different nodes.
         boolean isLive(Watched node, Duration within) throws InterruptedException;
 
-        /// Kills the node's process because its event loop does not answer; does nothing if the node has
-        /// another process by now.
+        /// Kills the process of an unresponsive node. Does nothing if the node has been restarted in the meantime.
         void kill(Watched node) throws InterruptedException;
     }
 
@@ -91,7 +90,7 @@ public final class Watchdog implements AutoCloseable {
         try {
             return answer.get();
         } catch (ExecutionException e) {
-            // Closing interrupts the probes under way.
+            // Closing interrupts the probes in flight.
             if (isClosed) return true;
             throw new IllegalStateException("a probe failed", e.getCause());
         }
@@ -106,7 +105,8 @@ public final class Watchdog implements AutoCloseable {
         if (rule.mustKill(name, probe(node, hasAnswered, isReporting), System.nanoTime())) nodes.kill(node);
     }
 
-    /// `isReporting`: this watchdog was punctual, and another node, if there is one, answered it.
+    /// Classifies the result of a probe. `isReporting` is true if the watchdog was on time and, when it watches
+    /// several nodes, at least one responded.
     private Probe probe(Watched node, boolean hasAnswered, boolean isReporting) {
         if (hasAnswered) return Probe.ANSWERED;
         boolean isStarved = waits.isStarved(node, System.nanoTime());

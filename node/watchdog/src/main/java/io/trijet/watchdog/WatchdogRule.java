@@ -18,7 +18,7 @@ public final class WatchdogRule {
     private final Map<String, Long> killedNanos = new HashMap<>();
     private OptionalLong lastKillNanos = OptionalLong.empty();
 
-    /// Probe history of one process: answers and misses in a row.
+    /// The probe history of one process: its consecutive responses and misses.
     private static final class Known {
         private boolean isSettled;
         private int answers;
@@ -26,10 +26,12 @@ public final class WatchdogRule {
         private int starved;
     }
 
-    /// A node is hung after `missedProbes` in a row once it has answered `settledProbes` in a row; before
-    /// that, after `missedAtFirst`, if it has answered at all. A node that waits for a processor is hung after
-    /// `starvedProbes`. The same node is killed at most once `perNode`, any two nodes at least `anyNode`
-    /// apart.
+    /// The thresholds for killing a node.
+    ///
+    /// Once a node has responded to `settledProbes` consecutive probes, it counts as hung after `missedProbes`
+    /// consecutive misses. Before that it takes `missedAtFirst` misses, and a node that has never responded is not
+    /// killed. A node that is starved of CPU counts as hung after `starvedProbes`. Kills of the same node are at
+    /// least `perNode` apart, and any two kills at least `anyNode` apart.
     public record Limits(
             int missedProbes,
             int settledProbes,
@@ -53,7 +55,8 @@ public final class WatchdogRule {
         this.limits = limits;
     }
 
-    /// True if the node must be killed now; the rule then assumes that it was.
+    /// Records a probe, and returns whether the node must be killed now. If so, the rule assumes that the caller
+    /// kills it.
     boolean mustKill(String node, Probe probe, long nowNanos) {
         if (probe == Probe.ANSWERED) answered(nodes.computeIfAbsent(node, _ -> new Known()));
         var known = nodes.get(node);
@@ -80,8 +83,8 @@ public final class WatchdogRule {
         known.isSettled |= known.answers >= limits.settledProbes();
     }
 
-    /// Forgets the node's history, because it has another process now, which may take its time until the first
-    /// answer.
+    /// Discards the node's history after a restart, because the new process may take a while to respond for the
+    /// first time.
     public void forget(String node) {
         nodes.remove(node);
     }

@@ -101,13 +101,13 @@ public final class Archive implements ObjectStorage, AutoCloseable {
         lane.post(() -> answer.failed(why));
     }
 
-    /// What an operator has to see to: nothing is lost meanwhile, but old messages cannot be read, or stay on the
-    /// nodes' disks. Any thread.
+    /// Returns warnings about failing archive operations. No data is lost while they fail, but old messages cannot
+    /// be read, or stay on the nodes' disks. Thread-safe.
     public List<String> warnings() {
         return health.warnings(Instant.now());
     }
 
-    /// What is under way may end or not.
+    /// Closes the archive without waiting. Calls in flight may or may not complete.
     @Override
     public void close() {
         readers.shutdownNow();

@@ -7,12 +7,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/// The warnings about an archive: one for each kind of operation that fails. Any thread; guarded by its monitor.
+/// The warnings about an archive: one for each kind of operation that fails. Thread-safe; guarded by its monitor.
 ///
 /// Only a success of the same kind clears a warning, since a storage that is full or read-only still serves reads. A
 /// warning also ends when the node has stopped trying, as after a transfer of leadership.
 final class ArchiveHealth {
-    /// How long a warning outlasts the last attempt. The alert `TrijetArchiveFails` looks as far back.
+    /// How long a warning remains after the last attempt. The alert `TrijetArchiveFails` uses the same window.
     static final Duration EXPIRY = Duration.ofMinutes(5);
 
     enum Operation {

@@ -9,11 +9,11 @@ import java.util.Optional;
 
 /// The location of the archive and the credentials for it.
 public sealed interface ArchiveSettings {
-    /// A directory that all nodes have.
+    /// A directory that all nodes share.
     record Directory(Path path) implements ArchiveSettings {}
 
-    /// A bucket, and what the names of all objects in it begin with. `endpoint` is empty for that of AWS. `issuers`
-    /// are trusted instead of the public ones, unless there are none.
+    /// A bucket and the key prefix of all archived objects. `endpoint` is empty for AWS. Unless `issuers` is empty,
+    /// these CAs are trusted instead of the public ones.
     record Bucket(
             String name,
             String prefix,
@@ -32,19 +32,19 @@ public sealed interface ArchiveSettings {
         }
     }
 
-    /// Where a request has the name of the bucket.
+    /// The place of the bucket name in a request's URL.
     enum Addressing {
         /// Virtual-hosted style with AWS, path style with any other endpoint.
         AUTO,
-        /// `https://HOST/BUCKET/OBJECT`
+        /// Path style: `https://HOST/BUCKET/OBJECT`.
         PATH,
-        /// `https://BUCKET.HOST/OBJECT`
+        /// Virtual-hosted style: `https://BUCKET.HOST/OBJECT`.
         VIRTUAL
     }
 
-    /// Who asks the storage. `toString` has no secret.
+    /// The source of the credentials for the storage. `toString` never includes a secret.
     sealed interface Access {
-        /// With a key of one's own.
+        /// An explicitly configured access key.
         record Key(String id, String secret) implements Access {
             @Override
             public String toString() {
@@ -52,8 +52,9 @@ public sealed interface ArchiveSettings {
             }
         }
 
-        /// As the environment says, or the user's files. `ofMachine`: or the service that gives a service account,
-        /// container or virtual machine its role, which is asked over the network.
+        /// Credentials from environment variables or the user's AWS files. If `ofMachine` is true, they may also
+        /// come from the role of the service account, container or virtual machine, which is fetched over the
+        /// network.
         record Environment(boolean ofMachine) implements Access {}
     }
 }

@@ -25,7 +25,7 @@ import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
 
-/// The credentials that requests to a bucket are signed with. Any thread.
+/// The credentials that requests to a bucket are signed with. Thread-safe.
 ///
 /// A role is fetched over the network only if the operator has enabled that. A pod whose service account has a role
 /// uses that role or fails: the library's default chain would hide the error and fall back to the machine's role.
@@ -34,7 +34,7 @@ final class BucketCredentials implements AwsCredentialsProvider, AutoCloseable {
     private static final String ROLE = "AWS_ROLE_ARN";
 
     private final AwsCredentialsProvider source;
-    /// Begins the message of a failure.
+    /// The prefix of the error message if no credentials can be obtained.
     private final String problem;
 
     private BucketCredentials(AwsCredentialsProvider source, String problem) {
@@ -42,7 +42,7 @@ final class BucketCredentials implements AwsCredentialsProvider, AutoCloseable {
         this.problem = problem;
     }
 
-    /// Asks nobody yet. `http` stays the caller's.
+    /// Creates the provider without fetching credentials yet. The caller remains responsible for closing `http`.
     static BucketCredentials of(Bucket bucket, Map<String, String> environment, SdkHttpClient http) {
         return switch (bucket.access()) {
             case Access.Key(var id, var secret) ->
@@ -68,18 +68,20 @@ final class BucketCredentials implements AwsCredentialsProvider, AutoCloseable {
         };
     }
 
-    /// An access key in the environment comes first, as in all of Amazon's tools.
+    /// Returns whether a service account's role applies. An access key in the environment takes precedence, as in
+    /// all AWS tools.
     private static boolean hasServiceAccount(Map<String, String> environment) {
         return variable(environment, TOKEN_FILE).isPresent()
                 && variable(environment, ROLE).isPresent()
                 && variable(environment, "AWS_ACCESS_KEY_ID").isEmpty();
     }
 
-    /// Reads the token file again for each renewal.
+    /// Creates a provider that assumes the service account's role. It rereads the token file for each renewal.
     private static AwsCredentialsProvider serviceAccount(
             Bucket bucket, Map<String, String> environment, SdkHttpClient http) {
         var sts = StsClient.builder()
-                // Without these two the library would ask the network where this machine is.
+                // Without an explicit mode and region, the AWS SDK would look up this machine's region over the
+                // network.
                 .defaultsMode(DefaultsMode.STANDARD)
                 .region(Region.of(variable(environment, "AWS_REGION").orElse(bucket.region())))
                 .credentialsProvider(AnonymousCredentialsProvider.create())

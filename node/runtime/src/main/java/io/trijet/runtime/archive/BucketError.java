@@ -16,11 +16,12 @@ import software.amazon.awssdk.core.exception.SdkException;
 /// The message for a failed request to a bucket: the storage's own error code and text, and what to check.
 final class BucketError {
     private static final int FORBIDDEN = 403;
-    /// The text comes from outside, and goes into the log and `/health/ready`.
+    /// The maximum length of the storage's error text, which is untrusted and appears in the log and
+    /// `/health/ready`.
     static final int MAX_TEXT_CHARS = 500;
 
-    /// What a sound storage may answer to a read of an object that is missing: credentials that may not list are
-    /// denied.
+    /// The error codes that a healthy storage may return for a read of a missing object. Credentials without list
+    /// permission get `AccessDenied`.
     private static final Set<String> OF_ONE_OBJECT = Set.of("NoSuchKey", "AccessDenied", "");
 
     private BucketError() {}
@@ -37,7 +38,7 @@ final class BucketError {
         return false;
     }
 
-    /// True if the error of a read says why an upload fails, too.
+    /// Returns whether a read error is not specific to the object, and so also explains a failed upload.
     static boolean concernsAllRequests(SdkException error) {
         return error instanceof AwsServiceException rejected && !OF_ONE_OBJECT.contains(code(rejected));
     }
@@ -60,7 +61,8 @@ final class BucketError {
         return line(code(rejected) + " (" + status + ") " + text);
     }
 
-    /// Empty if the answer has no body, as that to `HEAD`, or is not the storage's own.
+    /// Returns the storage's error code, or an empty string if the response has no body (as for `HEAD`) or did not
+    /// come from the storage itself.
     private static String code(AwsServiceException rejected) {
         var details = rejected.awsErrorDetails();
         return details == null ? "" : Objects.requireNonNullElse(details.errorCode(), "");

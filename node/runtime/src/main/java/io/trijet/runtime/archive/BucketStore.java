@@ -41,7 +41,7 @@ final class BucketStore implements Store {
     private static final int RANGE_BEHIND_THE_END = 416;
     private static final Duration CONNECT = Duration.ofSeconds(5);
     private static final Duration SILENCE = Duration.ofSeconds(30);
-    /// For a whole call with all tries; a file of 256 MiB needs 300 KiB/s.
+    /// The timeout for a whole call, including retries. A 256 MiB file needs 300 KiB/s to meet it.
     private static final Duration CALL = Duration.ofMinutes(15);
 
     private final Bucket bucket;
@@ -53,13 +53,13 @@ final class BucketStore implements Store {
         this(bucket, System.getenv(), SystemDefaultDnsResolver.INSTANCE, SILENCE);
     }
 
-    /// `uploadTimeout` is how long an upload may make no progress.
+    /// Creates a store that aborts an upload after `uploadTimeout` without progress.
     BucketStore(Bucket bucket, Map<String, String> environment, DnsResolver hosts, Duration uploadTimeout) {
         this.bucket = bucket;
         http = new UploadTimeoutClient(httpClient(bucket.issuers(), hosts), uploadTimeout, System::nanoTime);
         credentials = BucketCredentials.of(bucket, environment, http);
         var builder = S3Client.builder()
-                // In mode `auto` the library would ask the network where this machine is.
+                // In mode `auto`, the AWS SDK would look up this machine's region over the network.
                 .defaultsMode(DefaultsMode.STANDARD)
                 .region(Region.of(bucket.region()))
                 .credentialsProvider(credentials)
@@ -119,7 +119,8 @@ final class BucketStore implements Store {
         }
     }
 
-    /// A storage may reject a large upload by closing the connection. It answers a small request with its reason.
+    /// Sends a one-byte read to find out why an upload failed. A storage may reject a large upload by just closing
+    /// the connection, but responds to a small request with the reason.
     private Optional<SdkException> rejection(String name) {
         try {
             client.getObjectAsBytes(
@@ -180,7 +181,7 @@ final class BucketStore implements Store {
         http.close();
     }
 
-    /// The content from its beginning on.
+    /// An input stream that reads a `Content` from the start.
     private static final class ContentStream extends InputStream {
         private final Content content;
         private final byte[] piece = new byte[PIECE_BYTES];

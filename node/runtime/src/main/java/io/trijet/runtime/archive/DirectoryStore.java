@@ -16,7 +16,7 @@ import java.nio.file.StandardOpenOption;
 /// fsynced.
 final class DirectoryStore implements Store {
     private static final int PIECE_BYTES = 1 << 20;
-    /// Ends the name of a file that is being written.
+    /// The suffix of a file that is still being written.
     private static final String PART = ".part";
     private final Path root;
 
@@ -29,7 +29,8 @@ final class DirectoryStore implements Store {
         return "file://" + root;
     }
 
-    /// The directory itself is never created: it may be one that was not mounted.
+    /// Returns the path of an object. Throws if the root directory is missing; it is never created, because it may
+    /// be an unmounted volume.
     private Path file(String name) throws IOException {
         if (!Files.isDirectory(root))
             throw new IOException("directory " + root + " does not exist: create or mount it");
@@ -81,7 +82,7 @@ final class DirectoryStore implements Store {
         try (var channel = FileChannel.open(file(name), StandardOpenOption.READ)) {
             var target = ByteBuffer.allocate(Math.clamp(channel.size() - position, 0, bytes));
             while (target.hasRemaining() && channel.read(target, position + target.position()) >= 0) {
-                // Until all is here.
+                // Read until the buffer is full or the file ends.
             }
             return target.array();
         } catch (NoSuchFileException _) {

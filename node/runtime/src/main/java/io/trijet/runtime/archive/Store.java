@@ -4,17 +4,17 @@ package io.trijet.runtime.archive;
 import io.trijet.environment.ObjectStorage.Content;
 import java.io.IOException;
 
-/// A blocking interface to the objects of `ObjectStorage`. Any thread.
+/// A blocking interface to the objects of `ObjectStorage`. Thread-safe.
 ///
 /// The message of an `IOException` is meant for operators and contains no secret.
 interface Store extends AutoCloseable {
-    /// The place, as in the configuration.
+    /// Returns the store's location, in the notation of the configuration.
     String place();
 
-    /// Returns the object's size once all of it is stored, and was compared with the content.
+    /// Stores an object completely and returns its stored size. A bucket also verifies the content's checksum.
     long put(String name, Content content) throws IOException;
 
-    /// Fewer bytes if the object ends before.
+    /// Reads a range of an object. Returns fewer bytes if the object ends within the range.
     byte[] get(String name, long position, int bytes) throws IOException;
 
     void delete(String name) throws IOException;

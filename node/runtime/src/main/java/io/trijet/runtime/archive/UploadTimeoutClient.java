@@ -55,7 +55,8 @@ final class UploadTimeoutClient implements SdkHttpClient {
         client.close();
     }
 
-    /// The uploading thread writes `progressNanos`, the timer's thread `isStalled`.
+    /// An upload with a progress check. The uploading thread writes `progressNanos`, and the timer thread writes
+    /// `isStalled`.
     private final class Upload implements ExecutableHttpRequest {
         private final ExecutableHttpRequest request;
         private volatile long progressNanos = nanos.getAsLong();
@@ -68,7 +69,8 @@ final class UploadTimeoutClient implements SdkHttpClient {
                     .build());
         }
 
-        /// The client reads more of the body when the socket has taken what it read before.
+        /// Wraps the body to record each read as progress: the HTTP client reads more only after the socket has
+        /// accepted the previous bytes.
         private InputStream watched(InputStream body) {
             return new FilterInputStream(body) {
                 @Override

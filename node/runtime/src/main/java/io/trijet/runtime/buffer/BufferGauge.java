@@ -7,7 +7,7 @@ import java.util.function.LongConsumer;
 
 /// Reports the changes in the size of one buffer. Owned by the buffer's loop.
 ///
-/// A buffer counts with its capacity: one unread byte keeps all of it.
+/// A buffer is counted at its capacity, because a single unread byte retains all of it.
 public final class BufferGauge {
     private final LongConsumer changes;
     private long bytes;
@@ -16,7 +16,7 @@ public final class BufferGauge {
         this.changes = changes;
     }
 
-    /// A slice keeps the buffer that it was cut from.
+    /// Records the buffer's capacity or, for a slice, the capacity of the underlying buffer that it retains.
     public void set(ByteBuf buffer) {
         set(Objects.requireNonNullElse(buffer.unwrap(), buffer).capacity());
     }

@@ -7,13 +7,16 @@ import io.netty.buffer.PooledByteBufAllocator;
 /// another has freed. With a small heap, Netty's default allocator takes each buffer above 16 KiB from the system and
 /// zeroes it.
 public final class BufferPool {
-    /// A write that waits also has about 300 bytes of objects on the heap. Counting it as this much bounds those too.
+    /// The minimum size at which a pending write is counted. This also bounds the roughly 300 bytes of heap objects
+    /// per write.
     public static final int MIN_WRITE_BYTES = 4 << 10;
 
-    /// An arena cannot use another's free space, so their number follows the memory, and not the event loops.
+    /// The heap size per allocator arena. Arenas cannot share free space, so their number scales with memory, not
+    /// with the event loops.
     private static final long HEAP_BYTES_PER_ARENA = 400L << 20;
 
-    /// Free buffers that each thread keeps of each size, below 32 KiB and of that size.
+    /// The number of free buffers that each thread caches per size class: `CACHED_SMALL` below 32 KiB, and
+    /// `CACHED_LARGE` at 32 KiB.
     private static final int CACHED_SMALL = 64;
     private static final int CACHED_LARGE = 8;
 

@@ -15,15 +15,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The memory of a node's client connections, over both protocols and all event loops. Thread-safe.
+/// Accounts for the memory of a node's client connections, across both protocols and all event loops. Thread-safe.
 ///
-/// Their objects count in the share `CLIENTS`, and a connection that does not fit is closed. Their buffers count in
-/// `NETWORK`: from three quarters of it, clients with unread responses wait; above it, the connections that hold most
-/// are closed. Their loops free that memory a little later, and until then all connections read very little.
+/// Their heap objects count in the share `CLIENTS`, and a connection that does not fit is closed. Their buffers count
+/// in the share `NETWORK`. Above three quarters of that share, clients with unread responses are paused; above the
+/// whole share, the connections that hold the most are closed. Their loops free that memory a little later, and until
+/// then reads on all connections are throttled.
 public final class ClientPortMemory {
-    /// A connection that holds no more is only closed as one of the heaviest.
+    /// The buffer size up to which a connection is closed only if it ranks among the largest, not merely for
+    /// growing.
     private static final int LIGHT_BYTES = 8 << 10;
-    /// The objects of the connections that are closed in one second, which takes time on their loops.
+    /// The maximum object memory reclaimed per second by closing connections, which takes time on their loops.
     private static final int REPAID_BYTES = 4 << 20;
 
     private final MemoryBudget budget;
@@ -36,7 +38,7 @@ public final class ClientPortMemory {
     private final ThrottledReads reads = new ThrottledReads(this::isExceeded);
     private final Set<ConnectionMemory> open = ConcurrentHashMap.newKeySet();
 
-    /// The buffers of the connections that are not being closed.
+    /// The total buffer size of the connections that are not being closed.
     private final AtomicLong stayingBytes = new AtomicLong();
 
     private final AtomicBoolean isLoanWatched = new AtomicBoolean();
@@ -51,7 +53,7 @@ public final class ClientPortMemory {
         this.rejections = rejections;
     }
 
-    /// Opens the account of a new connection, which `ConnectionMemory.of` then finds.
+    /// Starts accounting for a new connection, and attaches the account to the channel for `ConnectionMemory.of`.
     public ConnectionMemory open(Channel channel) {
         channel.config().setAllocator(BufferPool.ALLOCATOR).setRecvByteBufAllocator(reads);
         var connection = new ConnectionMemory(this, channel);
@@ -72,7 +74,8 @@ public final class ClientPortMemory {
         return buffers.heldBytes() > limitBytes;
     }
 
-    /// Registrations cannot take all room: an operator's commands need connections too.
+    /// Returns whether there is memory for a connection's objects. Connections have a guaranteed minimum, so that
+    /// client registrations cannot lock out an operator's commands.
     boolean admitsObjects(Channel channel, long bytes) {
         if (objects.hasRoom(bytes) || objects.heldBytes() + bytes <= guaranteedObjectBytes) return true;
         meter.add(ServerMetric.CLIENT_CONNECTIONS_REFUSED, 1);
@@ -80,7 +83,8 @@ public final class ClientPortMemory {
         return false;
     }
 
-    /// Any loop will do: they all end with the node.
+    /// Starts the periodic task that returns borrowed memory, once the connections' objects exceed their guaranteed
+    /// minimum. Any loop can run it, because all loops live as long as the node.
     void watchLoan(EventLoop loop) {
         if (objects.heldBytes() <= guaranteedObjectBytes || isLoanWatched.getAndSet(true)) return;
         var _ = loop.scheduleWithFixedDelay(this::repayLoan, 1, 1, TimeUnit.SECONDS);
@@ -107,7 +111,8 @@ public final class ClientPortMemory {
         stayingBytes.addAndGet(bytes);
     }
 
-    /// If the loops are far behind with closing the heaviest, the connection that grew cannot wait for that.
+    /// Called when a connection's buffers have grown. Above the limit, closes the largest connections. If the loops
+    /// are far behind in closing those, also closes the connection that grew.
     void grew(ConnectionMemory connection) {
         if (stayingBytes.get() > limitBytes) evictHeaviest();
         if (buffers.heldBytes() > limitBytes / 4 * 5 && connection.stayingBytes() > LIGHT_BYTES) evict(connection);

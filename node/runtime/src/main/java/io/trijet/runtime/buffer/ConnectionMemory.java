@@ -6,10 +6,10 @@ import io.netty.util.AttributeKey;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What one client connection holds of the `ClientPortMemory`.
+/// One client connection's part of the `ClientPortMemory`.
 ///
-/// Its objects are counted on its loop, and released when it closes. Any thread counts buffers, and whoever has counted
-/// one subtracts it again, also after the connection has closed.
+/// Its objects are counted on its loop, and released when it closes. Buffers may be counted from any thread. The code
+/// that adds a buffer must subtract it again, even after the connection has closed.
 public final class ConnectionMemory {
     static final AttributeKey<ConnectionMemory> KEY = AttributeKey.valueOf(ConnectionMemory.class.getName());
 
@@ -17,7 +17,7 @@ public final class ConnectionMemory {
     private final Channel channel;
     private final AtomicLong objectBytes = new AtomicLong();
 
-    // Written under this object's lock.
+    // The total size of this connection's buffers. Guarded by this object's lock.
     private long bufferBytes;
     private volatile boolean isClosing;
 
@@ -34,7 +34,8 @@ public final class ConnectionMemory {
         return channel;
     }
 
-    /// Returns false, and closes the connection, if the heap has no room for the objects.
+    /// Reserves heap memory for the connection's objects. If there is no room, closes the connection and returns
+    /// false.
     public boolean admitObjects(long bytes) {
         if (isClosing) return false;
         if (!all.admitsObjects(channel, bytes)) {
@@ -57,7 +58,8 @@ public final class ConnectionMemory {
         all.addObjects(-released);
     }
 
-    /// The buffers grew, or shrank (negative). False once the connection is closing, and must add no more.
+    /// Records a change in buffer size; negative if the buffers shrank. Returns false once the connection is
+    /// closing and must add no more.
     public boolean addBuffers(long bytes) {
         if (bytes != 0) count(bytes);
         if (bytes > 0) all.grew(this);
@@ -71,12 +73,12 @@ public final class ConnectionMemory {
         if (!isClosing) all.addStaying(bytes);
     }
 
-    /// For one buffer that changes its size.
+    /// Creates a gauge that counts one resizable buffer towards this connection.
     public BufferGauge newGauge() {
         return new BufferGauge(this::addBuffers);
     }
 
-    /// True while the buffers of all connections are near their limit.
+    /// Returns whether the buffers of all connections together are near their limit.
     public boolean isShort() {
         return all.isShort();
     }
@@ -89,7 +91,8 @@ public final class ConnectionMemory {
         return isClosing ? 0 : bufferBytes;
     }
 
-    /// Closes past all handlers, which would first try to send what is queued. False if it is closing already.
+    /// Closes the channel, bypassing its handlers, which would first try to send queued data. Returns false if it
+    /// is already closing.
     boolean evict() {
         if (!beginClosing()) return false;
         channel.eventLoop().execute(() -> {

@@ -11,9 +11,9 @@ import javax.net.ssl.SSLEngine;
 
 /// The TLS handler of a client connection, which counts its state and its incomplete record in the connection's memory.
 public final class CountedTls extends SslHandler {
-    /// The JDK's engine with its session and ciphers.
+    /// The estimated heap size of the JDK's `SSLEngine` with its session and ciphers.
     private static final int SESSION_BYTES = 5 << 10;
-    /// The JDK keeps a handshake message of up to this size.
+    /// The maximum size of a handshake message that the JDK buffers.
     private static final int HANDSHAKE_BYTES = 32 << 10;
 
     private final ConnectionMemory memory;
@@ -27,7 +27,8 @@ public final class CountedTls extends SslHandler {
             handshakeFuture().addListener(_ -> memory.releaseObjects(HANDSHAKE_BYTES));
     }
 
-    /// A connection between members gets Netty's own handler.
+    /// Creates a counting handler for a client connection, or a plain `SslHandler` for a connection between
+    /// members.
     public static SslHandler of(SslContext context, Channel channel, Executor handshakes) {
         if (!channel.hasAttr(ConnectionMemory.KEY)) return context.newHandler(channel.alloc(), handshakes);
         return new CountedTls(context.newEngine(channel.alloc()), handshakes, ConnectionMemory.of(channel));

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.ToLongFunction;
 
-/// Chooses the connections to close when all together hold too much: those that hold most, and not the newest, which
-/// may be any client's. Pure.
+/// Chooses the connections to close when their total memory exceeds the limit. It picks the largest rather than the
+/// newest, which could belong to any client. Pure.
 public final class Heaviest {
-    /// This part of the limit is freed as well, so that the connections are not ranked for each read.
+    /// The divisor of the limit that gives the extra headroom to free, so that connections are not ranked on every
+    /// read.
     private static final int SPARE_DIVISOR = 64;
 
     private record Weighed<T>(T holder, long bytes) implements Comparable<Weighed<T>> {
@@ -22,7 +23,8 @@ public final class Heaviest {
 
     private Heaviest() {}
 
-    /// The fewest holders without which `totalBytes` is safely below the limit; none if it does not exceed it.
+    /// Returns the fewest holders whose removal brings `totalBytes` below the limit with some headroom; none if the
+    /// limit is not exceeded.
     public static <T> List<T> of(Collection<T> holders, ToLongFunction<T> bytes, long totalBytes, long limitBytes) {
         if (totalBytes <= limitBytes) return List.of();
         var weighed = new ArrayList<Weighed<T>>();

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 ///
 /// It is created together with the first certificate. The Java runtime's `keytool` generates the certificates.
 public final class Issuer {
-    /// What clients are given, so that they know the nodes.
+    /// The file name of the CA certificate, which clients need to verify the nodes.
     public static final String CERTIFICATE = "ca.pem";
 
     private static final String STORE = "ca.p12";
     private static final String OWN_STORE = "node.p12";
-    /// Java requires a password for a key store. The file's permissions are what protects it.
+    /// The key store password that Java requires. It is not secret: the file's permissions protect the store.
     private static final String PASSWORD = "changeit";
 
     private static final int OWN_DAYS = 3_650;
@@ -41,7 +41,7 @@ public final class Issuer {
         this.store = directory.resolve(STORE);
     }
 
-    /// The issuer in `directory`; made if there is none.
+    /// Opens the CA in `directory`, creating it if there is none.
     public static Issuer in(Path directory) throws IOException, InterruptedException {
         var issuer = new Issuer(directory);
         Files.createDirectories(directory);
@@ -61,7 +61,8 @@ public final class Issuer {
                         "CN=Trijet issuer",
                         "-ext",
                         "bc:c=ca:true",
-                        // Strict readers of RFC 5280, as Python from 3.13 on, trust no issuer without it.
+                        // Strict implementations of RFC 5280, such as Python 3.13 and later, reject a CA without
+                        // the key usage extension.
                         "-ext",
                         "ku:c=keyCertSign,cRLSign",
                         "-validity",
@@ -71,11 +72,12 @@ public final class Issuer {
         write(directory.resolve(CERTIFICATE), certificates(store, "ca"), ALL_READ);
     }
 
-    /// The two files of a certificate.
+    /// The files of an issued certificate and its private key.
     public record Issued(Path certificate, Path key) {}
 
-    /// A certificate for `name`, valid for the given hosts and addresses, and then for this machine's own as well,
-    /// where the node's operator asks it. A client's has none. Those before it are replaced.
+    /// Issues a certificate for `name`, replacing any earlier files of that name. It is valid for `hosts`, and also
+    /// for `localhost` and `127.0.0.1`, where an operator calls the node locally. If `hosts` is empty, as for a
+    /// client, it lists no hosts.
     public Issued issue(String name, List<String> hosts, int days) throws IOException, InterruptedException {
         var work = Files.createTempDirectory(directory, "issue-");
         try {
@@ -104,7 +106,7 @@ public final class Issuer {
         }
     }
 
-    /// Atomic: a running node may read the file at any time.
+    /// Writes a file atomically, because a running node may read it at any time.
     private static void write(Path file, String text, Set<PosixFilePermission> permissions) throws IOException {
         var fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(fresh);

@@ -41,20 +41,21 @@ public record SelfSignedCertificate(PrivateKey key, X509Certificate certificate)
     private static final int LONG_FORM = 0x80;
     private static final byte[] VERSION_3 = {2};
     private static final byte[] NO_UNUSED_BITS = {0};
-    /// 1.2.840.10045.4.3.2
+    /// The DER encoding of OID 1.2.840.10045.4.3.2.
     private static final byte[] ECDSA_WITH_SHA256 = {0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 4, 3, 2};
-    /// 2.5.4.3
+    /// The DER encoding of OID 2.5.4.3.
     private static final byte[] COMMON_NAME = {0x55, 4, 3};
-    /// 2.5.29.17
+    /// The DER encoding of OID 2.5.29.17.
     private static final byte[] ALTERNATIVE_NAMES = {0x55, 0x1d, 0x11};
 
-    /// From then on a time has all digits of its year.
+    /// The first year that is encoded with four digits (`GeneralizedTime`) instead of two (`UTCTime`).
     private static final String YEAR_2050 = "2050";
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
 
-    /// For these names and addresses, valid for so long from a day before `now` on: clocks differ.
+    /// Generates a certificate for the given host names and addresses that expires `validity` after `now`. It is
+    /// backdated by one day to allow for clock skew.
     public static SelfSignedCertificate of(String name, List<String> hosts, Instant now, Duration validity)
             throws GeneralSecurityException {
         var generator = KeyPairGenerator.getInstance("EC");
@@ -103,7 +104,7 @@ public record SelfSignedCertificate(PrivateKey key, X509Certificate certificate)
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /// A tag, the length of all parts together, and the parts.
+    /// Encodes a DER element: the tag, the total length of the parts, and the parts.
     private static byte[] der(int tag, byte[]... parts) {
         int length = 0;
         for (var part : parts) length += part.length;

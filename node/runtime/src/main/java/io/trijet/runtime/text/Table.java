@@ -13,14 +13,15 @@ import java.util.stream.Stream;
 public final class Table {
     private Table() {}
 
-    /// All rows must have the keys of the first.
+    /// Formats the rows as a table. All rows must have the keys of the first.
     public static String of(List<? extends Map<String, Object>> rows) {
         var text = new StringBuilder();
         write(rows::stream, text::append);
         return text.toString();
     }
 
-    /// The same line by line, without holding the rows: one pass finds the widths, and another writes.
+    /// Writes a table line by line without holding the rows in memory: one pass finds the column widths, and
+    /// another writes.
     public static void write(Supplier<Stream<? extends Map<String, Object>>> rows, Consumer<String> lines) {
         var first = rows.get().findFirst();
         if (first.isEmpty()) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// The PEM files of a certificate: the certificate chain, its private key, the key's password, and the issuers whose
 /// client certificates are accepted.
 public record CertificateFiles(Path certificate, Path key, Optional<Path> password, Optional<Path> trust) {
-    /// Reads and checks them. The exception says in a sentence which file is wrong, and what to do.
+    /// Reads and validates the files. On failure, throws `IOException` with the invalid file and the remedy.
     NodeCertificate read() throws IOException {
         var secret = password.isPresent() ? Optional.of(secret(password.get())) : Optional.<String>empty();
         var issuers = trust.isPresent() ? PemFile.read(trust.get()).certificates() : List.<X509Certificate>of();
@@ -26,13 +26,13 @@ public record CertificateFiles(Path certificate, Path key, Optional<Path> passwo
         return new NodeCertificate(PrivateKeyFile.read(key, secret), chain, issuers);
     }
 
-    /// A person may have typed it in any language.
+    /// Reads the key's password as UTF-8, because it may contain non-ASCII characters.
     private static String secret(Path file) throws IOException {
         var bytes = PemFile.read(file).text().getBytes(StandardCharsets.ISO_8859_1);
         return new String(bytes, StandardCharsets.UTF_8).strip();
     }
 
-    /// Changes with the content of any of the files.
+    /// Returns a hash that changes when the content of any of the files changes.
     String fingerprint() {
         try {
             var digest = MessageDigest.getInstance("SHA-256");

@@ -14,7 +14,8 @@ public final class ChannelBinding {
 
     private ChannelBinding() {}
 
-    /// Empty for a connection in plain text. Call it once the peer has sent something.
+    /// Returns the channel's binding, or an empty array for a plaintext connection. Must be called only after data
+    /// has been received from the peer.
     public static byte[] of(Channel channel) {
         var tls = channel.pipeline().get(SslHandler.class);
         if (tls == null) return new byte[0];

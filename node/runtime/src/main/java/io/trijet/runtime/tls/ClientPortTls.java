@@ -9,12 +9,12 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.List;
 
-/// What a client port demands of its clients. The ports of both protocols build their TLS contexts from it.
+/// The TLS requirements of a client port. The ports of both protocols build their TLS contexts from them.
 public record ClientPortTls(TlsMode mode, ClientAuth clientAuth) {
     private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
-    /// The caller adds only what its application protocol needs. Where no certificate is requested, a trust manager
-    /// that checks nothing spares reading the JDK's issuers.
+    /// Returns a server context builder, to which the caller adds only what its application protocol needs. If no
+    /// client certificate is requested, a no-op trust manager avoids loading the JDK's CAs.
     public SslContextBuilder server(NodeCertificate credentials) throws GeneralSecurityException, IOException {
         return SslContextBuilder.forServer(credentials.keys())
                 .sslProvider(SslProvider.JDK)

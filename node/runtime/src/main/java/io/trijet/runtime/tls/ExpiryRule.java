@@ -16,7 +16,7 @@ final class ExpiryRule {
 
     private ExpiryRule() {}
 
-    /// When the warning begins.
+    /// Returns the time at which the expiry warning starts.
     static Instant renewal(X509Certificate certificate) {
         var ends = certificate.getNotAfter().toInstant();
         var early =

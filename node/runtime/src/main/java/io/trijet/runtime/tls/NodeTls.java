@@ -33,13 +33,14 @@ public final class NodeTls implements AutoCloseable {
     private final TlsSettings settings;
     private final Meter meter;
     private final List<Consumer<Tls>> followers = new CopyOnWriteArrayList<>();
-    /// One thread: handshakes of many clients at once must not take all processors from the event loops.
+    /// The executor for handshakes. It has one thread, so that a burst of clients cannot take all processors from
+    /// the event loops.
     private final ExecutorService handshakes = Executors.newSingleThreadExecutor(new DefaultThreadFactory("tls", true));
     private final Thread watch = Thread.ofVirtual().name("tls-files").unstarted(this::watch);
 
-    /// Null if no port speaks TLS.
+    /// The contexts for the current certificate; null if no certificate is configured.
     private volatile @Nullable TlsContexts contexts;
-    /// Why the files' present content is not in use.
+    /// The reason why the current certificate files were rejected; empty if they are in use.
     private volatile Optional<String> rejection = Optional.empty();
     private String fingerprint = "";
     private Optional<String> reported = Optional.empty();
@@ -49,7 +50,8 @@ public final class NodeTls implements AutoCloseable {
         this.meter = meter;
     }
 
-    /// Rejects unusable files with an explanatory message.
+    /// Loads the certificate, if one is configured, and starts watching its files. Throws `IOException` with an
+    /// explanation if they are unusable.
     public static NodeTls open(TlsSettings settings, Meter meter) throws IOException {
         var tls = new NodeTls(settings, meter);
         if (settings.files().isEmpty()) return tls;
@@ -76,24 +78,25 @@ public final class NodeTls implements AutoCloseable {
         return new PortTls(settings.members(), () -> known().accepting(), () -> known().dialling(), handshakes);
     }
 
-    /// For the HTTP server; empty if it speaks plain text. `whenChanged` gets each later one.
+    /// Returns the HTTP server's TLS configuration; empty if it uses plaintext. `whenChanged` receives the new
+    /// configuration after each reload.
     public Optional<Tls> http(Consumer<Tls> whenChanged) {
         if (!settings.http()) return Optional.empty();
         followers.add(whenChanged);
         return Optional.of(httpTls(known().credentials()));
     }
 
-    /// The certificate in use, for a port that settles its protocol itself; empty without one.
+    /// Returns the current certificate, if any, for a port that negotiates its own protocol.
     public Optional<NodeCertificate> certificate() {
         return Optional.ofNullable(contexts).map(TlsContexts::credentials);
     }
 
-    /// Runs what takes long in a handshake.
+    /// Returns the executor for the expensive steps of handshakes.
     public Executor handshakes() {
         return handshakes;
     }
 
-    /// What an operator has to see to; empty if all is well. Any thread.
+    /// Returns the warnings about rejected certificate files and the certificate's validity. Thread-safe.
     public List<String> warnings() {
         var used = contexts;
         if (used == null) return List.of();
@@ -112,7 +115,7 @@ public final class NodeTls implements AutoCloseable {
         var asked = settings.asked().http();
         if (asked != ClientAuth.NONE)
             tls.trust(credentials.issuers())
-                    // A caller's certificate names who it is, not the address it calls from.
+                    // A client certificate identifies the caller, not the address it connects from.
                     .endpointIdentificationAlgorithm(Tls.ENDPOINT_IDENTIFICATION_NONE)
                     .clientAuth(asked == ClientAuth.REQUIRE ? TlsClientAuth.REQUIRED : TlsClientAuth.OPTIONAL);
         return tls.build();
@@ -142,7 +145,7 @@ public final class NodeTls implements AutoCloseable {
                     credentials.certificate().getSubjectX500Principal(),
                     credentials.certificate().getNotAfter().toInstant());
         } catch (IOException | RuntimeException e) {
-            // Whatever is wrong with these files, the next ones must be noticed.
+            // Keep watching after any failure, so that the next change of the files is noticed.
             rejection = Optional.of(
                     "the new TLS certificate was rejected, the previous one stays in use: " + e.getMessage());
         }

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 ///
 /// The expensive parts of a handshake (signatures, key exchange) run on `executor`, not on the event loop.
 public final class PortTls {
-    /// Plain text only, without a handler of its own.
+    /// The instance for plaintext ports, which adds no handler.
     public static final PortTls OFF = new PortTls(
             TlsMode.DISABLED,
             () -> {
@@ -39,15 +39,15 @@ public final class PortTls {
         return mode;
     }
 
-    /// For a connection that was accepted, before other handlers are added. `whenPlain` runs if it is in
-    /// plain text; where TLS is required it is closed then.
+    /// Adds TLS detection to an accepted connection; must be called before other handlers are added. If the peer
+    /// uses plaintext, `whenPlain` runs, and the connection is then closed if TLS is required.
     public void accept(Channel channel, Runnable whenPlain) {
         if (mode == TlsMode.DISABLED) return;
         boolean mayBePlain = mode == TlsMode.PERMISSIVE;
         channel.pipeline().addLast(new TlsDetector(() -> handler(accepting, channel), mayBePlain, whenPlain));
     }
 
-    /// For a connection that this node opens, before other handlers are added.
+    /// Adds TLS to an outgoing connection; must be called before other handlers are added.
     public void dial(Channel channel) {
         channel.pipeline().addLast(handler(dialling, channel));
     }

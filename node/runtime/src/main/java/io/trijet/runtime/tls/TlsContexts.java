@@ -17,10 +17,11 @@ import java.util.List;
 /// secret, and the proof is bound to that connection (`ChannelBinding`).
 record TlsContexts(NodeCertificate credentials, SslContext clients, SslContext accepting, SslContext dialling) {
 
-    /// `ChannelBinding` needs it, and all members have it.
+    /// The only TLS version between members. `ChannelBinding` requires it, and all members support it.
     private static final List<String> NEWEST = List.of("TLSv1.3");
 
-    /// Rejects a certificate with which no handshake succeeds, with an explanatory message.
+    /// Builds the contexts. Throws `IOException` with an explanation if a test handshake with the certificate
+    /// fails.
     static TlsContexts of(NodeCertificate credentials, ClientPortTls remoting) throws IOException {
         try {
             var accepting = SslContextBuilder.forServer(credentials.keys())
@@ -42,8 +43,8 @@ record TlsContexts(NodeCertificate credentials, SslContext clients, SslContext a
         }
     }
 
-    /// A connection in memory. It finds a key that is not the certificate's, and loads the classes that the first
-    /// real connection would otherwise load on an event loop.
+    /// Performs a handshake in memory. This detects a key that does not match the certificate, and loads the
+    /// classes that the first real connection would otherwise load on an event loop.
     void rehearse() throws IOException {
         var server = new EmbeddedChannel();
         var client = new EmbeddedChannel();

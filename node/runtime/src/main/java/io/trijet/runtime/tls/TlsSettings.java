@@ -11,8 +11,8 @@ public record TlsSettings(
     public static final TlsSettings OFF =
             new TlsSettings(TlsMode.DISABLED, TlsMode.DISABLED, false, Asked.NOBODY, Optional.empty());
 
-    /// Callers that are asked for a certificate. Probes and monitoring call over HTTP and rarely have one. Some
-    /// gRPC clients cannot present one.
+    /// The client certificate policy of each kind of port. They are separate because HTTP probes and monitoring
+    /// rarely have a certificate, and some gRPC clients cannot present one.
     public record Asked(ClientAuth clients, ClientAuth grpc, ClientAuth http) {
         public static final Asked NOBODY = new Asked(ClientAuth.NONE, ClientAuth.NONE, ClientAuth.NONE);
 

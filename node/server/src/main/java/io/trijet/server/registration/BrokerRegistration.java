@@ -20,7 +20,8 @@ record BrokerRegistration(
         topics = List.copyOf(topics);
     }
 
-    /// Of the request that registers it. Clients never use `haServerAddr`, but it has to be there.
+    /// Returns the header fields of the register request. `haServerAddr` is required, although clients never use
+    /// it.
     Fields fields() {
         return Fields.builder()
                 .addAll(identity())
@@ -30,7 +31,7 @@ record BrokerRegistration(
                 .build();
     }
 
-    /// Of the request that takes it back.
+    /// Returns the header fields that identify the broker, which are all that the unregister request needs.
     Fields identity() {
         return Fields.builder()
                 .add("brokerName", broker)
@@ -40,7 +41,8 @@ record BrokerRegistration(
                 .build();
     }
 
-    /// A name server compares versions for equality only, and takes topics only with another version than before.
+    /// Returns the body of the register request. A name server compares data versions only for equality, and
+    /// updates the topics only if the version has changed.
     MemorySegment body(long counter, long wallMillis) {
         var configs = new TopicConfigs(topics, new DataVersion(counter, term, wallMillis));
         return Json.writeBytes(JsonObject.builder()

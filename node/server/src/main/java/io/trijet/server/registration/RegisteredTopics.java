@@ -22,14 +22,14 @@ final class RegisteredTopics {
     private boolean isClosed;
     private List<TopicConfig> known = List.of();
 
-    /// As this catalog has them.
+    /// Creates the topic list from the initial catalog.
     RegisteredTopics(NodeConfig config, String broker, Catalog first) {
         catalog = first;
         topics = BrokerTopics.of(config, broker, () -> catalog);
         known = list();
     }
 
-    /// The same list as long as nothing changes.
+    /// Returns the topics to register. Returns the same list instance as long as nothing has changed.
     List<TopicConfig> of(Catalog now, boolean closed) {
         if (closed == isClosed && now.hasVersionsOf(catalog)) return known;
         catalog = now;

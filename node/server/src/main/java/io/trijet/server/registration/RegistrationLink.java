@@ -32,9 +32,10 @@ final class RegistrationLink implements Runnable {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final Duration CHANGES = Duration.ofMillis(200);
     private static final Duration RETRY = Duration.ofSeconds(3);
-    /// How often the name server is asked whether it still knows the broker, and not another under its name.
+    /// The interval between checks that the name server still lists this broker, and no foreign broker under its
+    /// name.
     private static final Duration LOOK = Duration.ofSeconds(5);
-    /// A name server forgets a broker after 120 s of silence.
+    /// The interval between re-registrations. A name server drops a broker after 120 s without one.
     private static final Duration REFRESH = Duration.ofSeconds(20);
 
     private final RegistrationSource source;
@@ -66,7 +67,7 @@ final class RegistrationLink implements Runnable {
         return nameServer;
     }
 
-    /// Why the broker name is not registered there; empty if it is, or is about to be. Any thread.
+    /// Returns why the broker name is not registered; empty if it is, or is about to be. Thread-safe.
     Optional<String> trouble() {
         return trouble;
     }
@@ -78,7 +79,7 @@ final class RegistrationLink implements Runnable {
                 converse();
             } while (!isStopped(RETRY));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // The name server did not let go in time.
+            Thread.currentThread().interrupt(); // Unregistering timed out at shutdown.
         }
     }
 
@@ -86,7 +87,7 @@ final class RegistrationLink implements Runnable {
         return stop.await(within.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /// Until the connection fails, or the node stops.
+    /// Connects and maintains the registration until the connection fails or the node stops.
     private void converse() throws InterruptedException {
         reported = Optional.empty();
         try (var client = RemotingClient.connect(nameServer, PATIENCE, identity)) {
@@ -132,7 +133,7 @@ final class RegistrationLink implements Runnable {
             versionMillis = System.currentTimeMillis();
         }
         var answer = client.ask(RequestCode.REGISTER_BROKER, wanted.fields(), wanted.body(version, versionMillis));
-        // It takes no registrations, and yet lists this broker name at our addresses.
+        // A name server that rejects registrations but lists this broker name at our addresses is one of our nodes.
         if (answer.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED
                 && seen.ownBrokers().stream()
                         .anyMatch(known -> known.brokerName().equals(broker())))
@@ -171,7 +172,7 @@ final class RegistrationLink implements Runnable {
         return answer;
     }
 
-    /// Logged when it changes.
+    /// Records why the registration failed, and logs the reason if it has changed.
     private void fail(String why) {
         var now = Optional.of(why);
         if (!now.equals(trouble)) LOG.warn("not registered broker={} name-server={}: {}", broker(), nameServer, why);

@@ -15,14 +15,15 @@ import java.util.TreeMap;
 final class RegistrationRule {
     private RegistrationRule() {}
 
-    /// The address of a broker of another cluster that has this name there; `own` are those of this cluster.
+    /// Returns the address of another cluster's broker that is registered under this broker name, if any. `own`
+    /// holds this cluster's addresses.
     static Optional<String> stranger(ClusterInfo seen, String broker, Set<String> own) {
         return addresses(seen, broker).values().stream()
                 .filter(address -> !own.contains(address))
                 .findFirst();
     }
 
-    /// Whether the name server advertises this address under this id.
+    /// Returns whether the name server lists the registration's address under its broker id.
     static boolean isKnown(ClusterInfo seen, BrokerRegistration registration) {
         return registration
                 .address()

@@ -32,7 +32,7 @@ final class RegistrationSource {
         return broker;
     }
 
-    /// Empty while the node starts, and once it was drained.
+    /// Returns the current registration; empty while the node is starting, and after it was drained.
     Optional<BrokerRegistration> now() {
         var view = node.view();
         int number = config.shardNumber(broker);
@@ -55,8 +55,8 @@ final class RegistrationSource {
                 topics.of(node.catalog(), isClosed || isForConsumers)));
     }
 
-    /// The client addresses of all members' replicas of this broker name. A member that has not advertised its
-    /// address since this node started is assumed to use the same offset from its first port as this node.
+    /// Returns the client addresses of all members' replicas of this broker name. A member that has not advertised
+    /// its address since this node started is assumed to use the same offset from its first port as this node.
     Set<String> ownAddresses() {
         return config.members().stream()
                 .map(NodeConfig.Member::node)

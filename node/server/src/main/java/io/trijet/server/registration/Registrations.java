@@ -15,7 +15,8 @@ import java.util.concurrent.CountDownLatch;
 /// Keeps all broker names of this node registered with all name servers of `register-with`. A hung name server does not
 /// delay the others.
 public final class Registrations implements AutoCloseable {
-    /// For taking everything back. A name server that does not answer in time notices that the connection closes.
+    /// The timeout for unregistering at shutdown. A name server that does not respond in time still notices that
+    /// the connection closes.
     private static final Duration STOP = Duration.ofSeconds(1);
 
     private record Trouble(Address nameServer, String why) {}
@@ -43,7 +44,7 @@ public final class Registrations implements AutoCloseable {
         }
     }
 
-    /// What an operator has to see to; empty if all is well. Any thread.
+    /// Returns warnings about the broker names that could not be registered. Thread-safe.
     public List<String> warnings() {
         var names = new LinkedHashMap<Trouble, List<String>>();
         for (var link : links)
