@@ -38,7 +38,8 @@ final class Bootstrap {
         lane = loops.laneBesideNetwork("cluster forming");
     }
 
-    /// Returns once a broker may run on the data directory: at once, unless the cluster must be formed or joined first.
+    /// Blocks until a broker may run on the data directory. Returns immediately unless the cluster must be formed
+    /// or joined first.
     void await(Environment environment) throws IOException {
         var decided = new CompletableFuture<Optional<IOException>>();
         var begun = new ClusterForming(config.node(), environment, lane, decided::complete);

@@ -19,6 +19,6 @@ public record DeletionPreview(
 
     public record Shortened(String key, String from, String to) {}
 
-    /// So many messages would be deleted at once that the present settings keep.
+    /// The number of a broker name's messages that the current settings retain and the change would delete at once.
     public record Count(String brokerName, long messages) {}
 }
