@@ -47,9 +47,9 @@ import org.jspecify.annotations.Nullable;
 /// `AuthorizationPipeline`).
 ///
 /// Thread-safe. Called once, on the node where the request enters the cluster: a forwarded or parked request has
-/// already been admitted. Decides by the users and policies that are safe, which are the same on all members.
+/// already been admitted. Uses the committed users and policies, which are the same on all members.
 public final class AccessControl implements MessageAccess {
-    /// A field of ours in answers.
+    /// The Trijet-specific response field that marks an authentication or authorization failure.
     private static final String DENIED = "trijetDenied";
 
     private static final String UNKNOWN_USERS = "the node has not loaded the cluster's users yet: wait";
@@ -82,18 +82,18 @@ public final class AccessControl implements MessageAccess {
         catalog.listen(() -> signatures.retain(table()));
     }
 
-    /// The users and policies by which requests are judged now.
+    /// Returns the users and policies currently in effect.
     public AccessTable table() {
         return catalog.shown().access();
     }
 
-    /// Which secrets were used at this node, of users that have two.
+    /// Returns the record of which secrets were used on this node by users whose secret is being rotated.
     public RotatedSecrets rotated() {
         return rotated;
     }
 
-    /// Why nobody can be judged yet, and so nobody is let in; empty once clients are. A new cluster has its first
-    /// user about a second after its first leader.
+    /// Returns the reason why no client can be authenticated and admitted yet, or empty once they can. A new
+    /// cluster creates its first user about a second after it elects its first leader.
     public Optional<String> tooEarly() {
         if (settings.mode() != AccessMode.ENFORCING) return Optional.empty();
         if (!knowsUsers()) return Optional.of(UNKNOWN_USERS);
@@ -106,16 +106,17 @@ public final class AccessControl implements MessageAccess {
                 : Optional.empty();
     }
 
-    /// A node that was away would let users in who were revoked meanwhile. Before an upgrade is finished there are
-    /// none, but a node on a new disk learns the feature level only from the log.
+    /// Returns whether the user table is current enough to use; a node that was offline would otherwise admit
+    /// revoked users. No users exist before the upgrade is finished, but a node with an empty disk learns the
+    /// feature level only from the log.
     private boolean knowsUsers() {
         boolean isAwaited = settings.mode() != AccessMode.DISABLED
                 && (level.rejection("users").isEmpty() || !catalog.showsAnyRecord());
         return catalog.isKnown() && (catalog.isCurrent() || !isAwaited);
     }
 
-    /// Takes in what a client sends. Empty if it is not served: then it was answered, or the client finds its
-    /// connection closed and tries again.
+    /// Authenticates, parses and authorizes a client's frame. Returns empty if it is rejected; the client has then
+    /// received an error, or its connection was closed so that it retries.
     public Optional<ArrivedRequest> admit(Frame frame, Connection connection) {
         if (settings.mode() == AccessMode.DISABLED && !isGuarded(table(), frame.code()))
             return frames.read(frame, connection);
@@ -125,12 +126,12 @@ public final class AccessControl implements MessageAccess {
             connection.close(tooEarly.get());
             return Optional.empty();
         }
-        // Only now: the table may have become current on another event loop.
+        // Read the table after the check, because another event loop may have just brought it up to date.
         var users = table();
         var name = frame.fields().get(RequestSignature.ACCESS_KEY);
         var user = name == null ? null : users.user(name);
         var stranger = faultOfSender(name, user, on(frame));
-        // What a stranger sends is not even read.
+        // Reject an unauthenticated request before parsing it.
         if (stranger.isPresent() && isTurnedAway(stranger.get(), frame, connection)) return Optional.empty();
         var request = frames.read(frame, connection);
         if (request.isEmpty() || stranger.isPresent() || user == null) return request;
@@ -138,7 +139,7 @@ public final class AccessControl implements MessageAccess {
         return why.isPresent() && isTurnedAway(why.get(), frame, connection) ? Optional.empty() : request;
     }
 
-    /// False for one that is served although it is denied.
+    /// Logs a denial and rejects the request. Returns false if permissive mode serves the request anyway.
     private boolean isTurnedAway(String why, Frame frame, Connection connection) {
         meter.add(BrokerMetric.REQUESTS_DENIED, 1);
         boolean isServed = settings.mode() == AccessMode.PERMISSIVE && !isGuarded(table(), frame.code());
@@ -147,7 +148,8 @@ public final class AccessControl implements MessageAccess {
         return !isServed;
     }
 
-    /// Takes in what a version 5 client asks, by the same rules. Empty if it is not served: then it was answered.
+    /// Authenticates and authorizes a version 5 client's request. Returns empty if it was rejected with an error
+    /// response.
     public Optional<ArrivedRequest> admit(ArrivedRequest request) {
         if (settings.mode() == AccessMode.DISABLED) return Optional.of(request);
         var tooEarly = tooEarly();
@@ -180,8 +182,8 @@ public final class AccessControl implements MessageAccess {
         return settings.mode() == AccessMode.ENFORCING;
     }
 
-    /// Why a gRPC call is denied, whatever the mode: nobody signed it, the signature is wrong, or the user lacks a
-    /// permission. `call` is its name for the log.
+    /// Returns the reason for denying a gRPC call, regardless of the mode: a missing or invalid signature, or a
+    /// missing permission. `call` is its name for the log.
     public Optional<String> rejection(
             Optional<SignedText> proof, List<RequiredAccess> needed, String call, Address remote) {
         var users = table();
@@ -195,14 +197,14 @@ public final class AccessControl implements MessageAccess {
         return why;
     }
 
-    /// Who signed a request that this node admitted; empty unless it is enforcing.
+    /// Returns the signer of a request that this node admitted; empty unless authentication is enforced.
     public Optional<Signer> signer(ArrivedRequest request) {
         if (!isEnforcing()) return Optional.empty();
         var user = Optional.ofNullable(request.user()).map(table()::user);
         return Optional.of(user.map(known -> signatures.signer(known, request)).orElse(Signer.NOBODY));
     }
 
-    /// Why a further request of this signer would be denied now.
+    /// Returns the reason why a new request from this signer would now be denied, or empty if it would be allowed.
     public Optional<String> rejection(Signer signer, List<RequiredAccess> needed, Address remote) {
         if (!knowsUsers()) return Optional.of(UNKNOWN_USERS);
         var users = table();
@@ -211,22 +213,24 @@ public final class AccessControl implements MessageAccess {
         return Optional.of("the credentials of User:" + signer.user() + " were revoked.");
     }
 
-    /// Whether an answer says that the sender may not do it, and not that nobody may.
+    /// Returns whether the result denies this particular sender, as opposed to an operation that is forbidden for
+    /// everyone.
     public static boolean isDenial(Result result) {
         return result instanceof Response answer
                 && answer.code() == ResponseCode.NO_PERMISSION
                 && answer.fields().get(DENIED) != null;
     }
 
-    /// Why a request that was admitted by `before`, and waited, is not served now. Of requests without a body.
+    /// Authorizes a delayed request again if the access table has changed since `before`, and returns the denial,
+    /// if any. Only for requests without a body.
     public Optional<Response> revoked(AccessTable before, ArrivedRequest request) {
         if (settings.mode() != AccessMode.ENFORCING || table() == before) return Optional.empty();
         return denial(table(), request.asSigned().withBody(Response.NO_BODY), settings.isAudited());
     }
 
-    /// Why a change of users or policies is not made, whatever the mode, and whichever node let it in: one of an
-    /// earlier version lets in all that reaches it while it is permissive. For the first shard's leader, whose
-    /// log has `users`.
+    /// Authorizes a change of users or policies regardless of the mode, and returns the denial, if any. Called on
+    /// the first shard's leader with the `users` in its log, because the admitting node may run an earlier version,
+    /// which admits everything in permissive mode.
     public Optional<Response> rejectionOfChange(AccessTable users, ArrivedRequest request) {
         if (!isGuarded(users, request.command().code())) return Optional.empty();
         var denial = denial(users, request, false);
@@ -246,7 +250,8 @@ public final class AccessControl implements MessageAccess {
         AccessLog.recovered(user);
     }
 
-    /// Whether this changes users, policies or settings, and there is a super user, so that not everybody may.
+    /// Returns whether the request must be authorized in every mode: it changes users, policies or settings, and a
+    /// super user exists.
     private static boolean isGuarded(AccessTable users, int code) {
         return switch (code) {
             case RequestCode.AUTH_CREATE_USER,
@@ -265,8 +270,9 @@ public final class AccessControl implements MessageAccess {
         };
     }
 
-    /// Why a request that names a message by its place may not have it: it says at most which topic that is of,
-    /// and may be wrong. For requests that were admitted, here or where they came from.
+    /// Authorizes access to the actual topic of a message requested by offset, and returns the denial, if any. The
+    /// topic in the request may be missing or false. The request must already have been admitted, by this node or
+    /// the forwarding one.
     @Override
     public Optional<Response> rejection(Request.OfMessage request, ArrivedRequest by, String topic) {
         var name = settings.mode() == AccessMode.ENFORCING ? by.user() : null;
@@ -281,7 +287,7 @@ public final class AccessControl implements MessageAccess {
         return why.map(reason -> Response.reject(ResponseCode.NO_PERMISSION, reason));
     }
 
-    /// The consumer groups whose statistics the sender of an admitted request may read.
+    /// Returns a filter for the consumer groups whose statistics the sender of an admitted request may read.
     public Predicate<String> visibleGroups(ArrivedRequest by) {
         var name = isEnforcing() ? by.user() : null;
         if (name == null) return _ -> true;
@@ -296,7 +302,7 @@ public final class AccessControl implements MessageAccess {
         return user.isSuper() || mayGet.test(cluster) ? _ -> true : group -> mayGet.test(Resource.ofGroup(group));
     }
 
-    /// Whether a super user signed this request, whatever the mode.
+    /// Returns whether a super user signed this request, regardless of the mode.
     public boolean isOfSuperUser(ArrivedRequest request) {
         var name = request.user();
         var user = name == null ? null : table().user(name);
@@ -305,7 +311,8 @@ public final class AccessControl implements MessageAccess {
                 && fault(user, on(RequestFrames.write(request))).isEmpty();
     }
 
-    /// Why a user who gives the secret itself, as over HTTP, may not do this.
+    /// Authenticates and authorizes a user who presents the secret directly, as over HTTP. Returns the reason for a
+    /// denial, or empty.
     public Optional<String> rejection(Credentials given, OperatorAccess needed, String what, String host) {
         var why = rejection(given, needed, host);
         if (why.isPresent()) log.denied(given.user(), what, host, why.get());
@@ -331,8 +338,9 @@ public final class AccessControl implements MessageAccess {
                 .findFirst();
     }
 
-    /// Why a person with these roles, for whom a provider vouches, may not do this. The name is only
-    /// for the log: no user of the cluster has one with a colon.
+    /// Authorizes a person whom an identity provider has authenticated with these roles. Returns the reason for a
+    /// denial, or empty. The name is only logged; it cannot match a cluster user, because user names contain no
+    /// colon.
     public Optional<String> rejection(
             String person, Collection<String> roles, OperatorAccess needed, String what, String host) {
         var name = "person:" + person;
@@ -357,7 +365,7 @@ public final class AccessControl implements MessageAccess {
         return signature -> signature.isOn(request);
     }
 
-    /// Why nobody knows whose the request is.
+    /// Returns the reason why the sender cannot be authenticated, or empty on success.
     private Optional<String> faultOfSender(
             @Nullable String name, @Nullable User user, Predicate<RequestSignature> isRight) {
         if (name == null || name.isBlank())
@@ -365,7 +373,7 @@ public final class AccessControl implements MessageAccess {
         return user == null ? Optional.of("User:" + name + " is not found.") : fault(user, isRight);
     }
 
-    /// Why its sender, who is known, may not ask this.
+    /// Returns the reason why the authenticated user may not send this request, or empty if it is allowed.
     private Optional<String> rejection(AccessTable users, User user, ArrivedRequest request, boolean isAudited) {
         if (user.isSuper() && !isAudited) return Optional.empty();
         var needed = request.command().needs(request.content(), cluster);
@@ -374,7 +382,7 @@ public final class AccessControl implements MessageAccess {
         return why;
     }
 
-    /// Why the request is not this user's.
+    /// Returns the reason why the request cannot be authenticated as this user, or empty on success.
     private Optional<String> fault(User user, Predicate<RequestSignature> isRight) {
         if (!user.isEnabled()) return Optional.of("User:" + user.name() + " is disabled.");
         if (!signatures.canOpen(user))

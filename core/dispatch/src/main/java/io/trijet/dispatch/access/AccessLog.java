@@ -24,12 +24,13 @@ import org.slf4j.LoggerFactory;
 /// number suppressed. Audited actions are always logged.
 final class AccessLog {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
-    /// A name of its own, so that it can be sent to a file of its own.
+    /// The audit logger. It has its own name so that it can be directed to a separate file.
     private static final Logger AUDIT = LoggerFactory.getLogger("audit");
 
     private static final long PERIOD_NANOS = 10_000_000_000L;
     private static final int MAX_IN_A_PERIOD = 20;
-    /// Who needs one of these uses messages and progress; all else is administration.
+    /// The actions of ordinary clients on messages and offsets. All other actions are administrative, and are
+    /// audited.
     private static final Set<Action> EVERYDAY =
             Collections.unmodifiableSet(EnumSet.of(Action.PUB, Action.SUB, Action.GET, Action.LIST));
 
@@ -53,7 +54,7 @@ final class AccessLog {
                 why);
     }
 
-    /// Over HTTP or gRPC.
+    /// Logs a denied HTTP or gRPC request.
     void denied(String user, String what, String host, String why) {
         if (mayWrite()) LOG.warn("denied user={} request=\"{}\" remote={} reason=\"{}\"", user, what, host, why);
     }
@@ -73,12 +74,13 @@ final class AccessLog {
         AUDIT.info("user={} request={} on={} remote={}", user.name(), request.command(), needed, request.remote());
     }
 
-    /// Over HTTP.
+    /// Writes an admitted HTTP request to the audit log.
     void admitted(String user, String what, String host) {
         AUDIT.info("user={} request=\"{}\" remote={}", user, what, host);
     }
 
-    /// Logged regardless of the settings: someone with access to the machine has acted as the super user.
+    /// Logs that someone with access to the machine has set the super user. Logged regardless of the audit
+    /// settings.
     static void recovered(String user) {
         LOG.warn("super user set by a file in the data directory name={}", user);
         AUDIT.info("user={} request=\"super user set by a file in the data directory\" remote=-", user);

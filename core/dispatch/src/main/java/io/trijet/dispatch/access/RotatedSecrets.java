@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// almost nothing.
 public final class RotatedSecrets {
     public static final long STEP_MILLIS = 60_000;
-    /// In one report, which must fit into one record.
+    /// The maximum number of entries in one report, which must fit into one log record.
     private static final int MAX_REPORTED = 1000;
 
     private final Clock clock;
@@ -33,14 +33,14 @@ public final class RotatedSecrets {
         byUser.merge(user.name(), use, SecretUse::and);
     }
 
-    /// What the cluster does not know yet.
+    /// Returns the uses that the cluster has not recorded yet, at most `MAX_REPORTED`.
     public List<SecretUse> unreported() {
         return byUser.isEmpty()
                 ? List.of()
                 : byUser.values().stream().limit(MAX_REPORTED).toList();
     }
 
-    /// The cluster knows these.
+    /// Removes uses that the cluster has recorded.
     public void reported(Collection<SecretUse> uses) {
         for (var use : uses) byUser.remove(use.user(), use);
     }

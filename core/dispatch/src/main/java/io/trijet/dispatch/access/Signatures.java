@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 ///
 /// During a rotation a user has two secrets, and both are valid.
 final class Signatures {
-    /// Without a signature the secret was sealed with another key, or there is none.
+    /// A user's decrypted secrets. A signature is empty if its secret does not exist or was sealed with another
+    /// key.
     private record Opened(User user, Optional<RequestSignature> newest, Optional<RequestSignature> former) {}
 
     private final UserSecrets secrets;
@@ -30,12 +31,12 @@ final class Signatures {
         this.uses = uses;
     }
 
-    /// False if the user's secret was sealed with another key.
+    /// Returns false if the user's secret cannot be decrypted because it was sealed with another key.
     boolean canOpen(User user) {
         return opened(user).newest.isPresent();
     }
 
-    /// That of the user's signatures which is right; empty if none is.
+    /// Returns the user's current or previous signing key that satisfies `isRight`, or empty if neither does.
     Optional<RequestSignature> find(User user, Predicate<RequestSignature> isRight) {
         var opened = opened(user);
         var newest = opened.newest.filter(isRight);
@@ -44,7 +45,7 @@ final class Signatures {
         return found;
     }
 
-    /// Which of the user's secrets signed the request, if any.
+    /// Returns which of the user's secrets signed the request, or `Signer.NOBODY` if none did.
     Signer signer(User user, ArrivedRequest request) {
         var proof = request.principal().flatMap(Principal::proof);
         Predicate<RequestSignature> isRight =
@@ -57,7 +58,7 @@ final class Signatures {
                 .orElse(Signer.NOBODY);
     }
 
-    /// Whether this is a secret of the user. Takes the same time wherever it differs.
+    /// Returns whether `given` is one of the user's secrets, using a constant-time comparison.
     boolean isSecretOf(User user, String given) {
         boolean isNewest = isSame(user, user.sealedSecret(), given);
         boolean isFormer = user.rotation()
@@ -89,7 +90,7 @@ final class Signatures {
         return secrets.open(user.name(), sealed).map(RequestSignature::new);
     }
 
-    /// Forgets the secrets of users that are gone.
+    /// Evicts the secrets of deleted users.
     void retain(AccessTable table) {
         byName.values().removeIf(opened -> table.user(opened.user.name()) == null);
     }

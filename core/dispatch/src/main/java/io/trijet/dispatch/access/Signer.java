@@ -13,7 +13,7 @@ public record Signer(String user, int secretId) {
         return new Signer(user.name(), sealedSecret.hashCode());
     }
 
-    /// Whether that user is enabled and still has the secret.
+    /// Returns whether the user is enabled and still has the secret that was used to sign.
     boolean isValidFor(User current) {
         boolean isFormer = current.rotation()
                 .filter(rotation -> equals(of(current, rotation.formerSealed())))

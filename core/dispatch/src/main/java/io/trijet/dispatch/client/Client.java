@@ -30,13 +30,14 @@ public record Client(
     private static final int BYTES_OF_A_RECORD = 100;
     private static final int BYTES_OF_AN_ENTRY = 50;
 
-    /// Takes over the collections, so that registrations can share them.
+    /// Wraps the collections without copying them, so that registrations can share them.
     public Client {
         producerGroups = Collections.unmodifiableSortedSet(producerGroups);
         memberships = Collections.unmodifiableSortedMap(memberships);
     }
 
-    /// What a heartbeat says. Subscriptions are sorted, so that two heartbeats that say the same are equal.
+    /// Creates a client from its heartbeat. Subscriptions are sorted, so that equivalent heartbeats yield equal
+    /// clients.
     public static Client of(Heartbeat heartbeat, Address address, Language language, int version) {
         var memberships = new TreeMap<String, ConsumerRegistration>();
         for (var consumer : heartbeat.consumers()) {
@@ -67,7 +68,7 @@ public record Client(
         return new Client(id, address, language, version, producerGroups, others, signer);
     }
 
-    /// This client without the groups and topics that `known` does not have.
+    /// Returns this client restricted to the groups and topics that `known` also has.
     public Client limitedTo(Client known) {
         var producers = new TreeSet<>(producerGroups);
         producers.retainAll(known.producerGroups);
@@ -88,7 +89,7 @@ public record Client(
                 consumer.group(), consumer.type(), consumer.model(), consumer.from(), subscriptions);
     }
 
-    /// What it counts toward `max-registered-bytes`: its memory if it shared nothing.
+    /// Returns the size that counts toward `max-registered-bytes`: the client's memory use without any sharing.
     long roughBytes() {
         long bytes = BYTES_OF_A_RECORD
                 + bytes(id)
@@ -107,7 +108,7 @@ public record Client(
         return bytes + BYTES_OF_AN_ENTRY * (long) subscription.tagHashes().size();
     }
 
-    /// Two bytes a character at worst, and what leads to it.
+    /// Estimates a string's heap size: at most two bytes per character, plus the entry that references it.
     private static long bytes(String text) {
         return BYTES_OF_AN_ENTRY + 2L * text.length();
     }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// heartbeat. Two connections of one client are two registrations with one name. Mutating methods return the consumer
 /// groups whose members or subscriptions changed, whose members must be notified.
 public final class ClientRegistry {
-    /// Tags of one subscription.
+    /// The maximum number of tags in one subscription.
     static final int MAX_TAGS = 1024;
 
     /// Limits for registered clients, and the time after which one expires without another heartbeat.
@@ -55,14 +55,15 @@ public final class ClientRegistry {
 
     /// Result of a heartbeat.
     public sealed interface Registration {
-        /// Consumer groups that changed. `complete` is false if the client left out subscriptions that are not
-        /// known.
+        /// An accepted heartbeat, with the consumer groups that it changed. `complete` is false if the client
+        /// omitted subscriptions that this node does not know.
         record Registered(SortedSet<String> changed, boolean complete) implements Registration {}
 
         record TooMany(String why) implements Registration {}
     }
 
-    /// A client as it was registered over one connection, and when its latest heartbeat came. Numbered as they came.
+    /// A client's registration on one connection, with the time of its latest heartbeat. Entries are numbered in
+    /// registration order.
     public record Entry(long number, Client client, long lastHeardNanos) {
         Entry with(Client newClient) {
             return new Entry(number, newClient, lastHeardNanos);
@@ -72,7 +73,7 @@ public final class ClientRegistry {
     private final Supplier<Limits> limits;
     private final RegistrationMemory memory;
     private final Map<Connection, Entry> entries = new LinkedHashMap<>();
-    /// The same entries, as a snapshot for later readers.
+    /// An immutable version of `entries`, keyed by entry number, that serves as a snapshot for readers.
     private PersistentMap<Long, Entry> registered = PersistentMap.empty();
     private long count;
     private final TreeMap<String, Set<Connection>> consumers = new TreeMap<>();
@@ -82,7 +83,7 @@ public final class ClientRegistry {
     private final Map<String, SortedMap<String, Subscription>> wanted = new HashMap<>();
 
     private BiConsumer<Connection, @Nullable Client> listener = (_, _) -> {};
-    /// About what all of them take.
+    /// The estimated total size of all registrations.
     private long bytes;
 
     public ClientRegistry(Supplier<Limits> limits, RegistrationMemory memory) {
@@ -95,8 +96,8 @@ public final class ClientRegistry {
         listener = newListener;
     }
 
-    /// Takes a heartbeat. With `withoutSubscriptions` the client says no more than that they are as before
-    /// (RocketMQ: heartbeat V2).
+    /// Registers or updates a client from its heartbeat. If `withoutSubscriptions` is set, the client has omitted
+    /// its subscriptions because they are unchanged (RocketMQ: heartbeat V2).
     public Registration heartbeat(Connection connection, Client said, boolean withoutSubscriptions, long nowNanos) {
         var excess = excess(connection, said);
         if (excess != null) return new Registration.TooMany(excess);
@@ -116,7 +117,7 @@ public final class ClientRegistry {
                 changed, client.memberships().size() == said.memberships().size());
     }
 
-    /// The connection has ended: removes its registration.
+    /// Removes the registration of a closed connection.
     public SortedSet<String> closed(Connection connection) {
         var entry = entries.remove(connection);
         if (entry == null) return Collections.emptySortedSet();
@@ -129,7 +130,7 @@ public final class ClientRegistry {
         registered = registered.with(entry.number, entry);
     }
 
-    /// A client leaves these groups.
+    /// Removes a client from a producer group, a consumer group, or both.
     public SortedSet<String> unregister(
             Connection connection, String clientId, @Nullable String producerGroup, @Nullable String consumerGroup) {
         var entry = entries.get(connection);
@@ -154,7 +155,7 @@ public final class ClientRegistry {
         return changed;
     }
 
-    /// How long it is until the next client expires, unless it sends a heartbeat.
+    /// Returns the time until the next client expires, assuming that it sends no heartbeat.
     public long untilExpiryNanos(long nowNanos) {
         long silent = entries.values().stream()
                 .mapToLong(entry -> nowNanos - entry.lastHeardNanos)
@@ -163,32 +164,33 @@ public final class ClientRegistry {
         return limits.get().expiryNanos - silent;
     }
 
-    /// The connections of a consumer group, in the order they came.
+    /// Returns the connections of a consumer group, in registration order.
     public List<Connection> consumersOf(String group) {
         return List.copyOf(consumers.getOrDefault(group, Set.of()));
     }
 
-    /// The connections of a producer group, in the order they came.
+    /// Returns the connections of a producer group, in registration order.
     public List<Connection> producersOf(String group) {
         return List.copyOf(producers.getOrDefault(group, Set.of()));
     }
 
-    /// Producer groups that have a member here.
+    /// Returns the producer groups that have a member on this node.
     public SortedSet<String> producerGroups() {
         return Collections.unmodifiableSortedSet(producers.navigableKeySet());
     }
 
-    /// A snapshot of all registered clients, in registration order. Immutable and thread-safe; not a copy.
+    /// Returns an immutable, thread-safe snapshot of all registered clients, in registration order, without
+    /// copying.
     public Collection<Entry> registered() {
         return registered.values();
     }
 
-    /// Every connection that has registered, in the order they came.
+    /// Returns all registered connections, in registration order.
     public Set<Connection> connections() {
         return Collections.unmodifiableSet(entries.keySet());
     }
 
-    /// The connections of the clients with this id, in the order they came. Looks through all.
+    /// Returns the connections of the clients with this id, in registration order. Scans all entries.
     public List<Connection> connectionsOf(String clientId) {
         return entries.entrySet().stream()
                 .filter(entry -> entry.getValue().client.id().equals(clientId))
@@ -201,19 +203,19 @@ public final class ClientRegistry {
         return entry == null ? null : entry.client;
     }
 
-    /// How long ago the client's latest heartbeat came.
+    /// Returns the time since the client's latest heartbeat, or `Long.MAX_VALUE` if it is not registered.
     public long silentNanos(Connection connection, long nowNanos) {
         var entry = entries.get(connection);
         return entry == null ? Long.MAX_VALUE : nowNanos - entry.lastHeardNanos;
     }
 
-    /// The place in the group of the member that came first, if there is one.
+    /// Returns the registration of the group's earliest member, or null if the group has none.
     public @Nullable ConsumerRegistration firstMembership(String group) {
         for (var connection : consumers.getOrDefault(group, Set.of())) return membership(connection, group);
         return null;
     }
 
-    /// What the group's members want, by topic. Where they differ, the newest subscription counts.
+    /// Returns the group's subscriptions by topic. Where members differ, the newest subscription wins.
     public SortedMap<String, Subscription> subscriptions(String group) {
         var connections = consumers.get(group);
         if (connections == null) return Collections.emptySortedMap();
@@ -267,7 +269,8 @@ public final class ClientRegistry {
         return null;
     }
 
-    /// The client with the places it had; those it never had are left out, and it will be asked to say them.
+    /// Fills in omitted subscriptions from the previous registration. Groups that were not registered before are
+    /// dropped; the client will be asked for a full heartbeat.
     private static Client withKnownMemberships(@Nullable Client before, Client said) {
         var known = new TreeMap<String, ConsumerRegistration>();
         if (before != null) {
@@ -278,8 +281,8 @@ public final class ClientRegistry {
         return said.withMemberships(known);
     }
 
-    /// Moves the connection in the indexes; where it stays, it keeps its place. Says which consumer groups
-    /// changed.
+    /// Updates the group indexes, and returns the consumer groups that changed. The connection keeps its position
+    /// in the groups that it stays in.
     private SortedSet<String> replace(Connection connection, @Nullable Client before, @Nullable Client after) {
         var old = memberships(before);
         var now = memberships(after);

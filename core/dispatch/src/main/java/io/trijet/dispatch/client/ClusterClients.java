@@ -30,14 +30,14 @@ public final class ClusterClients {
         this.far = far;
     }
 
-    /// Names of the consumer group's members.
+    /// Returns the client ids of the consumer group's members.
     public SortedSet<String> idsOf(String group) {
         var ids = new TreeSet<String>();
         for (var client : consumersOf(group)) ids.add(client.id());
         return ids;
     }
 
-    /// The members of a consumer group.
+    /// Returns the members of a consumer group, one per client id.
     public Collection<Client> consumersOf(String group) {
         var byId = new LinkedHashMap<String, Client>();
         for (var connection : registry.consumersOf(group)) add(byId, registry.client(connection));
@@ -45,13 +45,13 @@ public final class ClusterClients {
         return byId.values();
     }
 
-    /// The same once for each of their connections.
+    /// Returns the members of a consumer group, one per connection.
     public List<Client> connectionsOf(String group) {
         var here = registry.consumersOf(group).stream().map(registry::client).filter(Objects::nonNull);
         return Stream.concat(here, far.consumersOf(group).stream()).toList();
     }
 
-    /// The members of a producer group.
+    /// Returns the members of a producer group, one per client id.
     public Collection<Client> producersOf(String group) {
         var byId = new LinkedHashMap<String, Client>();
         for (var connection : registry.producersOf(group)) add(byId, registry.client(connection));
@@ -59,24 +59,24 @@ public final class ClusterClients {
         return byId.values();
     }
 
-    /// The producer groups that have a member.
+    /// Returns the producer groups that have a member.
     public Set<String> producerGroups() {
         var groups = new TreeSet<>(registry.producerGroups());
         groups.addAll(far.producerGroups());
         return groups;
     }
 
-    /// Every registration of a producer group's members, those of this node first.
+    /// Returns every registration of a producer group's members, local ones first.
     public Stream<ClientLocation> locateProducers(String group) {
         return Stream.concat(local(registry.producersOf(group)), far.locateProducers(group));
     }
 
-    /// The same for a consumer group.
+    /// Returns every registration of a consumer group's members, local ones first.
     public Stream<ClientLocation> locateConsumers(String group) {
         return Stream.concat(local(registry.consumersOf(group)), far.locateConsumers(group));
     }
 
-    /// The same for the clients with this id.
+    /// Returns every registration with this client id, local ones first.
     public Stream<ClientLocation> locate(String clientId) {
         return Stream.concat(local(registry.connectionsOf(clientId)), far.locate(clientId));
     }
@@ -86,7 +86,7 @@ public final class ClusterClients {
                 .map(each -> new ClientLocation.Local(Objects.requireNonNull(registry.client(each)), each));
     }
 
-    /// The place in the group of one of its members, the same for all if they agree.
+    /// Returns one member's registration as representative of the group, or null if the group has no members.
     @Nullable
     public ConsumerRegistration firstMembership(String group) {
         var here = registry.firstMembership(group);
@@ -95,7 +95,7 @@ public final class ClusterClients {
         return null;
     }
 
-    /// What the group's members want, by topic. Where they differ, the newest subscription counts.
+    /// Returns the group's subscriptions by topic. Where members differ, the newest subscription wins.
     public SortedMap<String, Subscription> subscriptions(String group) {
         var byTopic = new TreeMap<>(registry.subscriptions(group));
         for (var client : far.consumersOf(group)) {

@@ -19,13 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// Every node holds all registrations of the cluster, so what one node admits fits the others if their heaps and loads
 /// are alike. Otherwise registrations may exceed the share, up to a quarter of the heap.
 public final class RegistrationMemory {
-    /// A client with its address and its entries in the tables.
+    /// The estimated heap size of a client, its address and its table entries.
     private static final int REGISTRATION_BYTES = 400;
-    /// Its entry among the members of one group.
+    /// The estimated heap size of a client's entry in one group's member set.
     private static final int LINK_BYTES = 48;
 
     private static final int GROUPS_BYTES = 240;
-    /// With the group's own entries in the tables, since this client may be its only member.
+    /// The estimated heap size of a producer group. Includes the group's table entries, since the client may be its
+    /// only member.
     private static final int PRODUCER_GROUP_BYTES = 300;
 
     private static final int CONSUMER_GROUP_BYTES = 720;
@@ -64,8 +65,8 @@ public final class RegistrationMemory {
         ceilingBytes = budget.heapBytes() / 4;
     }
 
-    /// Why a client of this node may not replace its registration, or make its first. One that does not grow needs no
-    /// room.
+    /// Returns the reason if memory is too short to add or replace a local client's registration; otherwise empty.
+    /// A registration that does not grow needs no room in the share.
     Optional<String> rejection(@Nullable Client before, Client after) {
         if (after.equals(before)) return Optional.empty();
         boolean grows = before == null || unsharedBytes(after) > unsharedBytes(before);
@@ -74,17 +75,18 @@ public final class RegistrationMemory {
         return fits ? Optional.empty() : Optional.of(account.reject());
     }
 
-    /// True if no further registration of another node may be copied.
+    /// Returns whether the memory ceiling is reached, so that no more registrations may be copied from other nodes.
     public boolean isAtCeiling() {
         return account.heldBytes() >= ceilingBytes;
     }
 
-    /// True if it is worth asking again for registrations that were not copied.
+    /// Returns whether enough memory is free to request skipped registrations from other nodes again.
     public boolean isWellBelowCeiling() {
         return account.heldBytes() < ceilingBytes / 4 * 3;
     }
 
-    /// Returns an equal client for the caller to keep until it calls `release`.
+    /// Accounts for the client, and returns an equal one that shares its groups with other registrations. The
+    /// caller keeps the result until it calls `release`.
     public Client retain(Client client) {
         var known = shared.computeIfAbsent(Groups.of(client), Shared::new);
         account.reserve(known.references++ == 0 ? unsharedBytes(client) : ownBytes(client));

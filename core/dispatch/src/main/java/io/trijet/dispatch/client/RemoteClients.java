@@ -27,7 +27,7 @@ public final class RemoteClients {
             Comparator.comparing(Place::clientId).thenComparing(Place::node).thenComparing(Place::connection);
 
     private record Place(String clientId, NodeId node, String connection) {
-        /// Sorts before every place of this client id.
+        /// Returns a key that sorts before all keys with this client id.
         static Place before(String clientId) {
             return new Place(clientId, new NodeId(""), "");
         }
@@ -37,7 +37,8 @@ public final class RemoteClients {
     private final Map<String, Map<Place, Client>> consumers = new TreeMap<>();
     private final Map<String, Map<Place, Client>> producers = new TreeMap<>();
 
-    /// One tree entry for each registration, as in `ClientRegistry`: `RegistrationMemory` counts both kinds alike.
+    /// The registrations, sorted by client id. Each takes one tree entry, as in `ClientRegistry`, because
+    /// `RegistrationMemory` counts local and remote ones alike.
     private final SortedMap<Place, Client> byId = new TreeMap<>(BY_ID);
 
     private final RegistrationMemory memory;
@@ -46,7 +47,7 @@ public final class RemoteClients {
         this.memory = memory;
     }
 
-    /// Null for a client that is gone.
+    /// Adds or replaces the registration of a connection on another node, or removes it if `reported` is null.
     public SortedSet<String> put(NodeId node, String connection, @Nullable Client reported) {
         var ofNode = byNode.computeIfAbsent(node, _ -> new LinkedHashMap<>());
         var before = ofNode.get(connection);
@@ -61,7 +62,7 @@ public final class RemoteClients {
         return changed;
     }
 
-    /// These are all the clients of a node.
+    /// Replaces all registrations of a node with `clients`.
     public SortedSet<String> replace(NodeId node, Map<String, Client> clients) {
         var changed = new TreeSet<String>();
         for (var connection : List.copyOf(byNode.getOrDefault(node, Map.of()).keySet())) {
@@ -79,7 +80,7 @@ public final class RemoteClients {
         return new ArrayList<>(producers.getOrDefault(group, Map.of()).values());
     }
 
-    /// Producer groups that have a member on another node.
+    /// Returns the producer groups that have a member on another node.
     Set<String> producerGroups() {
         return Collections.unmodifiableSet(producers.keySet());
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Written by the lane that handles heartbeats; the published objects are immutable and may be read by any
 /// thread.
 public final class SharedMemberships {
-    /// A consumer group that has members: their names, the place of the one that came first, and what they want
+    /// A non-empty consumer group: its members' client ids, its first member's registration, and its subscriptions
     /// by topic.
     public record Members(
             SortedSet<String> ids, ConsumerRegistration first, SortedMap<String, Subscription> subscriptions) {
@@ -31,35 +31,35 @@ public final class SharedMemberships {
     private final Map<String, Members> shown = new ConcurrentHashMap<>();
     private volatile boolean complete;
 
-    /// Null for a group that has no member.
+    /// Returns the group's members, or null if it has none.
     public @Nullable Members of(String group) {
         return shown.get(group);
     }
 
-    /// What the group's members want, by topic.
+    /// Returns the group's subscriptions by topic.
     public SortedMap<String, Subscription> subscriptions(String group) {
         var members = shown.get(group);
         return members == null ? Collections.emptySortedMap() : members.subscriptions;
     }
 
-    /// False for a group that has no member.
+    /// Returns whether the group consumes in broadcasting mode; false if it has no members.
     public boolean isBroadcasting(String group) {
         var members = shown.get(group);
         return members != null && members.first.model() == MessageModel.BROADCASTING;
     }
 
-    /// The groups that have members.
+    /// Returns the groups that have members.
     public SortedSet<String> groups() {
         return new TreeSet<>(shown.keySet());
     }
 
-    /// False while this node may lack what another live node knows: that a group has no member then means
-    /// nothing.
+    /// Returns false while registrations of another live node may be missing. A group that appears empty may then
+    /// still have members.
     public boolean isComplete() {
         return complete;
     }
 
-    /// The group is as it is known now. False if that is how it is shown already.
+    /// Publishes the group's current members, and returns whether anything changed.
     public boolean show(String group, ClusterClients known) {
         var first = known.firstMembership(group);
         if (first == null) return shown.remove(group) != null;

@@ -11,12 +11,13 @@ import io.trijet.shard.request.RemoteClientConnection;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Represents a client of another node for one forwarded request. Any thread.
+/// Represents a client of another node for one forwarded request. Thread-safe.
 ///
 /// The response goes back to the node that forwarded the request. Closing this connection closes the client's
-/// connection there; a request that is given back may be served elsewhere.
+/// connection there; a request that is returned unexecuted may be served elsewhere.
 public final class ForwardedConnection implements RemoteClientConnection {
-    /// Far below the limit of the member network; clients accept only smaller frames.
+    /// The maximum size of a forwarded response: far below the limit between nodes, and larger than any frame that
+    /// clients accept.
     static final int MAX_ANSWER_BYTES = 24 << 20;
 
     private final Network network;
@@ -72,7 +73,7 @@ public final class ForwardedConnection implements RemoteClientConnection {
         closings.add(lane, whenClosed);
     }
 
-    /// Ends it. True for the first caller.
+    /// Marks the request as ended. Returns true only for the first call.
     boolean end() {
         if (ended.getAndSet(true)) return false;
         closings.end();

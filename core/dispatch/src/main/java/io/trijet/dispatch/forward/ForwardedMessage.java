@@ -24,7 +24,7 @@ sealed interface ForwardedMessage {
 
     long id();
 
-    /// `onBehalfOf` is the client's address; the frame's bytes are valid during the receiver's call only.
+    /// A forwarded request. `onBehalfOf` is the client's address. `frame` is valid only during the receiver's call.
     record Request(long boot, long id, int shard, int budgetMillis, Address onBehalfOf, MemorySegment frame)
             implements ForwardedMessage {}
 
@@ -33,10 +33,10 @@ sealed interface ForwardedMessage {
     /// The client's connection must be closed, because the outcome of the request is unknown.
     record Closed(long boot, long id) implements ForwardedMessage {}
 
-    /// The request was not and will not be executed: the current leader may be asked.
+    /// The request was not and will not be executed, so it may be sent to the current leader.
     record GivenBack(long boot, long id) implements ForwardedMessage {}
 
-    /// Everything but the frame.
+    /// Encodes the header, which is everything except the frame.
     default MemorySegment head() {
         return switch (this) {
             case Request request -> requestHead(request);
@@ -65,7 +65,7 @@ sealed interface ForwardedMessage {
                 .putLong(id());
     }
 
-    /// Empty for bytes that are no envelope.
+    /// Decodes a message; returns empty if it is malformed.
     static Optional<ForwardedMessage> decode(MemorySegment message) {
         if (message.byteSize() < HEAD_BYTES) return Optional.empty();
         var bytes = message.asByteBuffer();

@@ -38,15 +38,15 @@ public final class Forwarder {
 
     private static final long LOOK_NANOS = 10_000_000L;
     private static final long QUIET_NANOS = 1_000_000_000L;
-    /// A live former leader answers in a fraction of this time, or says that it cannot; one that hangs never
-    /// will.
+    /// The remaining timeout of requests to a former leader. A live node responds or returns the request much
+    /// sooner, and a hung one never does.
     private static final long FORMER_LEADER_NANOS = 200_000_000L;
 
-    /// A request that uses `bytes` of the limits until it ends. With `isForLeader` it may go to the next leader;
-    /// otherwise only this node can serve it.
+    /// A request to forward, which counts `bytes` against the limits until it ends. If `isForLeader` is set, it may
+    /// be redirected to the next leader; otherwise only the target node can serve it.
     private record Handed(ArrivedRequest request, int shard, NodeId leader, boolean isForLeader, long bytes) {}
 
-    /// A request that waits for its answer, until `endNanos` at most.
+    /// A forwarded request that awaits its response until `endNanos`.
     private record Waiting(Handed handed, long endNanos, Lane.Timer timer) {
         boolean isAskedOf(NodeId member) {
             return handed.leader.equals(member);
@@ -68,7 +68,7 @@ public final class Forwarder {
     private final boolean electsLeaders;
     private volatile List<ShardEndpoint> shards = List.of();
     private long nextId;
-    /// The last time a request was forwarded, or could have been without need.
+    /// The last time a request was forwarded or, during `whenQuiet`, clients were still using this node.
     private long busyNanos;
 
     public Forwarder(NodeConfig config, Environment environment) {
@@ -88,7 +88,7 @@ public final class Forwarder {
         boot = environment.randomness().nextLong();
     }
 
-    /// The shards in the order of their numbers. Before `start`, and when one was added.
+    /// Sets the shards, ordered by number. Called before `start`, and whenever a shard is added.
     public void open(List<? extends ShardEndpoint> entrances) {
         shards = List.copyOf(entrances);
     }
@@ -97,19 +97,19 @@ public final class Forwarder {
         return oneWay;
     }
 
-    /// Starts to receive.
+    /// Starts receiving forwarded requests and responses from other nodes.
     public void start() {
         network.onReceive(CHANNEL, lane, new Incoming());
     }
 
-    /// Forwards a request. Its answer goes back as if it came from here; the client's connection is closed when the
-    /// request budget is over. The request's bytes are needed during the call only. Any thread.
+    /// Forwards a request, and relays the response as if it were this node's. Closes the client's connection if the
+    /// request budget expires first. The request's bytes are copied. Thread-safe.
     public void forward(ArrivedRequest request, int shard, NodeId leader) {
         forward(request, shard, leader, true);
     }
 
-    /// Asks a member about its own replica of the shard. The asker's connection is closed if it does not answer. Any
-    /// thread.
+    /// Sends a request to a specific member's replica of the shard. Closes the sender's connection if the member
+    /// does not respond. Thread-safe.
     public void ask(ArrivedRequest request, int shard, NodeId member) {
         forward(request, shard, member, false);
     }
@@ -147,7 +147,7 @@ public final class Forwarder {
         if (request.isOneWay()) release(handed);
         else await(id, handed, deadlineNanos);
         network.send(handed.leader, CHANNEL, head.head(), bytes);
-        // A console's question to a member is no client's traffic.
+        // Console requests to a specific member do not count as client traffic.
         if (!handed.isForLeader) return;
         busyNanos = clock.nanos();
         meter.add(BrokerMetric.REQUESTS_FORWARDED, 1);
@@ -162,8 +162,8 @@ public final class Forwarder {
         meter.set(BrokerMetric.FORWARDED_WAITING, waiting.size());
     }
 
-    /// For a shutdown: runs on the lane once no forwarded or adopted request waits for an answer. That is within the
-    /// request budget, if none is forwarded meanwhile. Any thread.
+    /// Runs `then` on the lane once no forwarded or adopted request awaits a response. Used for shutdown. This
+    /// takes at most the request budget, unless more requests are forwarded meanwhile. Thread-safe.
     public void whenAnswered(Runnable then) {
         oneWay.close();
         lane.post(() -> {
@@ -172,8 +172,8 @@ public final class Forwarder {
         });
     }
 
-    /// Runs on the lane once clients use the leaders on other nodes: `isUnused`, and no request had to be
-    /// forwarded for a second. At `endNanos` at the latest. Any thread.
+    /// Runs `then` on the lane once clients have moved to the leaders on other nodes, or at `endNanos` at the
+    /// latest. They have moved when, for one second, `isUnused` was true and no request was forwarded. Thread-safe.
     public void whenQuiet(BooleanSupplier isUnused, long endNanos, Runnable then) {
         lane.post(() -> {
             busyNanos = clock.nanos();
@@ -192,7 +192,8 @@ public final class Forwarder {
         return lane.at(nanos, () -> giveUp(id));
     }
 
-    /// The shard has another leader: requests to a former one get only a little more time. Any thread.
+    /// Called when the shard has a new leader. Shortens the timeout of requests in flight to former leaders.
+    /// Thread-safe.
     public void leads(int shard, NodeId leader) {
         lane.post(() -> {
             long end = clock.nanos() + FORMER_LEADER_NANOS;
@@ -220,7 +221,8 @@ public final class Forwarder {
         unknown(one, "the leader on " + one.leader + " did not respond in time: the outcome is unknown");
     }
 
-    /// The request may or may not have been executed.
+    /// Handles a request whose outcome is unknown: retries it at the next leader if that is safe and time remains,
+    /// and otherwise closes the client's connection.
     private void unknown(Handed one, String why) {
         if (one.isForLeader) meter.add(BrokerMetric.FORWARDED_UNKNOWN, 1);
         boolean hasTime = clock.nanos() - one.request.arrivedNanos() < budgetNanos;
@@ -247,7 +249,8 @@ public final class Forwarder {
         else one.request.connection().close("member " + from + " is not ready to serve");
     }
 
-    /// The request for this answer, if the answer comes from the node that was asked.
+    /// Removes and returns the request that a response belongs to. Returns null unless this process sent that
+    /// request to `from`.
     private @Nullable Handed mine(NodeId from, ForwardedMessage envelope) {
         var one = waiting.get(envelope.id());
         boolean isMine = one != null && envelope.boot() == boot && one.isAskedOf(from);
@@ -276,7 +279,7 @@ public final class Forwarder {
             for (var shard : shards) shard.reached(member);
         }
 
-        /// Requests to this member may have been executed although the answer was lost.
+        /// Gives up on the requests in flight to a disconnected member. They may have been executed.
         @Override
         public void lost(NodeId member) {
             connected.remove(member);

@@ -19,8 +19,8 @@ import io.trijet.shard.request.PendingRequestLimit;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// The one-way requests that this node has adopted: it waits for the leader's response in the client's place. Any
-/// thread.
+/// The one-way requests that this node has adopted: it waits for the leader's response in the client's place.
+/// Thread-safe.
 ///
 /// An adopted request becomes a two-way request on its own connection. It therefore goes to the next leader if it is
 /// returned, and outlives the client's connection. Otherwise a leader change would drop it without its sender ever
@@ -37,8 +37,8 @@ public final class OneWayRequests {
                 "forwarded", limits.count(Limit.MAX_FORWARDED) / 2, limits.get(Limit.MAX_FORWARDED_BYTES) / 2);
     }
 
-    /// The adopted form of a one-way request that needs the leader; any other request as it is. An offset commit is not
-    /// adopted: a second attempt could undo a later commit.
+    /// Adopts a one-way request that needs the leader, and returns any other request unchanged. Offset commits are
+    /// not adopted, because a retry could undo a later commit.
     public ArrivedRequest adopt(ArrivedRequest request) {
         var command = request.command();
         boolean isEligible = request.isOneWay() && command.needsLeader() && command.by() != By.PRESENT_LEADER;
@@ -47,7 +47,7 @@ public final class OneWayRequests {
         return request.askedBy(new Adoption(request.connection(), bytes, request.content() instanceof Request.Send));
     }
 
-    /// True if its sender does not wait for a response, and so would not notice a rejection.
+    /// Returns whether the sender does not wait for a response, and so would not notice a rejection.
     public static boolean isUnattended(ArrivedRequest request) {
         return request.isOneWay() || isAdopted(request);
     }
@@ -122,7 +122,7 @@ public final class OneWayRequests {
             closings.add(lane, whenClosed);
         }
 
-        /// True for the first caller.
+        /// Marks the request as ended. Returns true only for the first call.
         private boolean end() {
             if (hasEnded.getAndSet(true)) return false;
             room.give(bytes);

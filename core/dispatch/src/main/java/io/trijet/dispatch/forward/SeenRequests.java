@@ -14,10 +14,10 @@ final class SeenRequests {
     static final int WINDOW = 65_536;
     private static final int MAX_PROCESSES = 3;
 
-    /// Keyed by `boot`, the most recently seen last.
+    /// The window of each process, keyed by its `boot` id, least recently used first.
     private final LinkedHashMap<Long, Window> windows = new LinkedHashMap<>(4, 1, true);
 
-    /// True at the first call for each request.
+    /// Records the request, and returns true if it has not been seen before.
     boolean isNew(long boot, long id) {
         if (id < 0) return false;
         var window = windows.computeIfAbsent(boot, _ -> new Window());
@@ -40,7 +40,7 @@ final class SeenRequests {
             return true;
         }
 
-        /// The slots of the ids from `first` to `last` are free again.
+        /// Clears the slots of the ids from `first` to `last`, inclusive.
         private void forget(long first, long last) {
             if (last - first >= WINDOW) seen.clear();
             else for (long id = first; id <= last; id++) seen.clear(slot(id));

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ServedRequests {
     private static final long SWEEP_NANOS = 500_000_000L;
 
-    /// A request whose node waits for the answer until `endNanos` at most.
+    /// A request in progress. The forwarding node waits for its response until `endNanos`.
     private record Served(ForwardedConnection connection, long endNanos) {}
 
     private final NodeConfig config;
@@ -46,7 +46,8 @@ final class ServedRequests {
         frames = new RequestFrames(environment);
     }
 
-    /// `shards` are those of this node in the order of their numbers.
+    /// Passes a forwarded request to its shard, unless it is a duplicate. `shards` holds this node's shards,
+    /// ordered by number.
     void serve(NodeId from, ForwardedMessage.Request request, List<ShardEndpoint> shards) {
         if (!seen.computeIfAbsent(from, _ -> new SeenRequests()).isNew(request.boot(), request.id())) {
             meter.add(BrokerMetric.FORWARDED_TWICE, 1);
@@ -72,7 +73,7 @@ final class ServedRequests {
         if (sweep == null) sweep = lane.at(clock.nanos() + SWEEP_NANOS, this::sweep);
     }
 
-    /// Drops requests whose time is over: the other node no longer waits for them.
+    /// Drops completed requests, and expired ones that the forwarding node no longer waits for.
     private void sweep() {
         long now = clock.nanos();
         served.removeIf(one -> {
@@ -83,7 +84,7 @@ final class ServedRequests {
         sweep = served.isEmpty() ? null : lane.at(now + SWEEP_NANOS, this::sweep);
     }
 
-    /// Nobody waits for the answers to this member's requests any more.
+    /// Ends the requests of a disconnected member, which no longer waits for their responses.
     void lost(NodeId member) {
         for (var one : served) if (one.connection.via().equals(member)) one.connection.end();
     }

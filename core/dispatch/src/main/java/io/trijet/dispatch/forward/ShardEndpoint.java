@@ -10,24 +10,24 @@ import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.request.ArrivedRequest;
 import java.util.function.Consumer;
 
-/// One shard of this node, as seen by the `RequestRouter`. Any thread.
+/// One shard of this node, as seen by the `RequestRouter`. Thread-safe.
 public interface ShardEndpoint {
     /// Handles a request for the shard. On the shard's lane it is handled before this returns; on any other thread
     /// it is copied and submitted to that lane, or rejected as busy if the lane is full.
     void handle(ArrivedRequest request);
 
-    /// Takes what a client answers to a question of this node.
+    /// Handles a client's response to a request from this node.
     void answered(Frame answer, Connection client);
 
-    /// The leader to which a request was to be forwarded is unreachable: nothing of the request was sent, or it is
-    /// repeatable. The callee takes ownership of `own`.
+    /// Called when a request must be routed again because `leader` is unreachable. Either it was never sent, or it
+    /// is safe to repeat. Takes ownership of `own`.
     void unsent(ArrivedRequest own, NodeId leader);
 
-    /// `by`, to which a request was forwarded, is not the shard's leader and did not execute it. The callee takes
+    /// Called when node `by` returns a forwarded request unexecuted, because it is not the shard's leader. Takes
     /// ownership of `own`.
     void givenBack(ArrivedRequest own, NodeId by);
 
-    /// A member is reachable: resumes the requests that wait to be forwarded to it.
+    /// Called when a member becomes reachable. Resumes the requests that wait to be forwarded to it.
     void reached(NodeId member);
 
     /// Looks up a message as `MessageFinder.find` does; `whenFound` is called on `lane`.

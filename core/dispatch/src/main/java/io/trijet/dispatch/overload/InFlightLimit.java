@@ -16,11 +16,12 @@ import java.util.concurrent.atomic.AtomicLong;
 /// the limit, several get equal parts, and some is always left for the next (dynamic thresholds; Choudhury and Hahne,
 /// 1998). Thread-safe.
 public final class InFlightLimit {
-    /// Both protocols together stay below the defaults of `max-forwarded`, `max-parked` and `lane-limit`.
+    /// The maximum number of requests in flight. The sum for both protocols is below the defaults of
+    /// `max-forwarded`, `max-parked` and `lane-limit`.
     static final Tunable MAX_COUNT = new Tunable("InFlightLimit.MAX_COUNT", 4096, 16);
     static final Tunable MIN_BYTES = new Tunable("InFlightLimit.MIN_BYTES", 2 << 20, 4096);
     static final long MAX_BYTES = 16 << 20;
-    /// One large message can exceed the whole limit. Other connections may still hold this much.
+    /// The bytes that a connection may have in flight even at the limit, which a single large message can exceed.
     static final Tunable LIGHT_BYTES = new Tunable("InFlightLimit.LIGHT_BYTES", 64 << 10, 1024);
     static final long PERIOD_NANOS = 250_000_000L;
     private static final int TIMES_FREE = 4;
@@ -46,12 +47,12 @@ public final class InFlightLimit {
         limitBytes = minBytes;
     }
 
-    /// The window of a new connection.
+    /// Creates the window of a new connection.
     public ClientWindow newWindow() {
         return new ClientWindow(this);
     }
 
-    /// True if a connection that holds so much may begin another request.
+    /// Returns whether a connection with `heldCount` requests and `heldBytes` in flight may start another request.
     boolean admits(int heldCount, long heldBytes) {
         long freeMemory = memory.limitBytes(MemoryShare.REQUESTS) - memory.usedBytes(MemoryShare.REQUESTS);
         return heldCount < TIMES_FREE * (maxCount - count.get())

@@ -6,36 +6,38 @@ import java.util.List;
 
 /// Decides when to drop one-way sends so that the official Java client does not hang.
 ///
-/// That client never blocks a one-way sender. With 65,535 unwritten sends, its only I/O thread waits for itself, and
-/// all its connections stop. It numbers its requests, so a send that has waited as long as the client took for the
-/// 49,152 before it has about that many behind it. The first 65,535 requests of a connection are never dropped. Owned
-/// by the connection's loop.
+/// That client never blocks a one-way sender. At 65,535 unwritten sends, its only I/O thread deadlocks, and all its
+/// connections stop. The length of its queue is estimated from request ids and born timestamps, sampled at *marks*: if
+/// a send has waited as long as the client took to issue the previous 49,152 requests, about as many are queued behind
+/// it. The first 65,535 requests of a connection are never dropped. Owned by the connection's loop.
 final class OneWayBacklog {
     private static final int MARK_REQUESTS = 8192;
     private static final int MARKS = 8;
 
-    /// So many marks' sends may wait, which leaves the client a quarter of its queue.
+    /// The tolerated backlog, in units of `MARK_REQUESTS`. It leaves a quarter of the client's queue free.
     private static final int WAITING_MARKS = 6;
 
-    /// The numbers count all requests of the client's process. A few one-way sends among them do not fill its queue.
+    /// The minimum number of one-way sends between two marks. Request ids count all requests of the client's
+    /// process, and a few one-way sends among them do not fill its queue.
     private static final int MIN_MARK_SENDS = 128;
 
-    /// The stamps at the last marks, oldest first.
+    /// The born timestamps at the most recent marks, oldest first.
     private final List<Long> markMillis = new ArrayList<>(MARKS + 1);
 
     private int markOpaque;
     private int sendsSinceMark;
 
-    /// The node's clock minus the stamp of the send that waited least.
+    /// The smallest observed difference between the node's clock and a send's born timestamp.
     private long leastLagMillis = Long.MAX_VALUE;
 
     private long keptNanos;
 
-    /// Takes the next one-way send. `isBehind`: the node does not keep up with this connection.
+    /// Records a one-way send, and returns whether to drop it. `isBehind` is true if the node is not keeping up
+    /// with this connection.
     boolean isExcess(int opaque, long bornMillis, long nowNanos, boolean isBehind) {
         mark(opaque, bornMillis);
         long lagMillis = nowNanos / 1_000_000 - bornMillis;
-        // If dropping everything has not helped, the lag may be a clock's.
+        // If dropping every send has not helped, the lag may be clock skew.
         boolean isFutile = nowNanos - keptNanos > SendBacklog.PATIENCE_NANOS;
         if (!isBehind || isFutile || lagMillis < leastLagMillis) leastLagMillis = lagMillis;
         long maxWaitMillis = maxWaitMillis(bornMillis);
@@ -44,7 +46,8 @@ final class OneWayBacklog {
         return isExcess;
     }
 
-    /// 0 while it is unknown. Both terms are equal at a steady rate; the second includes the pause before a burst.
+    /// Returns the longest tolerated wait, or 0 until there are enough marks. The two estimates are equal at a
+    /// steady rate; the second includes the pause before a burst.
     private long maxWaitMillis(long bornMillis) {
         if (markMillis.size() <= MARKS) return 0;
         return Math.max(

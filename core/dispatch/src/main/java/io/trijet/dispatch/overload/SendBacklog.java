@@ -11,16 +11,20 @@ import org.jspecify.annotations.Nullable;
 public final class SendBacklog {
     static final long STANDING_NANOS = 1_000_000_000L;
 
-    /// Shedding ends after this time without a pause, or with nothing but late sends whose stamps are doubtful.
+    /// The timeout that ends a backlog if reading has not paused, or if all sends have been late with implausible
+    /// timestamps.
     static final long PATIENCE_NANOS = 3_000_000_000L;
 
-    /// It ends after this time without a send that is in time, whatever the stamps are: clocks also drift.
+    /// The timeout that ends a backlog if all sends have been late, even with plausible timestamps, because clocks
+    /// drift.
     static final long MAX_ALL_LATE_NANOS = 30_000_000_000L;
 
-    /// Stamps of a client's threads may be out of order by this much. A clock advances by more during the patience.
+    /// The tolerance for out-of-order timestamps from a client's threads. A real clock advances by more than this
+    /// during `PATIENCE_NANOS`.
     static final long SLACK_MILLIS = 500;
 
-    /// How many sends within `UNREAD_NANOS` of a shed one are shed too. Their wait is about the same.
+    /// The number of sends that are shed unparsed within `UNREAD_NANOS` of a shed send, since they have waited
+    /// about as long.
     static final int UNREAD_SENDS = 63;
 
     static final long UNREAD_NANOS = 50_000_000L;
@@ -42,23 +46,25 @@ public final class SendBacklog {
     private long beganNanos;
     private long pausedNanos;
     private boolean hasPaused;
-    // The last send that was in time, and whether a stamp has since been older.
+    // The time at which the last send that was not late was read. `hasGoneBack` is set if a later send's timestamp
+    // is older than that send's.
     private long inTimeNanos;
     private long inTimeBornMillis;
     private boolean hasGoneBack;
     private boolean isShedding;
     private long lateNanos;
-    // The node's clock minus the stamp of the send that waited least, and that stamp.
+    // The smallest observed difference between the node's clock and a send's born timestamp. `leastLagBornMillis`
+    // is that timestamp.
     private long leastLagMillis;
     private long leastLagBornMillis;
 
     private long waitedMillis;
     private int unreadSends;
 
-    /// Null until the first one-way send.
+    /// The backlog estimate for one-way sends; null until the first one-way send.
     private @Nullable OneWayBacklog oneWay;
 
-    /// The node stopped reading although a request was there.
+    /// Called when the node pauses reading although a request is available.
     public void paused(long nowNanos) {
         if (state == State.NONE || nowNanos - pausedNanos > PATIENCE_NANOS) {
             state = State.GROWING;
@@ -70,7 +76,8 @@ public final class SendBacklog {
         hasPaused = true;
     }
 
-    /// The node has read all that has arrived. That does not end a standing backlog, which is mostly in the client.
+    /// Called when the node has read all available input. This does not end a standing backlog, which is mostly
+    /// queued in the client.
     public void drained() {
         if (state == State.GROWING) state = State.NONE;
     }
@@ -79,8 +86,9 @@ public final class SendBacklog {
         return state != State.NONE;
     }
 
-    /// Takes the stamp of the next send, and returns whether to shed it for having waited beyond `maxWaitNanos`.
-    /// Late sends are first served for `graceNanos`, because a burst ends by itself (as in CoDel, RFC 8289).
+    /// Records a send's born timestamp, and returns whether to shed it for having waited longer than
+    /// `maxWaitNanos`. Late sends are first served for `graceNanos`, because a burst ends by itself (as in CoDel,
+    /// RFC 8289).
     public boolean isLate(long bornMillis, long nowNanos, long maxWaitNanos, long graceNanos) {
         long lagMillis = nowNanos / 1_000_000 - bornMillis;
         if (lagMillis < leastLagMillis) {
@@ -92,7 +100,7 @@ public final class SendBacklog {
             noteInTime(bornMillis, nowNanos);
         }
         if (state != State.STANDING) return false;
-        // Stamps that stand still or go back do not come from a clock.
+        // Timestamps that do not advance cannot come from a clock.
         waitedMillis = bornMillis > leastLagBornMillis ? lagMillis - leastLagMillis : 0;
         boolean isLate = waitedMillis > maxWaitNanos / 1_000_000;
         if (isLate) hasGoneBack |= bornMillis < inTimeBornMillis - SLACK_MILLIS;
@@ -104,19 +112,20 @@ public final class SendBacklog {
         return sheds;
     }
 
-    /// Whether to shed the next send without reading its stamp, for a protocol in which that is expensive.
+    /// Returns whether to shed the next send without parsing its timestamp, for protocols in which parsing is
+    /// expensive.
     public boolean shedsUnread(long nowNanos) {
         if (unreadSends == 0 || nowNanos - lateNanos > UNREAD_NANOS) return false;
         unreadSends--;
         return true;
     }
 
-    /// How long the send that `isLate` saw last has waited; 0 unless sends are being shed.
+    /// Returns how long the send last passed to `isLate` has waited, or 0 unless sends are being shed.
     public long waitedNanos() {
         return isShedding && state == State.STANDING ? waitedMillis * 1_000_000 : 0;
     }
 
-    /// Takes the next one-way send of a client that cannot be slowed, and returns whether to drop it.
+    /// Records a one-way send of a client that ignores backpressure, and returns whether to drop it.
     boolean isExcess(int opaque, long bornMillis, long nowNanos) {
         if (oneWay == null) oneWay = new OneWayBacklog();
         return oneWay.isExcess(opaque, bornMillis, nowNanos, hasPaused && nowNanos - pausedNanos <= PATIENCE_NANOS);
@@ -138,7 +147,8 @@ public final class SendBacklog {
         hasGoneBack = false;
     }
 
-    /// The next backlog is measured from the delay at its start, so ending too early would hide that delay.
+    /// Returns whether the backlog has ended. Ending it too early would hide the current delay, which becomes the
+    /// next backlog's baseline.
     private boolean isOver(long bornMillis, long nowNanos) {
         boolean isDoubtful = hasGoneBack || bornMillis < inTimeBornMillis + SLACK_MILLIS;
         return nowNanos - pausedNanos > PATIENCE_NANOS

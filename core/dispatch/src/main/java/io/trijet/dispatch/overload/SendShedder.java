@@ -25,10 +25,12 @@ public final class SendShedder {
     private static final Response BUSY =
             Response.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] max-send-wait exceeded; send less at once");
 
-    /// The official asynchronous producer still accepts a response one second after its time-out.
+    /// How long late sends are served before shedding starts. The official asynchronous producer still accepts a
+    /// response one second after its timeout.
     static final long GRACE_NANOS = 2_500_000_000L;
 
-    /// From 5.3.0 on, the Java client queues one-way sends instead of blocking their sender.
+    /// The version code of RocketMQ 5.3.0, from which the Java client queues one-way sends instead of blocking the
+    /// sender.
     private static final int FIRST_QUEUEING_VERSION = 473;
 
     private final NodeConfig config;
@@ -41,7 +43,8 @@ public final class SendShedder {
         meter = environment.meter();
     }
 
-    /// Returns true if it has rejected the request. On the connection's loop.
+    /// Sheds the request and returns true if it is a send that has waited too long. Called on the connection's
+    /// loop.
     public boolean sheds(Frame frame, Connection connection) {
         if (!(connection instanceof SendBacklog.Source source) || frame.isResponse()) return false;
         if (frame.isOneWay()) return drops(frame, source.backlog());
@@ -65,7 +68,8 @@ public final class SendShedder {
         return true;
     }
 
-    /// 0 for any other request, and for a malformed send, which is rejected later.
+    /// Returns a send's born timestamp. Returns 0 for other requests, and for a malformed send, which is rejected
+    /// later.
     private static long bornMillis(Frame frame) {
         var text = switch (frame.code()) {
             case RequestCode.SEND_MESSAGE -> frame.fields().get("bornTimestamp");

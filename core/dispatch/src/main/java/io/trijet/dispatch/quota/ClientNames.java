@@ -21,7 +21,7 @@ final class ClientNames {
     }
 
     void heard(String id, Connection connection) {
-        // Its heartbeat will be rejected, and the id may be as large as a frame.
+        // Ignore an invalid id: the heartbeat will be rejected, and the id could be as large as a frame.
         if (NameRules.clientIdFault(id).isPresent()) return;
         var address = connection.remote();
         var before = known.put(address, new Named(id, connection));
@@ -29,12 +29,12 @@ final class ClientNames {
             connection.onClosed(lane, () -> forget(address, connection));
     }
 
-    /// Another connection may have the address by now.
+    /// Removes the entry of a closed connection, unless another connection has reused its address.
     private void forget(Address address, Connection connection) {
         known.computeIfPresent(address, (_, named) -> named.connection.equals(connection) ? null : named);
     }
 
-    /// Null before the first heartbeat.
+    /// Returns the id of the client at this address, or null before its first heartbeat.
     @Nullable
     String at(Address address) {
         var named = known.get(address);

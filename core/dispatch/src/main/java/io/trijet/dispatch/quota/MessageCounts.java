@@ -6,12 +6,12 @@ import java.lang.foreign.MemorySegment;
 
 /// Counts contiguous, size-prefixed messages: stored ones, and those of a batch. Pure.
 final class MessageCounts {
-    /// None is smaller.
+    /// The minimum size of an encoded message.
     private static final int MIN_BYTES = 22;
 
     private MessageCounts() {}
 
-    /// Counts as many as can be delimited; malformed data is detected later by its reader.
+    /// Returns the number of messages that can be delimited. Malformed data is detected later, when it is decoded.
     static long count(MemorySegment messages) {
         long count = 0;
         for (long at = 0; at + MIN_BYTES <= messages.byteSize(); count++) {

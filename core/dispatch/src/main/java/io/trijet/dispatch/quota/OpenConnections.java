@@ -23,7 +23,7 @@ final class OpenConnections {
         sweptNanos = nowNanos;
     }
 
-    /// A client says something over a connection, of which `max` may be open.
+    /// Records activity on a connection, and returns whether it is known, new, or would exceed `max` connections.
     Received heard(Address client, long max, long nowNanos) {
         if (lastContactNanos.replace(client, nowNanos) != null) return Received.KNOWN;
         boolean isSweepDue = lastContactNanos.size() >= max && nowNanos - sweptNanos >= RateLimit.SECOND;
@@ -31,7 +31,7 @@ final class OpenConnections {
             sweptNanos = nowNanos;
             lastContactNanos.values().removeIf(heard -> isSilent(heard, nowNanos));
         }
-        // Counted first, so that two threads cannot both take the last place.
+        // Insert before checking, so that two threads cannot both take the last slot.
         lastContactNanos.put(client, nowNanos);
         if (lastContactNanos.size() <= max) return Received.NEW;
         lastContactNanos.remove(client);

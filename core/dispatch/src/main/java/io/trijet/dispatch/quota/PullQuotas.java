@@ -15,23 +15,23 @@ import java.util.List;
 /// Throttles consumers: what they receive is counted, and their next pull or pop is delayed until they are within the
 /// quota again. Thread-safe.
 final class PullQuotas {
-    /// One that is ready to wait for messages does so for 15 s, and gives up after 30 s.
+    /// The maximum delay of a long-polling pull. Its client polls for 15 s and times out after 30 s.
     static final long LONGEST_PULL_NANOS = 5 * RateLimit.SECOND;
-    /// Consumers that pop give up a few seconds after the time that they are ready to wait.
+    /// The maximum delay of a long-polling pop. Its client times out a few seconds after the polling time.
     static final long LONGEST_POP_NANOS = 2 * RateLimit.SECOND;
 
     static final long LONGEST_NANOS = RateLimit.SECOND;
-    /// What a pull takes in memory besides its frame, about.
+    /// The estimated heap size of a delayed pull, excluding its frame.
     private static final int BYTES = 1000;
 
     private static final List<QuotaKind> RATES = List.of(MESSAGES_OUT, BYTES_OUT);
 
-    /// What becomes of a pull.
+    /// Receives the quota decision for a pull.
     interface Outcome {
-        /// It may be served.
+        /// Called if the pull is within its quotas. The response to `counted` is charged to them.
         void serve(ArrivedRequest counted);
 
-        /// It was made to wait, and is to be judged anew, on the lane.
+        /// Called on the lane when a throttled pull's delay is over and its quotas must be checked again.
         void judgeAgain();
 
         void reject(QuotaEntities.Violation violation);
@@ -47,7 +47,7 @@ final class PullQuotas {
         this.clock = clock;
     }
 
-    /// Until when it may be held back.
+    /// Returns the latest time until which the pull may be delayed.
     long deadlineNanos(Request.Pull pull) {
         boolean isPatient = PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUSPEND);
         return clock.nanos() + (isPatient ? LONGEST_PULL_NANOS : LONGEST_NANOS);
@@ -77,8 +77,8 @@ final class PullQuotas {
         else outcome.reject(violation.get());
     }
 
-    /// An answer without messages costs as much as one with one, so that a client that asks in a loop is slowed down
-    /// too.
+    /// Wraps the request so that its response is charged to the quotas. An empty response counts as one message, so
+    /// that a client that polls in a tight loop is throttled too.
     private ArrivedRequest counted(QuotaEntities entities, ArrivedRequest request) {
         CountedAnswer.Counter counter = (messages, bytes) -> {
             long now = clock.nanos();

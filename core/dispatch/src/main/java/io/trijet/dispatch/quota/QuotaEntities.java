@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 record QuotaEntities(List<Entity> all, @Nullable String group) {
     record Entity(SettingScope who, QuotaTable.Limits limits, Usage usage) {}
 
-    /// Somebody is above this quota, and keeps it again after this time if nothing more comes. `group` waits for it.
+    /// An exceeded quota. Without further traffic, `entity` is within it again after `waitNanos`. `group` is the
+    /// consumer group that is throttled, if any.
     record Violation(
             Entity entity,
             QuotaKind kind,
@@ -35,7 +36,7 @@ record QuotaEntities(List<Entity> all, @Nullable String group) {
         return all.isEmpty();
     }
 
-    /// The one that takes longest to be over; empty if all these quotas are kept.
+    /// Returns the violation with the longest delay, or empty if none of these rates is exceeded.
     Optional<Violation> worst(List<QuotaKind> rates, long nowNanos) {
         Violation worst = null;
         for (var entity : all) {

@@ -27,7 +27,8 @@ final class QuotaRejections {
         this.clock = clock;
     }
 
-    /// `where` is what the quota counts for: a broker name, or this node.
+    /// Rejects the request after a delay. The error names the quota and where it applies: a broker name, or this
+    /// node.
     void reject(ArrivedRequest request, int shard, Violation violation) {
         long now = clock.nanos();
         violations.rejected(violation, now);

@@ -21,7 +21,7 @@ final class QuotaTable {
     private final SettingsTable settings;
     /// The quotas of `*`, for each kind of entity that has any quotas.
     private final Map<Kind, Limits> defaults = new EnumMap<>(Kind.class);
-    /// Has only scopes that the settings have.
+    /// A cache of parsed quotas. It holds only scopes that appear in the settings.
     private final Map<SettingScope, Limits> parsed = new ConcurrentHashMap<>();
 
     /// The quotas of one user, client or topic.
@@ -30,7 +30,7 @@ final class QuotaTable {
             values = Map.copyOf(values);
         }
 
-        /// `QuotaKind.UNLIMITED` if there is none.
+        /// Returns the limit of this kind, or `QuotaKind.UNLIMITED` if none is set.
         long of(QuotaKind kind) {
             return values.getOrDefault(kind, QuotaKind.UNLIMITED);
         }
@@ -43,7 +43,7 @@ final class QuotaTable {
                 defaults.put(kind, read(settings.of(new SettingScope(kind, SettingScope.ALL)), Map.of()));
     }
 
-    /// A value that cannot be read was written by a later version, and does not count.
+    /// Parses quotas on top of the inherited ones. Ignores invalid values, which a later version may have written.
     private static Limits read(Map<String, String> texts, Map<QuotaKind, Long> inherited) {
         var found = new HashMap<>(inherited);
         for (var kind : QuotaKind.values()) {
@@ -57,7 +57,7 @@ final class QuotaTable {
         return defaults.isEmpty();
     }
 
-    /// Null if nothing limits it.
+    /// Returns the entity's quotas, or null if it has none.
     @Nullable
     Limits of(SettingScope scope) {
         var general = defaults.get(scope.kind());

@@ -26,7 +26,7 @@ public final class QuotaViolations {
 
     private static final long LOG_INTERVAL_NANOS = 60 * RateLimit.SECOND;
     private static final long RECENT_NANOS = 60 * RateLimit.SECOND;
-    /// Consumer groups that are named for one quota.
+    /// The maximum number of consumer groups that are listed for one quota.
     private static final int MAX_GROUPS = 20;
     private static final Logger LOG = LoggerFactory.getLogger(QuotaViolations.class);
 
@@ -41,7 +41,7 @@ public final class QuotaViolations {
         private final AtomicLong nextLineNanos;
         private volatile long lastNanos;
         private volatile long limit;
-        /// When each consumer group last waited for it.
+        /// The time at which each consumer group was last throttled by this quota.
         private final Map<String, Long> groups = new ConcurrentHashMap<>();
 
         private Tally(long nowNanos) {
@@ -75,7 +75,7 @@ public final class QuotaViolations {
         log(violation, tally, nowNanos);
     }
 
-    /// Null if there is no room for one more.
+    /// Updates and returns the violation's tally, or returns null if `MAX` others are already tracked.
     private @Nullable Tally tally(QuotaEntities.Violation violation, long nowNanos) {
         var key = new Key(violation.who(), violation.kind());
         var known = tallies.get(key);
@@ -97,7 +97,7 @@ public final class QuotaViolations {
         if (hasRoom || groups.containsKey(group)) groups.put(group, nowNanos);
     }
 
-    /// Those that were above a quota within the last minute.
+    /// Returns the entities that exceeded a quota within the last minute.
     public List<NodeActivity.Throttled> recent(long nowNanos) {
         var recent = new ArrayList<NodeActivity.Throttled>();
         tallies.forEach((key, tally) -> {
@@ -132,7 +132,7 @@ public final class QuotaViolations {
                 tally.rejected);
     }
 
-    /// Since the node was started, sorted.
+    /// Returns the totals since the node started, sorted by entity and quota.
     public List<Total> all() {
         return tallies.entrySet().stream()
                 .map(each -> new Total(

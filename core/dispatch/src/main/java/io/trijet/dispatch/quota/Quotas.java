@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// that clients wait.
 public final class Quotas {
     static final int MAX_USAGES = 30_000;
-    /// Instead of a shard, for what counts at the node as a whole.
+    /// The pseudo shard number for quotas that apply to the whole node.
     private static final int NODE = -1;
 
     private final Clock clock;
@@ -43,14 +43,14 @@ public final class Quotas {
     private final SendQuotas sends;
     private final PullQuotas pulls;
     private volatile QuotaTable table = QuotaTable.EMPTY;
-    /// What the table was made of. Owned by the lane.
+    /// The settings from which `table` was built. Owned by the lane.
     private @Nullable SettingsTable read;
 
-    /// A request that is judged; `shard` is where it goes. A send has no `group`.
+    /// A request whose quotas are being checked, with its target shard. `group` is null for a send.
     private record Asked(
             ArrivedRequest request, String topic, @Nullable String group, int shard) {}
 
-    /// What is held back goes on on `lane`.
+    /// Creates an instance without quotas. Throttled requests and responses resume on `lane`.
     public Quotas(Supplier<List<String>> shards, Environment environment, Lane lane) {
         this.lane = lane;
         clock = environment.clock();
@@ -63,12 +63,12 @@ public final class Quotas {
         pulls = new PullQuotas(held, violations, clock);
     }
 
-    /// Goes by the replicated settings from now on. Before the node starts.
+    /// Subscribes to the quotas in the replicated settings. Must be called before the node starts.
     public void follow(SharedCatalog catalog) {
         catalog.listen(() -> set(catalog.shown().settings()));
     }
 
-    /// Other quotas count at once, also for who waits because of the former ones. On the lane.
+    /// Applies new quotas immediately, including to requests delayed by the old ones. Called on the lane.
     private void set(SettingsTable settings) {
         if (held.isClosed() || settings.equals(read)) return;
         read = settings;
@@ -77,23 +77,23 @@ public final class Quotas {
         if (hadQuotas) held.release();
     }
 
-    /// The node is about to stop: what is held back goes on now, and nothing more is.
+    /// Releases everything that is delayed, and stops throttling. Called before the node stops.
     public void close() {
         table = QuotaTable.EMPTY;
         held.close();
     }
 
-    /// Which client has this connection.
+    /// Records the client id of a connection.
     public void heartbeat(String clientId, Connection connection) {
         clients.heard(clientId, connection);
     }
 
-    /// Who was above a quota since this node was started.
+    /// Returns the quota violations since this node started.
     public QuotaViolations violations() {
         return violations;
     }
 
-    /// Whether there are no quotas, so that nobody need ask.
+    /// Returns whether no quotas are set, in which case callers can skip `admit`.
     public boolean isEmpty() {
         return table.isEmpty();
     }
@@ -145,7 +145,7 @@ public final class Quotas {
                 onward.accept(counted);
             }
 
-            // As if it had come only now, by the quotas of now.
+            // Checks the pull against the current quotas, as if it had just arrived.
             @Override
             public void judgeAgain() {
                 var again = new Asked(asked.request.heldUntil(clock.nanos()), asked.topic, asked.group, asked.shard);
@@ -175,7 +175,7 @@ public final class Quotas {
 
     private void add(List<Entity> entities, QuotaTable quotas, Kind kind, @Nullable String name, int shard) {
         if (name == null) return;
-        // Clients may call themselves anything: longer names have no quota of their own, and are not kept.
+        // Clients choose their names. Overlong names share the entry of `*`, so that they are not retained.
         var who = new SettingScope(kind, name.length() > SettingScope.MAX_NAME_CHARS ? SettingScope.ALL : name);
         var limits = quotas.of(who);
         if (limits != null) entities.add(new Entity(who, limits, usages.of(who, shard, clock.nanos())));

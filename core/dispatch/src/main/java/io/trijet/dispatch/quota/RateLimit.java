@@ -11,14 +11,15 @@ import java.util.concurrent.atomic.AtomicReference;
 final class RateLimit {
     static final long SECOND = 1_000_000_000L;
 
-    /// The rate is used up until `paidNanos`; `seenNanos` is when that was found.
+    /// The bucket's state as of `seenNanos`: the usage so far is paid off at `paidNanos`.
     private record State(long perSecond, long paidNanos, long seenNanos) {
-        /// As of now: after a pause nothing is left to pay, and at another rate the same amount takes another time.
+        /// Returns the state at `nowNanos`, with the debt reduced by the elapsed time and rescaled if the rate has
+        /// changed.
         State at(long newPerSecond, long nowNanos) {
             long backNanos = seenNanos - nowNanos;
-            // Another thread read the clock later and came first: the time in between is credited already.
+            // Another thread read the clock later but updated first, so the interval is already credited.
             if (backNanos > 0 && backNanos < SECOND) return at(newPerSecond, seenNanos);
-            // A clock that went back takes the debt with it.
+            // If the clock went backwards, the amount of debt stays the same.
             long asOfNanos = backNanos > 0 ? seenNanos : nowNanos;
             long owedNanos = Math.max(0, paidNanos - asOfNanos);
             if (newPerSecond != perSecond) owedNanos = (long) ((double) owedNanos * perSecond / newPerSecond);
@@ -44,17 +45,18 @@ final class RateLimit {
         return Objects.requireNonNull(state.get());
     }
 
-    /// How long it takes until the rate is kept again; 0 if it is. The rate may be another each time.
+    /// Returns the delay until usage is within the rate again, or 0 if it already is. The rate may differ between
+    /// calls.
     long waitNanos(long perSecond, long nowNanos) {
         return Math.max(0, state().at(perSecond, nowNanos).owedNanos() - SECOND);
     }
 
-    /// Counts what has come.
+    /// Charges `amount` to the bucket.
     void take(long amount, long perSecond, long nowNanos) {
         state.updateAndGet(before -> before.at(perSecond, nowNanos).with(amount));
     }
 
-    /// Nothing is owed: a new one would say the same.
+    /// Returns whether the bucket has no debt, which makes it equivalent to a new one.
     boolean isIdle(long nowNanos) {
         var now = state();
         return now.at(now.perSecond, nowNanos).owedNanos() == 0;

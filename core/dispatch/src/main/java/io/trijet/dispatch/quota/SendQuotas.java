@@ -17,7 +17,7 @@ import java.util.Optional;
 /// Thread-safe. A producer that waits for its responses sends at the permitted rate, and its messages stay in order.
 /// One that does not wait is soon rejected.
 final class SendQuotas {
-    /// Official clients time out after 3 s and resend what has no response.
+    /// The maximum delay of a response. Official clients time out after 3 s and resend the message.
     static final long LONGEST_NANOS = RateLimit.SECOND;
 
     private static final int RESULT_BYTES = 200;
@@ -34,7 +34,7 @@ final class SendQuotas {
         this.clock = clock;
     }
 
-    /// Returns why the request is rejected; otherwise charges it.
+    /// Charges the send to its quotas, or returns the violation for which it must be rejected.
     Optional<QuotaEntities.Violation> take(QuotaEntities entities, Request.Send send) {
         long now = clock.nanos();
         var violation = entities.worst(RATES, now);
@@ -44,7 +44,7 @@ final class SendQuotas {
         return Optional.empty();
     }
 
-    /// The request that was counted, with an answer that comes when it may.
+    /// Wraps an already charged request so that its response is delayed, if a quota is exceeded.
     ArrivedRequest slowed(QuotaEntities entities, ArrivedRequest request) {
         long now = clock.nanos();
         var violation = entities.worst(RATES, now);

@@ -16,12 +16,13 @@ import java.util.Set;
 final class ThrottleQueue {
     static final Tunable MAX = new Tunable("ThrottleQueue.MAX", 10_000, 1);
     private static final Tunable MAX_BYTES = new Tunable("ThrottleQueue.MAX_BYTES", 16 << 20, 4096);
-    /// A task with its timer.
+    /// The estimated heap size of a task and its timer.
     private static final long TASK_BYTES = 200;
-    /// So much may wait even if the share is used up, because quotas matter most under overload.
+    /// The bytes that may be queued even if the memory share is exhausted, because quotas matter most under
+    /// overload.
     private static final long ASSURED_BYTES = 2 << 20;
 
-    /// Owned by the lane.
+    /// A delayed task. Owned by the lane.
     private static final class Held {
         private final Runnable task;
         private final long bytes;
@@ -47,7 +48,8 @@ final class ThrottleQueue {
         room = new PendingRequestLimit("held-back", tuning.get(MAX), tuning.get(MAX_BYTES));
     }
 
-    /// Runs the task at this time, or once it is released. False if there is no room: then it is the caller's.
+    /// Schedules the task for `untilNanos`, or an earlier `release`. Returns false, without running the task, if
+    /// the queue is full or closed.
     boolean hold(long untilNanos, long bytes, Runnable task) {
         boolean fits = memory.heldBytes() + bytes <= ASSURED_BYTES || memory.hasRoom(bytes);
         if (isClosed || !fits || !room.take(bytes)) return false;
@@ -69,12 +71,12 @@ final class ThrottleQueue {
         one.task.run();
     }
 
-    /// Why they were held back is no more: all go on now.
+    /// Runs all delayed tasks without further delay.
     void release() {
         lane.post(() -> List.copyOf(held).forEach(this::end));
     }
 
-    /// The node is about to stop: nobody waits for nothing, and nobody loses an answer.
+    /// Releases all delayed tasks and accepts no more, so that no response is lost when the node stops.
     void close() {
         isClosed = true;
         release();

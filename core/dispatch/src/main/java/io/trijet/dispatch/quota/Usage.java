@@ -24,7 +24,7 @@ final class Usage {
         return connections;
     }
 
-    /// Nothing is lost if it is forgotten.
+    /// Returns whether this entry has no debt and no active connection, so that it can be evicted.
     boolean isIdle(long nowNanos) {
         return rates.values().stream().allMatch(rate -> rate.isIdle(nowNanos)) && connections.isIdle(nowNanos);
     }

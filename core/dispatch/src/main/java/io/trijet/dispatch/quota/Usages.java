@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// more than `max` or than `StatisticsPart.QUOTAS` holds; beyond that, new entities share one entry.
 final class Usages {
     private static final Tunable MIN_SWEEP_SIZE = new Tunable("Usages.MIN_SWEEP_SIZE", 1000, 1);
-    /// Without the characters of the name.
+    /// The estimated heap size of an entry, excluding the entity's name.
     private static final int USAGE_BYTES = 540;
 
     private record Place(SettingScope who, int shard) {

@@ -31,9 +31,9 @@ public final class ClientAddresses {
         return addresses.get(shard < addresses.size() ? shard : 0);
     }
 
-    /// Whether every shard of every member has its own address, so that the address at which a request arrives
-    /// identifies its shard. A member that is down directs no clients anywhere. Behind a load balancer a request
-    /// may arrive at any node, so the shards that this node leads give no hint.
+    /// Returns whether the address at which a request arrives identifies its shard, because every member has one
+    /// address per shard. Members that are down do not count, since they route no clients. Always true behind a
+    /// load balancer: a request may arrive at any node, so the shards that this node leads are no hint.
     public boolean isEveryShardReached() {
         return sharing.isEmpty() || config.publicAddress().isPresent();
     }
@@ -52,8 +52,9 @@ public final class ClientAddresses {
         sharing.remove(member);
     }
 
-    /// What a member says of itself: an address for each shard, or one for all; nothing where that is the one
-    /// which is configured here. While the cluster gets another shard, it may have one more or less than this node.
+    /// Records the addresses that a member advertises: one per shard, or one for all. An empty list means the
+    /// address in this node's configuration. While a shard is being added, the member may have one shard more or
+    /// fewer than this node.
     public void report(NodeId member, List<Address> addresses) {
         if (addresses.isEmpty()) reported.remove(member);
         else reported.put(member, List.copyOf(addresses));

@@ -18,29 +18,32 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-/// Moves remoting clients to another node without a failed request. Any thread.
+/// Moves remoting clients to another node without a failed request. Thread-safe.
 ///
 /// Behind a load balancer, a client keeps its connection wherever leadership moves. So this node responds to one
 /// request with `GO_AWAY` instead of executing it; Java clients from 5.3.2 on reconnect and repeat the request. They
 /// give up at a second such response, so a new connection is always served. A connection is tracked from its first
 /// heartbeat; tools send none and are never moved. See decision 87.
 public final class ClientMoves {
-    /// Time for the load balancer to learn that this node is to be avoided, if a client has come back.
+    /// The minimum age of a connection before it is moved. If a client reconnects to this node, this gives the load
+    /// balancer time to learn that the node should be avoided.
     static final long AVOIDED_NANOS = 2_000_000_000L;
 
-    /// Less than the interval of heartbeats.
+    /// The minimum age of a connection before it is moved only because its leader is elsewhere. Shorter than the
+    /// clients' heartbeat interval.
     static final long FORWARDING_NANOS = 20_000_000_000L;
 
-    /// The client does not close the connection that it has left. This is longer than any of its polls there.
+    /// The delay before this node closes a moved client's old connection, which the client leaves open. Longer than
+    /// any long poll on that connection.
     static final long LINGER_NANOS = 45_000_000_000L;
 
-    /// Every client names it, also one that only consumes.
+    /// The producer group that every client registers, even one that only consumes.
     private static final String INNER_PRODUCER = "CLIENT_INNER_PRODUCER";
 
     private static final Response GO_AWAY =
             Response.reject(ResponseCode.GO_AWAY, "reconnect: another node can serve this client better");
 
-    /// `sinceNanos`: the time of its first heartbeat, or when it was last asked to reconnect.
+    /// A tracked connection. `sinceNanos` is the time of its first heartbeat, or of the last request to reconnect.
     private record Known(long sinceNanos, boolean isProducer, boolean hasLeft) {}
 
     private final boolean isBalanced;
@@ -50,7 +53,7 @@ public final class ClientMoves {
     private final Lane lane;
     private final Map<Connection, Known> connections = new ConcurrentHashMap<>();
 
-    /// `yields`: whether this node is to lead nothing.
+    /// Creates the tracker. `yields` returns whether this node is giving up all leadership.
     public ClientMoves(NodeConfig config, ShardLeaders leads, BooleanSupplier yields, Environment environment) {
         this.leads = leads;
         this.yields = yields;
@@ -59,12 +62,13 @@ public final class ClientMoves {
         lane = environment.lanes().apply(config.shards().getFirst());
     }
 
-    /// True if clients are better off at any other node. A node that still leads is never avoided: so not all are.
+    /// Returns whether clients should use another node. A node that still leads a shard is never avoided, so not
+    /// all nodes can be avoided at once.
     public boolean isAvoided() {
         return yields.getAsBoolean() && leads.isNoneHere();
     }
 
-    /// True while a producer may still send to this node.
+    /// Returns whether any producer may still send to this node.
     public boolean hasProducers() {
         return connections.values().stream().anyMatch(known -> known.isProducer && !known.hasLeft);
     }
@@ -78,7 +82,8 @@ public final class ClientMoves {
                     connection, (_, known) -> new Known(known.sinceNanos, isProducer, known.hasLeft));
     }
 
-    /// True if the request, which came to the address of this shard, is answered and must not be executed.
+    /// Responds with `GO_AWAY` and returns true if the client should move; the request must then not be executed.
+    /// `shard` is the shard at whose address the request arrived.
     boolean sendsAway(Frame frame, Connection connection, int shard) {
         if (!isBalanced || frame.isOneWay()) return false;
         var known = connections.get(connection);
@@ -96,7 +101,8 @@ public final class ClientMoves {
         return frame.language() == Language.JAVA && frame.replyFormat().knowsGoAway();
     }
 
-    /// That is not urgent, so it waits for a request whose failure no application would notice.
+    /// Returns whether the frame is a heartbeat and the shard's leader is on another node. Such a move is not
+    /// urgent, so it waits for a request whose failure no application would notice.
     private boolean isDetour(Frame frame, int shard) {
         if (frame.code() != RequestCode.HEART_BEAT) return false;
         var lead = leads.of(shard);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// The addresses at which version 5 clients reach the members, as each member reports its own. Any thread.
+/// The addresses at which version 5 clients reach the members, as advertised by each member. Thread-safe.
 public final class GrpcAddresses {
     private final NodeConfig config;
     private final Map<NodeId, Address> reported = new ConcurrentHashMap<>();
@@ -20,12 +20,12 @@ public final class GrpcAddresses {
         this.config = config;
     }
 
-    /// This node's port is open.
+    /// Records this node's address once its gRPC port is open.
     public void listensAt(Address own) {
         reported.put(config.self(), own);
     }
 
-    /// Empty before the port is open, and on a node without one.
+    /// Returns this node's address; empty if it has no gRPC port or the port is not open yet.
     public Optional<Address> own() {
         return Optional.ofNullable(reported.get(config.self()));
     }
@@ -38,12 +38,13 @@ public final class GrpcAddresses {
         reported.remove(member);
     }
 
-    /// Clients come through a load balancer, whose port for them no node knows.
+    /// Returns whether clients connect through a load balancer. The nodes do not know its gRPC port.
     public boolean isBalanced() {
         return config.publicAddress().isPresent();
     }
 
-    /// This node's address, then those of the other members that the cluster has now; or the public host alone.
+    /// Returns this node's address, followed by those of the other current members. Behind a load balancer, returns
+    /// only the public host.
     public List<Address> all() {
         var one = config.publicAddress();
         if (one.isPresent())

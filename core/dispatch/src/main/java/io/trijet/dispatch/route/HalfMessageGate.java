@@ -19,7 +19,7 @@ final class HalfMessageGate {
     private volatile OptionalLong lastAdmittedNanos = OptionalLong.empty();
     private volatile boolean isClosed;
 
-    /// False for a half message once the gate is closed: it was rejected then.
+    /// Rejects the request and returns false if it is a half message and the gate is closed.
     boolean admit(ArrivedRequest request) {
         boolean isHalf = request.content() instanceof Request.Send send
                 && (send.sysFlag() & MessageSysFlag.TRANSACTION_MASK) == MessageSysFlag.TRANSACTION_PREPARED;
@@ -35,7 +35,8 @@ final class HalfMessageGate {
         return true;
     }
 
-    /// Runs `then` at once if there never was a transaction, else on the lane when the grace period is over.
+    /// Closes the gate, and runs `then` on the lane when the grace period is over, or immediately if no half
+    /// message was ever admitted.
     void close(Lane lane, Runnable then) {
         isClosed = true;
         var last = lastAdmittedNanos;

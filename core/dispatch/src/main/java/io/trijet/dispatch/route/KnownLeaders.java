@@ -37,7 +37,7 @@ public final class KnownLeaders {
         noticeNanos = config.settings().detector().heartbeat().toNanos() * BEATS_TO_NOTICE;
     }
 
-    /// Of one shard, by its number.
+    /// Returns the leader of the shard with this number, if one is known.
     public Optional<NodeId> of(int shard) {
         var own = leads.of(shard);
         if (own.leader().isPresent()) return own.leader().filter(this::isHeard);
@@ -45,9 +45,9 @@ public final class KnownLeaders {
         return counts ? reported(shard, own) : Optional.empty();
     }
 
-    /// The time at which a shard's leadership counts as settled: immediately if this node is in contact with its
-    /// leader, soon if another member is, and otherwise `holdNanos` after the leader was lost, when any election is
-    /// over. Empty means now.
+    /// Returns the time at which a shard's leadership counts as settled. Empty means now, because this node is in
+    /// contact with the leader. The time is soon if another member reports a leader, and otherwise `holdNanos`
+    /// after the leader was lost, when any election is over.
     public OptionalLong settledNanos(int shard, long holdNanos) {
         var own = leads.of(shard);
         if (own.leader().isPresent()) return OptionalLong.empty();
@@ -55,7 +55,7 @@ public final class KnownLeaders {
         return OptionalLong.of(own.sinceNanos() + (isReported ? Math.min(noticeNanos, holdNanos) : holdNanos));
     }
 
-    /// What this node reports to the others: first-hand knowledge only.
+    /// Returns the leaders that this node reports to other members: only those it is in contact with itself.
     public List<LeaderClaim> claims() {
         var claims = new ArrayList<LeaderClaim>();
         for (int shard = 0; shard < config.shards().size(); shard++) {
@@ -69,15 +69,16 @@ public final class KnownLeaders {
         return node.equals(self) || detector.health(node).state() != MemberHealth.State.DOWN;
     }
 
-    /// False for a node that may not have opened this shard, which the cluster got later. It would not even know the
-    /// name, and take a request for one of its first shard.
+    /// Returns false if the shard was added later and the node may not have opened it yet. Such a node does not
+    /// know the broker name, and would route its requests to the first shard.
     public boolean hasOpened(NodeId node, int shard) {
         return node.equals(self)
                 || config.added().of(shard).isEmpty()
                 || shard < detector.claims(node).size();
     }
 
-    /// Whether this node leads it knows better than anybody else.
+    /// Returns the leader that other members report. Ignores a report that names this node, which knows its own
+    /// role best.
     private Optional<NodeId> reported(int shard, ShardLeaders.Lead own) {
         return reported(own.term(), claims(shard)).filter(leader -> !leader.equals(self));
     }
@@ -91,7 +92,7 @@ public final class KnownLeaders {
         return claims;
     }
 
-    /// The leader of the highest term that anybody claims; nobody if this node knows of a higher one.
+    /// Returns the claimed leader with the highest term, or empty if no claim reaches `ownTerm`.
     static Optional<NodeId> reported(long ownTerm, List<LeaderClaim> claims) {
         long term = ownTerm;
         Optional<NodeId> leader = Optional.empty();

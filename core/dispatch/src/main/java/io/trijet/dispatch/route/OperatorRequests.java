@@ -26,7 +26,7 @@ public final class OperatorRequests {
     private final ClientAddresses addresses;
     private final Lane lane;
 
-    /// Responses are delivered on `lane`.
+    /// Creates an instance that delivers responses on `lane`.
     public OperatorRequests(
             NodeConfig config, RequestRouter router, Forwarder forwarder, ClientAddresses addresses, Lane lane) {
         this.config = config;
@@ -36,7 +36,7 @@ public final class OperatorRequests {
         this.lane = lane;
     }
 
-    /// Asks a shard of the cluster: its leader where only that may answer. `remote` is who asks.
+    /// Sends a request to a shard, which forwards it to its leader if necessary. `remote` is the sender's address.
     public void ask(
             String shard,
             int code,
@@ -65,7 +65,7 @@ public final class OperatorRequests {
         return result -> lane.post(() -> reply.accept(result));
     }
 
-    /// The address by which answers name a member's replica of the shard.
+    /// Returns the address that identifies a member's replica of the shard in responses.
     public Address addressOf(NodeId member, String shard) {
         return addresses.of(member, number(shard));
     }

@@ -52,7 +52,7 @@ public final class RequestRouter {
     private final HalfMessageGate halfMessages = new HalfMessageGate();
     private volatile List<ShardEndpoint> shards = List.of();
 
-    /// `lane` is the first shard's.
+    /// Creates a router without shards. `lane` is the first shard's lane.
     public RequestRouter(
             NodeConfig config,
             FeatureLevel level,
@@ -73,26 +73,26 @@ public final class RequestRouter {
         guard = RequestGuard.outsideShards(lane);
     }
 
-    /// The shards in the order of their numbers. Before anything is asked, and when one was added.
+    /// Sets the shards, ordered by number. Called before the first request, and whenever a shard is added.
     public void open(List<? extends ShardEndpoint> entrances) {
         shards = List.copyOf(entrances);
     }
 
-    /// For a shutdown: admits no new transaction, and runs `then` once the open ones have had time to end.
+    /// Stops admitting new transactions before a shutdown, and runs `then` once the open ones have had time to end.
     public void finishTransactions(Runnable then) {
         halfMessages.close(lane, then);
     }
 
-    /// Takes one frame of a client, which came to the address of the shard with the number `address`. Its bytes
-    /// are needed during the call only.
+    /// Handles a client's frame. `address` is the number of the shard at whose address it arrived. The frame's
+    /// bytes are not retained after the call.
     public void handle(Frame frame, Connection connection, int address) {
         if (frame.isResponse()) shards.get(ShardSelector.FIRST).answered(frame, connection);
         else if (!guard.run("a client's request", () -> admit(frame, connection, address)) && !frame.isOneWay())
             connection.push(FrameCodec.encodeResponse(frame, RequestGuard.FAILED));
     }
 
-    /// Takes a request of a version 5 client for the shard with this number. It is admitted, limited, forwarded and
-    /// handled like one that came as a frame. `reply` gets its result on any thread, unless `connection` is closed.
+    /// Submits a version 5 client's request to a shard. It is authorized, throttled, forwarded and handled like a
+    /// remoting frame. `reply` receives the result on any thread, unless `connection` is closed.
     public void submit(
             Request.Encodable content, int shard, Principal sender, Connection connection, Consumer<Result> reply) {
         var request =
@@ -101,7 +101,8 @@ public final class RequestRouter {
             request.answer(RequestGuard.FAILED);
     }
 
-    /// Takes a request of this node's own. Its result comes on `asker`, within the request budget.
+    /// Submits an internal request of this node. The result is delivered on the lane `asker`, within the request
+    /// budget.
     public void submit(Request.Encodable content, int shard, Lane asker, Consumer<Result> reply) {
         var pending = new PendingResult(config.own().broker(), result -> asker.post(() -> reply.accept(result)));
         ask(shard, frames.submitted(content, new Submission(Optional.empty(), Optional.empty(), pending), pending));
@@ -147,7 +148,8 @@ public final class RequestRouter {
         }
     }
 
-    /// A pull may have to wait, and its sender may be less welcome after that.
+    /// Applies the quotas, and passes the request to its shard. A throttled pull is authorized again after its
+    /// delay, because its sender's permissions may have been revoked.
     private void askWithinQuotas(int shard, ArrivedRequest request) {
         if (quotas.isEmpty()) {
             ask(shard, request);
@@ -161,14 +163,16 @@ public final class RequestRouter {
                 late -> access.revoked(users, late).ifPresentOrElse(late::answer, () -> ask(shard, late)));
     }
 
-    /// The name of a new shard is known a moment before the shard can be asked.
+    /// Passes the request to its shard, or closes the connection if the shard is not open. A new shard's name is
+    /// known shortly before the shard opens.
     void ask(int shard, ArrivedRequest request) {
         var open = shards;
         if (shard < open.size()) open.get(shard).handle(request);
         else request.connection().close(NOT_YET);
     }
 
-    /// First the catalog: what a shard itself keeps goes once nobody can add to it.
+    /// Applies a request to the catalog first, and then to any other shards that it affects. A shard thus deletes
+    /// its own state only once nothing can be added to it.
     private void askCatalog(ArrivedRequest request, int address) {
         var meant = addressing.shardsOf(request, address);
         var named = meant.size() == 1 ? addressing.naming(request, meant.getFirst()) : request;
@@ -178,13 +182,14 @@ public final class RequestRouter {
         else askInTurn(ShardSelector.FIRST, others, named.own());
     }
 
-    /// One shard after another. The client receives the first failure; repeating the whole request is harmless.
+    /// Sends the request to one shard after another. The client receives the first failure; repeating the whole
+    /// request is harmless.
     private void askInTurn(int shard, List<Integer> others, ArrivedRequest own) {
         if (others.isEmpty()) {
             ask(shard, own);
             return;
         }
-        // So that each shard says when it is done.
+        // Intercept the response, to continue with the next shard when this one is done.
         var catcher = catcher(own.remote(), lane, answer -> {
             if (answer.isEmpty()) own.connection().close("unknown outcome of " + own.command());
             else if (answer.get().code() == ResponseCode.SUCCESS)
@@ -201,12 +206,13 @@ public final class RequestRouter {
         ask(shard, requestFrame(code, fields, Response.NO_BODY), onBehalfOf, asker, whenKnown);
     }
 
-    /// The same with any question.
+    /// Sends an arbitrary request frame to a shard. Delivers the response on `asker`, or empty if the outcome is
+    /// unknown.
     public void ask(int shard, Frame wanted, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
         frames.read(wanted, catcher(onBehalfOf, asker, whenKnown)).ifPresent(request -> ask(shard, request));
     }
 
-    /// Asks the shard of `asker` on behalf of this node; `whenKnown` is called on that shard's lane.
+    /// Sends an internal request to the shard `asker`; `whenKnown` is called on that shard's lane.
     public void askOwnShard(ShardContext asker, int code, Fields fields, Consumer<Optional<Frame>> whenKnown) {
         askOwnShard(asker, requestFrame(code, fields, Response.NO_BODY), whenKnown);
     }
@@ -227,7 +233,7 @@ public final class RequestRouter {
                 onBehalfOf, config.settings().protocol(), answer -> asker.post(() -> whenKnown.accept(answer)));
     }
 
-    /// A question of this node's own.
+    /// Builds the frame of an internal request.
     public static Frame requestFrame(int code, Fields fields, MemorySegment body) {
         return new Frame(HeaderEncoding.ROCKETMQ, code, Language.JAVA, FrameCodec.VERSION, 0, 0, null, fields, body);
     }

@@ -16,7 +16,7 @@ final class ReservedKeyValues {
 
     private ReservedKeyValues() {}
 
-    /// Empty if a client may send this request.
+    /// Returns an error if the request changes a reserved namespace; otherwise empty.
     static Optional<Response> rejection(Request request) {
         if (request instanceof CatalogRequest.PutKeyValue put) return rejection(put.namespace());
         if (request instanceof CatalogRequest.DeleteKeyValue delete) return rejection(delete.namespace());

@@ -17,12 +17,13 @@ import java.util.stream.IntStream;
 /// At a node's first address, all shards can be reached by name: clients are sent there by nodes of earlier versions,
 /// and when shards have no addresses of their own. Thread-safe.
 public final class ShardSelector {
-    /// Holds what the cluster has once.
+    /// The number of the first shard, which holds the cluster-wide metadata.
     static final int FIRST = 0;
 
-    /// The field in which clients name the broker that they ask, except in `SEND_MESSAGE_V2` and batches.
+    /// The header field with the target broker name, except in `SEND_MESSAGE_V2` and batches.
     private static final String BROKER_NAME = "bname";
-    /// A physical offset is the shard's number and a position of this many bits.
+    /// The number of low bits of a physical offset that hold the log position. The high bits hold the shard's
+    /// number.
     private static final int POSITION_BITS = 48;
 
     private final NodeConfig config;
@@ -35,11 +36,12 @@ public final class ShardSelector {
         this.addresses = addresses;
     }
 
-    /// The number of the shard whose broker name is asked; `address` is that of the shard whose address it came
-    /// to.
+    /// Returns the number of the request's target shard. `address` is the number of the shard at whose address it
+    /// arrived.
     int shardOf(ArrivedRequest request, int address) {
         if (config.shards().size() == 1) return FIRST;
-        // A checked producer answers to the address at which it is connected, whatever shard that has.
+        // A producer responds to a transaction check on its existing connection, which may be to another shard's
+        // address.
         if (request.content() instanceof Request.OfMessage message) return shardAt(message.physicalOffset(), address);
         if (address != FIRST || request.submission() != null) return address;
         if (request.content() instanceof ConsumerRequest.LockQueues(var wanted)) return ofQueues(wanted);
@@ -53,14 +55,13 @@ public final class ShardSelector {
         return isShort ? "n" : BROKER_NAME;
     }
 
-    /// Whether the request names one of these.
+    /// Returns whether the request is addressed to one of `brokers`.
     static boolean names(ArrivedRequest request, List<String> brokers) {
         return !brokers.isEmpty() && request.fields().indexOf(fieldOfName(request), brokers) >= 0;
     }
 
-    /// The shards whose topics and subscription groups the request refers to. While some member has one address for
-    /// all shards, a tool that means all cannot be distinguished from one that means one, so the request applies to
-    /// all.
+    /// Returns the shards whose topics and subscription groups the request refers to. While some member has one
+    /// address for all shards, a request without a broker name is ambiguous, and applies to all shards.
     List<Integer> shardsOf(ArrivedRequest request, int address) {
         boolean isOne = isNamed(request) || addresses.isEveryShardReached();
         return isOne
@@ -68,7 +69,8 @@ public final class ShardSelector {
                 : IntStream.range(0, config.shards().size()).boxed().toList();
     }
 
-    /// The request as the first shard is to see it: with the broker name that is meant.
+    /// Returns the request with the target's broker name added, so that the first shard knows which shard it refers
+    /// to.
     ArrivedRequest naming(ArrivedRequest request, int shard) {
         if (config.shards().size() == 1 || isNamed(request)) return request;
         var fields = Fields.builder()
@@ -78,7 +80,7 @@ public final class ShardSelector {
         return request.withFields(fields);
     }
 
-    /// The shard whose log has this physical offset; the first for one that no shard has.
+    /// Returns the shard that a physical offset belongs to, or the first shard if there is no such shard.
     int shardAt(long physicalOffset) {
         return shardAt(physicalOffset, FIRST);
     }
@@ -92,15 +94,15 @@ public final class ShardSelector {
         return request.fields().indexOf(BROKER_NAME, config.shards()) >= 0;
     }
 
-    /// Tools, and clients before RocketMQ 5, name no broker. As long as some member has one address for all
-    /// shards, they come there for the shard that it leads.
+    /// Returns the shard that the field names. Tools and clients before RocketMQ 5 send no broker name; while some
+    /// member has one address for all shards, their requests go to the first shard that this node leads.
     private int named(Fields fields, String field) {
         int number = fields.indexOf(field, config.shards());
         if (number >= 0) return number;
         return addresses.isEveryShardReached() ? FIRST : leads.firstHere();
     }
 
-    /// A client locks queues of one broker at a time.
+    /// Returns the shard of the request's queues. A client locks the queues of one broker name at a time.
     private int ofQueues(QueueLockRequest wanted) {
         return wanted.queues().stream()
                 .mapToInt(queue -> config.shards().indexOf(queue.brokerName()))
