@@ -18,33 +18,34 @@ import java.util.function.Predicate;
 /// Computes the lag of the consumer groups on one replica, and how long each has made no progress on a queue with a
 /// backlog. Used by one thread.
 ///
-/// Topics that a running group no longer subscribes to are excluded. A POP consumer's offset advances while it hangs,
-/// until its cache is full, so its oldest unacknowledged message is watched too.
+/// Topics that a running group no longer subscribes to are excluded. A hung POP consumer's offset advances until its
+/// cache is full, so its oldest unacknowledged message is watched too.
 ///
-/// If more queues have a backlog than fit in memory, those that stand still stay, and the others are watched
-/// in turns.
+/// If more queues have a backlog than fit in memory, stalled queues remain watched, and the others are watched in
+/// rotation.
 public final class BacklogCounter {
-    /// Consumers commit every 5 s, and one that filters may wait 15 s for the response that advances its offset.
+    /// The time without progress after which a group counts as stuck. Consumers commit every 5 s, and a filtering
+    /// consumer may wait 15 s for the response that advances its offset.
     public static final Duration STUCK_AFTER = Duration.ofSeconds(30);
 
     static final int MAX_NAMED = 20;
-    /// The heap for one watched queue, with a part of its group's map.
+    /// The heap size of one watched queue, including its share of the group's map.
     public static final int QUEUE_BYTES = 120;
 
     private final Predicate<String> isPaused;
     private final BiPredicate<String, String> wants;
     private Map<String, Map<QueueKey, Standstill>> before = Map.of();
     private long beforeNanos;
-    /// Of the queues that are not known to stand still, how many have had their turn.
+    /// The number of queues, among those not known to be stalled, that the current rotation has already watched.
     private int passedCount;
 
-    /// `wants` returns whether a group still subscribes to a topic.
+    /// Creates a counter. `wants` returns whether a group still subscribes to a topic.
     public BacklogCounter(Predicate<String> isPaused, BiPredicate<String, String> wants) {
         this.isPaused = isPaused;
         this.wants = wants;
     }
 
-    /// Watches at most `maxQueues`.
+    /// Returns the shard's current lag and stall times, watching at most `maxQueues` queues.
     public Backlog count(NodeView.ShardView shard, long nowNanos, int maxQueues) {
         var round = new Round(shard, (nowNanos - beforeNanos) / 1_000_000, maxQueues);
         shard.forEachLag(round::add);

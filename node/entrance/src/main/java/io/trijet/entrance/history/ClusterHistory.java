@@ -25,20 +25,20 @@ public final class ClusterHistory {
     static final int MAX_EVENTS = 3_000;
     static final int MAX_SHOWN_EVENTS = 500;
     static final int MAX_POINTS = 360;
-    /// The heap of a sample, or of an event without its text.
+    /// The heap size of a sample, or of an event without its text.
     private static final int ENTRY_BYTES = 150;
 
     /// An event with its origin: the node, the start of its process, and the event's number there.
     record Noted(String node, long startedMillis, long number, long atMillis, String kind, String text, String who) {}
 
-    /// The last event that is known of a node.
+    /// Identifies the latest event received from a node.
     public record Cursor(long startedMillis, long number) {}
 
     private final HistoryFile<ClusterSample> samples;
     private final HistoryFile<Noted> events;
     private final Map<String, Cursor> cursors = new HashMap<>();
 
-    /// `data` is the node's data directory.
+    /// Loads the history from the node's data directory.
     public ClusterHistory(Path data) {
         samples = new HistoryFile<>(
                 data.resolve("history-samples.jsonl"), ClusterSample.class, (int) LONGEST.dividedBy(STEP));
@@ -50,7 +50,7 @@ public final class ClusterHistory {
         cursors.put(event.node, new Cursor(event.startedMillis, event.number));
     }
 
-    /// Does not depend on the number of nodes or shards.
+    /// Returns the estimated heap size of the history, which does not depend on the number of nodes or shards.
     public long heapBytes() {
         return (long) ENTRY_BYTES * samples.entries().size()
                 + events.entries().stream()
@@ -66,7 +66,7 @@ public final class ClusterHistory {
         samples.add(List.of(sample));
     }
 
-    /// The node's events behind its cursor.
+    /// Adds a node's new events, which must follow its cursor, and advances the cursor.
     public void add(String node, NodeActivity activity) {
         var added = activity.events().stream()
                 .map(event -> new Noted(
@@ -82,7 +82,8 @@ public final class ClusterHistory {
         events.add(added);
     }
 
-    /// Of the time `span` before `nowMillis`. Samples reach back a day at most, events as far as there are any.
+    /// Returns the history of the period `span` that ends at `nowMillis`. Samples go back at most one day; events
+    /// have no age limit.
     public HistoryPage page(String node, Duration span, long nowMillis) {
         long fromMillis = nowMillis - span.toMillis();
         long stepMillis = STEP.toMillis()
@@ -103,8 +104,9 @@ public final class ClusterHistory {
                 merged.size() > MAX_SHOWN_EVENTS);
     }
 
-    /// The oldest first. What several nodes saw, or did for several broker names, is one event. It is not merged with
-    /// an earlier one across another that the same node saw of the same subject: "down, up, down" stays.
+    /// Returns the events since `fromMillis`, oldest first. Equal events from several nodes or broker names are
+    /// merged, unless the same node saw another event about the same subject in between: "down, up, down" remains
+    /// three events.
     private List<ClusterEvent> merged(long fromMillis) {
         var merged = new ArrayList<ClusterEvent>();
         var lastBySubject = new HashMap<String, Integer>();
@@ -115,7 +117,7 @@ public final class ClusterHistory {
         for (var event : found) {
             var subject = event.kind + " " + MemberWatch.subject(event.kind, event.text);
             int last = lastBySubject.getOrDefault(subject, -1);
-            // A node that starts reports the present leaders, which is no news.
+            // A starting node reports the current leaders, which is not a leader change.
             boolean isKnown = event.kind.equals("leader")
                     && last >= 0
                     && merged.get(last).text().equals(event.text);

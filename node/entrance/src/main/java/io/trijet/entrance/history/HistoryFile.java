@@ -26,9 +26,9 @@ final class HistoryFile<T> {
     private final Path file;
     private final int maxEntries;
     private volatile List<T> entries = List.of();
-    /// In the file. Above twice `maxEntries` it is written anew.
+    /// The number of lines in the file. The file is rewritten when this would exceed twice `maxEntries`.
     private int lineCount;
-    /// The file may end in the middle of a line, or lack entries.
+    /// Whether the file must be rewritten, because it may end with a partial line or lack entries.
     private boolean isInDoubt = true;
     private boolean hasFailed;
 
@@ -52,7 +52,7 @@ final class HistoryFile<T> {
         }
     }
 
-    /// In the order in which they were added.
+    /// Returns the entries in the order in which they were added.
     List<T> entries() {
         return entries;
     }

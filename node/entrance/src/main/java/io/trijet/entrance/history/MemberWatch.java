@@ -26,7 +26,8 @@ public final class MemberWatch {
         this.events = events;
     }
 
-    /// `first` is the replication of the first broker name, which every member keeps.
+    /// Records the members that have joined, left, gone down or come back since the last call. `first` is the view
+    /// of the first shard, of which every member has a replica.
     public void members(ReplicationView first, long nowMillis) {
         var now = new HashMap<NodeId, Boolean>();
         for (var member : first.replicas()) {
@@ -57,7 +58,8 @@ public final class MemberWatch {
                         .ifPresent(text -> events.add(change.wallMillis(), NodeEvents.Kind.LEADER, text, ""));
     }
 
-    /// A node that starts knows no leader, although there may be one.
+    /// Returns the event text for a leadership change, or empty if it is not recorded. A missing leader is ignored
+    /// at startup, when the node may simply not know the leader yet.
     private static Optional<String> text(LeadershipChange change, ReplicationView shard, boolean isStart) {
         var whom = change.whom().map(NodeId::name).orElse("nobody");
         return switch (change.kind()) {
@@ -71,7 +73,8 @@ public final class MemberWatch {
         };
     }
 
-    /// The broker name or node that one of these events is about; empty for other kinds of events.
+    /// Returns the broker name or node that a leader or node event is about, or an empty string for other kinds of
+    /// events.
     static String subject(String kind, String text) {
         var found = SUBJECT.matcher(text);
         return (kind.equals("leader") || kind.equals("node")) && found.lookingAt() ? found.group(1) : "";

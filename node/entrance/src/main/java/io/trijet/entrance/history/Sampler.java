@@ -23,7 +23,8 @@ public final class Sampler {
 
     private Map<Place, Earlier> earlier = Map.of();
 
-    /// `shardCount` is the number of broker names that the cluster has.
+    /// Computes a sample from the changes since the previous reports. `shardCount` is the number of shards in the
+    /// cluster.
     public ClusterSample sample(List<Report> reports, int shardCount, long atMillis, long nowNanos) {
         var sums = new Sums();
         var next = new HashMap<Place, Earlier>();
@@ -70,7 +71,7 @@ public final class Sampler {
                             commits.merge(micros, count - before.commitCounts().getOrDefault(micros, 0L), Long::sum));
         }
 
-        /// Empty without commits.
+        /// Returns the commit latency at quantile `share`, or empty if there were no commits.
         Optional<Double> commitMillis(double share) {
             long all = commits.values().stream().mapToLong(Long::longValue).sum();
             long seen = 0;

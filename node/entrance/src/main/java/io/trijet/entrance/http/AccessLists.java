@@ -79,7 +79,7 @@ final class AccessLists {
                         .toList());
     }
 
-    /// The quotas among the settings of one scope, by their names on the command line.
+    /// Returns the quotas among the settings of one scope, keyed by their command-line names.
     static SortedMap<String, String> limits(Map<String, String> settings) {
         var limits = new TreeMap<String, String>();
         settings.forEach((key, value) -> QuotaKind.ofKey(key).ifPresent(kind -> limits.put(kind.option(), value)));

@@ -19,15 +19,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Asks the shards what they hold for a consumer group. A result is empty if it is unknown. For virtual threads only.
+/// Queries the shards for the messages that they hold for a consumer group. A result is empty if it is unknown. For
+/// virtual threads only.
 ///
-/// Until an upgrade is finished, other nodes may not know these requests, so only this node's replicas are asked.
+/// Until an upgrade is finished, other nodes may not support these requests, so only this node's replicas are queried.
 record AccountLookup(ClusterQueries cluster, NodeView view, boolean isUpgraded) {
     AccountLookup(ClusterQueries cluster, NodeView view) {
         this(cluster, view, view.featureLevel() >= FeatureLevel.ACCOUNTS);
     }
 
-    /// From this node's replicas where it has them. Only leaders know why a reset is pending.
+    /// Queries a group's account, using this node's replicas where possible. Only leaders report why a reset is
+    /// pending.
     Pending<GroupAccount> nearest(String group) {
         return sum(shard -> of(shard.name(), group));
     }
@@ -91,7 +93,8 @@ record AccountLookup(ClusterQueries cluster, NodeView view, boolean isUpgraded) 
         return isUpgraded || cluster.isKept(shard);
     }
 
-    /// From the offsets, which every version reports. They do not tell which timers and popped messages are pending.
+    /// Infers a message's progress from the consumer offsets, which every version reports. Offsets do not show
+    /// which timers and popped messages are pending.
     private Optional<MessageProgress> byOffsets(String group, MessageQueue queue, long queueOffset) {
         var request = new AdminRequest.DescribeConsumeStats(group, List.of(queue.topic()));
         return cluster.ask(queue.brokerName(), request).await().map(stats -> {

@@ -57,7 +57,8 @@ final class ApiViews {
                 view.map(ApiViews::rejectedSends).orElse(Map.of()));
     }
 
-    /// Where members on other machines are. Those on this one have other ports, which nobody here knows.
+    /// Returns the hosts of the members on other machines, by node name. Members on this machine are omitted,
+    /// because they use other ports, which this node does not know.
     private static Map<String, String> otherHosts(ProcessFacts facts) {
         var members = facts.config().memberAddresses().members();
         var own = members.get(facts.config().node().self());
@@ -72,7 +73,8 @@ final class ApiViews {
         return hosts;
     }
 
-    /// Rejected sends since the node started, by reason; the senders of the `oneWay` ones got no response.
+    /// Returns the number of sends rejected since the node started, by reason. Sends counted under `oneWay` got no
+    /// response.
     private static Map<String, Long> rejectedSends(NodeView view) {
         var counts = new TreeMap<String, Long>();
         view.counters().forEach((name, count) -> {
@@ -138,7 +140,8 @@ final class ApiViews {
                 change.why());
     }
 
-    /// Only a follower and its leader know the follower's position; other nodes do not report stale values.
+    /// Builds the report for one replica. A follower's position is included only on that follower and its leader,
+    /// because other nodes would report stale values.
     private static ReplicaReport replica(ReplicaView replica, ReplicationView view) {
         var known = Optional.of(replica)
                 .filter(one -> view.leadership() instanceof Leadership.Leading
@@ -156,7 +159,7 @@ final class ApiViews {
                 replica.silentMillis());
     }
 
-    /// A replica in a table of all groups.
+    /// One row in the table of the replicas of all shards.
     record ReplicaRow(
             @JsonProperty("group") String brokerName,
             @JsonUnwrapped ReplicaReport replica) {}
@@ -192,7 +195,7 @@ final class ApiViews {
                 .toList();
     }
 
-    /// How many messages each consumer group has yet to read.
+    /// Returns the lag of each consumer group, in messages.
     static Map<String, Long> lags(NodeView view) {
         var lags = new HashMap<String, Long>();
         for (var shard : view.shards()) shard.forEachLag(lag -> lags.merge(lag.group(), lag.messages(), Long::sum));
@@ -223,14 +226,14 @@ final class ApiViews {
                 .toList();
     }
 
-    /// `leader` if it leads any group.
+    /// Returns `leader` if the node leads any shard, and otherwise its role in the first shard.
     private static String roleOf(NodeView view) {
         var roles =
                 view.shards().stream().map(shard -> roleOf(shard.replication())).toList();
         return roles.contains("leader") ? "leader" : roles.getFirst();
     }
 
-    /// The node's role: leader, follower, candidate or learner.
+    /// Returns the node's role in a shard: leader, follower, candidate or learner.
     private static String roleOf(ReplicationView view) {
         for (var replica : view.replicas()) if (replica.node().equals(view.self())) return replica.role();
         throw new IllegalStateException("no row for " + view.self() + " in " + view.replicas());

@@ -158,7 +158,7 @@ record BackupRoutes(NodeQueries queries, Consumer<ServerRequest> guard) {
         else response.send(new byte[0]);
     }
 
-    /// In pieces, because a checkpoint may be too large for the heap.
+    /// Sends a checkpoint in chunks, because it may be too large for the heap.
     private static void stream(Checkpoints.Checkpoint checkpoint, ServerResponse response) {
         var state = checkpoint.state().asByteBuffer();
         response.contentLength((long) Long.BYTES + state.remaining());
@@ -172,7 +172,7 @@ record BackupRoutes(NodeQueries queries, Consumer<ServerRequest> guard) {
         }
     }
 
-    /// The broker name that is asked for, if this node has its messages.
+    /// Returns the broker name in the request. Throws a `Problem` unless this node has a replica of that shard.
     private String shard(ServerRequest request) {
         var shard = request.query()
                 .first("group")

@@ -18,14 +18,15 @@ import java.util.function.Supplier;
 /// Routes for a load balancer in front of the nodes: whether it may send clients here, whether this node is the leader
 /// of a shard, and the node's ports. The health checks use no lane, because they must respond even if a lane hangs.
 record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
-    /// HAProxy takes it for "no new connections, and leave the open ones" (`http-check disable-on-404`).
+    /// The status that makes HAProxy stop sending new connections but keep the open ones (`http-check
+    /// disable-on-404`).
     private static final int AVOIDED = 404;
 
     private static final int VIP_STEP = 2;
     private static final String VIP_SUFFIX = "-vip";
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "[::]", "[0:0:0:0:0:0:0:0]");
 
-    /// `reason` is empty with status 200.
+    /// The result of a health check. `reason` is empty if the status is 200.
     private record Verdict(int status, String reason) {}
 
     void routes(HttpRouting.Builder routing) {
@@ -88,7 +89,7 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
                 ports);
     }
 
-    /// Also for a broker name that the cluster may get later.
+    /// Adds the ports of one broker name, which may be one that has not been added to the cluster yet.
     private void addBroker(int number, NodeConfig node, List<BalancerTargets.Port> ports) {
         var listening = facts.get().config().listening();
         var own = new Address(listening.broker().host(), node.addressOf(number).port());
@@ -102,7 +103,8 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
                         name + VIP_SUFFIX, brokerName, publicPort - VIP_STEP, reached(vip.listen(), node)));
     }
 
-    /// Public ports may be 2 apart. A second listener on a port would take connections from the first.
+    /// Removes each VIP port whose public port is already in use, as happens when public ports are 2 apart. A
+    /// second listener on a port would take connections from the first.
     private static void removeConflictingVipPorts(List<BalancerTargets.Port> ports) {
         var taken = ports.stream()
                 .filter(port -> !port.name().endsWith(VIP_SUFFIX))

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /// The routes that list the cluster's broker names and add one (`raft`).
 ///
-/// `nodes`: the list that the next one follows.
+/// `nodes` supplies the current node list, on which a change is based.
 record BrokerNameRoutes(NodeQueries queries, HttpAccess access, Supplier<NodeList> nodes) {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerNameRoutes.class);
 
@@ -53,7 +53,7 @@ record BrokerNameRoutes(NodeQueries queries, HttpAccess access, Supplier<NodeLis
         return stage.equals(BrokerName.OPEN) && closed.containsKey(name) ? BrokerName.CLOSED : stage;
     }
 
-    /// Adding an existing broker name changes nothing, so the request may be retried.
+    /// Adds a broker name. Adding an existing one changes nothing, so the request may be retried.
     private void add(ServerRequest request, ServerResponse response) {
         var name = ControlChanges.body(access, request).path("name").asString("");
         NodeConfig.faultOfName(name).ifPresent(fault -> {

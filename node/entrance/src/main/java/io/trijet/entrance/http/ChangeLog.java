@@ -14,19 +14,19 @@ record ChangeLog(NodeQueries node, HttpAccess access) {
 
     private record Change(NodeEvents.Kind kind, String text) {}
 
-    /// What the request does, if it succeeds. The last description counts.
+    /// Sets the description to record if the request succeeds, replacing any earlier description.
     static void describe(ServerRequest request, NodeEvents.Kind kind, String text) {
         request.context().register(new Change(kind, text));
     }
 
-    /// By its route and body, unless it only asks what would happen.
+    /// Describes the request by its path and body, unless it is a preview.
     static void describe(ServerRequest request, JsonNode body) {
         var path = request.path().path();
         if (!path.endsWith("preview"))
             describe(request, NodeEvents.Kind.COMMAND, "POST " + path + (body.isEmpty() ? "" : " " + body));
     }
 
-    /// Once the request was answered. A change whose outcome is not known may have been made.
+    /// Called after the response was sent. Records the change if it succeeded or if its outcome is unknown.
     void answered(ServerRequest request, ServerResponse response) {
         int status = response.status().code();
         if (status / 100 != 2 && status != 504) return;

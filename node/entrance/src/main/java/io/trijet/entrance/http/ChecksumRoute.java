@@ -30,13 +30,13 @@ final class ChecksumRoute {
     private final Function<Object, byte[]> json;
     private final Duration interval;
 
-    /// Computes checksums and passes the answer to `caller`, however long that takes.
+    /// Computes the checksum of a log range and passes the result to `caller`, without a timeout.
     interface Log {
         void checksum(String shard, long from, long to, ChecksumCaller caller);
     }
 
-    /// `isAlive`: whether the node makes progress; `json` encodes a response; `interval`: time between two
-    /// empty lines.
+    /// Creates the route. `isAlive` reports whether the node is making progress, `json` encodes a response, and
+    /// `interval` is the time between two empty lines.
     ChecksumRoute(Log log, BooleanSupplier isAlive, Function<Object, byte[]> json, Duration interval) {
         this.log = log;
         this.isAlive = isAlive;
@@ -54,7 +54,8 @@ final class ChecksumRoute {
         }
     }
 
-    /// The stream is only closed after a whole answer: an exception aborts the connection.
+    /// Sends empty lines until the checksum is ready, and then the result. The stream is closed only after a
+    /// complete response, so an exception aborts the connection.
     private void answerLate(ServerResponse response, String shard, Caller caller) {
         try {
             var body = response.outputStream();
@@ -76,7 +77,7 @@ final class ChecksumRoute {
         return new RangeChecksum(shard, sum.from(), sum.to(), sum.to() - sum.from(), String.format("%08x", sum.crc()));
     }
 
-    /// Waits for the result on the thread of its request.
+    /// Receives the checksum, for which the HTTP request's thread waits.
     private static final class Caller implements ChecksumCaller, AutoCloseable {
         private final CompletableFuture<LogChecksum> answer = new CompletableFuture<>();
         private volatile boolean isGone;

@@ -32,12 +32,12 @@ import java.util.function.Consumer;
 /// For virtual threads only.
 record ClusterQueries(NodeQueries node) {
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
-    /// Longer than a request waits for a leader.
+    /// The timeout for calls that need a leader; longer than the time for which a request waits for an election.
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
     /// The sender of operators' requests. Shards record no event for port 0, because `ChangeLog` does.
     private static final Address OPERATOR = new Address("127.0.0.1", 0);
 
-    /// The result of a query whose failure a page shows as unknown.
+    /// The pending result of a query. If the query fails, the console shows the value as unknown.
     interface Pending<T> {
         /// Waits for the result, and returns empty if the query failed or timed out.
         Optional<T> await();
@@ -125,13 +125,13 @@ record ClusterQueries(NodeQueries node) {
                 "trijet status shows whether it has a leader");
     }
 
-    /// The topic's queues in a shard that ever had a message, as this node has them or, if it keeps none, the
-    /// leader. Empty if that does not answer, or answers with an error.
+    /// Returns the offset ranges of the topic's queues in a shard, omitting queues that never had a message. Uses
+    /// this node's replica, or else the leader; returns empty if the leader does not respond or returns an error.
     Optional<SortedMap<QueueKey, QueueRange>> queues(ShardView shard, String topic) {
         return askQueues(shard, topic).await();
     }
 
-    /// The same, for several at once.
+    /// Starts the query of `queues` without waiting for the result, so that several can run in parallel.
     Pending<SortedMap<QueueKey, QueueRange>> askQueues(ShardView shard, String topic) {
         if (isKept(shard.name())) return () -> Optional.of(TopicPages.ranges(shard, topic));
         var asked = ask(shard.name(), new AdminRequest.DescribeTopicStats(topic));
@@ -154,7 +154,8 @@ record ClusterQueries(NodeQueries node) {
         });
     }
 
-    /// The same, but passes a failure to `whenUnknown` and returns empty.
+    /// Returns the message at a physical offset, or empty if there is none. If the lookup fails, passes the error
+    /// to `whenUnknown` and returns empty.
     Optional<StoredMessage> find(long physicalOffset, Consumer<Problem> whenUnknown) {
         int number = shardOf(physicalOffset);
         if (number >= node.requiredView().shards().size()) return Optional.empty();
@@ -162,7 +163,7 @@ record ClusterQueries(NodeQueries node) {
         return messages(shardName(number), lookup, whenUnknown).stream().findFirst();
     }
 
-    /// The number of the shard whose log has this physical offset.
+    /// Returns the number of the shard whose log contains a physical offset.
     static int shardOf(long physicalOffset) {
         return (int) (physicalOffset >>> MessageId.POSITION_BITS);
     }

@@ -163,7 +163,8 @@ final class ConfigRoutes {
                 "GET /v1/config lists the keys and shows which can be changed at runtime");
     }
 
-    /// Of the cluster's users only super users change settings. Others whom the node lets in are its operators.
+    /// Throws a `Problem` if the caller is a cluster user but not a super user. Callers that the node trusts
+    /// without a user are its operators, and may change settings.
     private void checkSuper(ServerRequest request) {
         var users = node.known().catalog().access();
         access.checkSuper(request, name -> {

@@ -29,11 +29,12 @@ final class ConsoleRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleRoutes.class);
     private static final PageFiles PAGE = new PageFiles("/io/trijet/entrance/http/console/", "private");
     private static final int MAX_LISTED = 1000;
-    /// A place in the page, as it stands behind its address.
+    /// Matches the URL fragment that identifies a view of the console.
     private static final Pattern VIEW = Pattern.compile("#/[!-~]*");
-    /// Also the most consumer groups at once, since each is asked about.
+    /// The default page size of lists. Also the maximum page size for consumer groups, because each group needs its
+    /// own queries.
     private static final int LISTED = 100;
-    /// A year.
+    /// The longest span of history that can be requested: one year.
     private static final int MAX_MINUTES = 365 * 24 * 60;
 
     private final NodeQueries node;
@@ -132,7 +133,8 @@ final class ConsoleRoutes {
         return TopicPages.one(view, name, cluster::queues, groups, producers.get());
     }
 
-    /// With `consumer`, only of that group's dead letters.
+    /// Returns the complete body of a message. With the parameter `consumer`, the message must be a dead letter of
+    /// that group.
     private MessagePage.StoredBody body(ServerRequest request) {
         var group = request.query().first("consumer").asOptional();
         group.ifPresentOrElse(name -> access.checkDeadLetters(request, name), () -> access.checkMessages(request));
@@ -150,7 +152,7 @@ final class ConsoleRoutes {
         });
     }
 
-    /// The heap of the messages that a page shows.
+    /// Returns the heap size of the messages in a response.
     private static long messageBytes(Object page) {
         if (page instanceof MessagePage.StoredBody body) return body.base64().length();
         if (!(page instanceof MessagePage found)) return 0;
@@ -159,8 +161,9 @@ final class ConsoleRoutes {
                 .sum();
     }
 
-    /// A browser that goes here is sent to the provider where people log in. Without one, or if `user` says so,
-    /// it asks for a user, and gives it with all later requests. It comes back to the `view` that it came from.
+    /// Redirects the browser to the identity provider. If none is configured, or the parameter `user` is present,
+    /// makes the browser prompt for basic credentials, which it sends with all later requests. The browser then
+    /// returns to the console view named by `view`.
     private void login(ServerRequest request, ServerResponse response) {
         var view = request.query()
                 .first("view")
@@ -171,13 +174,13 @@ final class ConsoleRoutes {
             return;
         }
         var rights = access(request);
-        // After a 403 a browser would keep what was typed, and never ask again.
+        // Use 401: after a 403, a browser would keep the credentials and never prompt again.
         if (!rights.mayRedrive() && !rights.mayChangeGroup())
             throw new Problem(401, "Log in", rights.why(), "reload /login");
         response.status(303).header(HeaderNames.LOCATION, "/console" + view).send();
     }
 
-    /// Of the group that `consumer` names, if any.
+    /// Returns the caller's permissions, including those on the group named by the optional parameter `consumer`.
     private CallerAccess access(ServerRequest request) {
         var person = logins.session(request).map(Person::name);
         var why = rejection(() -> access.checkMessages(request));

@@ -44,10 +44,10 @@ import java.util.function.Supplier;
 
 /// Cluster-wide views of consumer groups for operators: each group's account, its lag with the cause, and its clients.
 record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<FailingGroup>> failing) {
-    /// For one page of the list: questions to members share their room with the requests that are forwarded for
-    /// clients.
+    /// The maximum number of replica queries for one page of the list. These queries share their limits with
+    /// forwarded client requests.
     private static final int MAX_QUERIES = 500;
-    /// Retries last.
+    /// Orders queues by topic, with retry topics last.
     private static final Comparator<ConsumedQueue> BY_TOPIC = Comparator.comparing(
                     (ConsumedQueue queue) -> Names.isRetryTopic(queue.topic()))
             .thenComparing(ConsumedQueue::topic);
@@ -60,7 +60,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
             Map<String, Pending<ConsumeStats>> progress,
             Map<String, Pending<SortedMap<QueueKey, QueueRange>>> deadLetters) {}
 
-    /// A page of groups, unless asked otherwise those with the most to read first.
+    /// Returns one page of consumer groups, by default in descending order of lag.
     ConsumerList list(ListPart part) {
         var view = node.requiredView();
         var lags = ApiViews.lags(view);
@@ -106,7 +106,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                 .sum();
     }
 
-    /// One group, queue by queue and client by client.
+    /// Returns the details of one group, with its queues and clients.
     ConsumerPage one(String group) {
         var view = node.requiredView();
         require(view, group);
@@ -138,10 +138,10 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
         return new Queries(group, members, account, progress, deadLetters);
     }
 
-    /// One queue as the group has read it.
+    /// A group's progress in one queue.
     private record Progress(MessageQueue queue, ConsumeStats.Progress told, Optional<Oldest> oldest) {}
 
-    /// The oldest message that is not consumed.
+    /// The oldest unconsumed message of a queue.
     private record Oldest(String id, long storedMillis) {}
 
     private List<Progress> progress(List<ConsumeStats> answers) {
@@ -168,8 +168,8 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                 .map(message -> new Oldest(message.offsetMessageId(), message.storeTimestamp()));
     }
 
-    /// What the cluster says of one group. `asksReplicas` decides, by whether it is late, if they are asked about it
-    /// too.
+    /// The cluster's responses about one group. `asksReplicas` receives whether the group's oldest message is
+    /// overdue, and returns whether to query the replicas for the group's activity too.
     private final class Answers {
         private final NodeView view;
         private final String group;
@@ -192,7 +192,8 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                     .sum();
             account = broadcasts() ? Optional.empty() : asked.account.await();
             var stats = broadcasts() ? List.<ConsumeStats>of() : await(asked.progress);
-            // Part of a sum would look like all of it. An unknown lag marks the dead letters as a lower bound.
+            // A partial sum would be mistaken for the total. An unknown lag marks the dead-letter count as a lower
+            // bound.
             progress = broadcasts() || !missing.isEmpty() ? Optional.empty() : Optional.of(progress(stats));
             oldestMillis = progress.stream()
                     .flatMap(List::stream)
@@ -206,7 +207,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                     : List::of;
         }
 
-        /// The responses of the broker names; those that give none are noted as missing.
+        /// Waits for the shards' responses and returns them. Adds the shards that do not respond to `missing`.
         private <T> List<T> await(Map<String, Pending<T>> asked) {
             var answers = new ArrayList<T>();
             asked.forEach((name, pending) -> pending.await().ifPresentOrElse(answers::add, () -> missing.add(name)));
@@ -272,7 +273,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                     .toList();
         }
 
-        /// Empty unless every leader has answered.
+        /// Returns the group's send and delivery rates, or empty unless every leader has responded.
         private Optional<LagCauses.Rates> rates(List<Reply<GroupActivity>> replies) {
             if (replies.stream()
                             .filter(reply -> reply.leads() && reply.answer().isPresent())

@@ -52,7 +52,8 @@ import java.util.stream.Stream;
 /// hint. `HEAD` works wherever `GET` does. `ControlChanges` has the routes that change state.
 public final class ControlApi implements AutoCloseable {
     private static final int LONGEST_BODY = 64 * 1024;
-    /// Maximum of open connections. A further one replaces one that waits for its peer.
+    /// The maximum number of open connections. At the limit, a new connection replaces one that is waiting for its
+    /// peer.
     public static final int MAX_CONNECTIONS = 128;
 
     private final NodeQueries queries;
@@ -67,7 +68,7 @@ public final class ControlApi implements AutoCloseable {
     private final WebServer server;
     private final Supplier<ProcessFacts> facts;
 
-    /// `data` is the node's data directory.
+    /// Starts the HTTP server. `data` is the node's data directory.
     public ControlApi(
             Path data,
             NodeQueries queries,
@@ -110,7 +111,7 @@ public final class ControlApi implements AutoCloseable {
                 () -> meter.add(ServerMetric.HTTP_CONNECTIONS_SLOW, 1));
         tls.http(this::secure).ifPresent(builder::tls);
         server = builder.build().start();
-        // If the library cannot bind, it only logs that and stops.
+        // If Helidon cannot bind the port, it logs the error and stops without throwing.
         if (!server.isRunning()) {
             connections.close();
             throw new IOException("cannot listen for HTTP on " + listen + " (http-listen): is the port in use?");
@@ -129,7 +130,7 @@ public final class ControlApi implements AutoCloseable {
         return new HttpAccess.Policy(isEnforcing, listening.openPages(), listening.trustsLocalCallers());
     }
 
-    /// `key` is the configuration key that has this address.
+    /// Resolves the host of a listen address. `key` is the address's configuration key, for the error message.
     static InetAddress resolved(Address listen, String key) throws IOException {
         try {
             return InetAddress.getByName(listen.host());
@@ -138,7 +139,7 @@ public final class ControlApi implements AutoCloseable {
         }
     }
 
-    /// The bound port.
+    /// Returns the bound port.
     public int port() {
         return server.port();
     }
@@ -193,7 +194,8 @@ public final class ControlApi implements AutoCloseable {
         reject(response, new Problem(500, "Internal error", String.valueOf(fault), "see the node's log"));
     }
 
-    /// Throws a `Problem` for a caller who may not read the page. True for a browser that has to log in first.
+    /// Checks read access, and returns true if the caller is a browser that must be redirected to the login. Throws
+    /// a `Problem` for any other caller that may not read the page.
     private boolean isSentToLogin(ServerRequest request) {
         try {
             access.checkReading(request);
@@ -205,7 +207,7 @@ public final class ControlApi implements AutoCloseable {
         }
     }
 
-    /// Also answers `HEAD`; the connection leaves out the body.
+    /// Registers a handler for `GET` and `HEAD`. For `HEAD`, the connection omits the body.
     static void get(HttpRouting.Builder routing, String path, Handler handler) {
         routing.route(Method.predicate(Method.GET, Method.HEAD), PathMatchers.create(path), handler);
     }
@@ -241,7 +243,7 @@ public final class ControlApi implements AutoCloseable {
                 e.status().code(), e.status().reasonPhrase(), String.valueOf(e.getMessage()), "GET / lists the routes");
     }
 
-    /// A browser goes on to the console; a program gets the links.
+    /// Serves the root path: redirects a browser to the console, and sends other clients a list of links.
     private static void front(ServerRequest request, ServerResponse response) {
         boolean isBrowser = request.headers()
                 .first(HeaderNames.ACCEPT)
@@ -282,8 +284,8 @@ public final class ControlApi implements AutoCloseable {
         send(response, new ReadyStatus(health.isReady(), health.reasons(), health.notes()));
     }
 
-    /// Whether a user of the cluster may look (`action=get`) or change something (`action=update`): for programs
-    /// that let users in themselves.
+    /// Reports whether a cluster user may read (`action=get`) or make changes (`action=update`). Intended for
+    /// programs that authorize cluster users themselves.
     private void access(ServerRequest request, ServerResponse response) {
         var action = switch (request.query().first("action").orElse("get")) {
             case "get" -> Action.GET;

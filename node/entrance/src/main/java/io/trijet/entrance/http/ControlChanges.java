@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 /// `firstShard` is used if a body names no shard.
 record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard) {
     private static final Logger LOG = LoggerFactory.getLogger(ControlChanges.class);
-    /// Clients poll their routes every 30 s by default.
+    /// The longest time that a drain may wait for clients to move. Clients poll their routes every 30 s by default.
     private static final int MAX_LINGER_MILLIS = 120_000;
 
     void routes(HttpRouting.Builder routing) {
@@ -115,8 +115,9 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
         send(response, new ClockResult(true));
     }
 
-    /// Released programs may send fields that mean nothing here. But in a body that names no broker name such a field
-    /// may be the name, misspelt, and the first one is not meant.
+    /// Returns the broker name in the body, or the first shard if there is none. Unknown fields are tolerated,
+    /// because released tools may send them, unless the body has no broker name: an unknown field may then be a
+    /// misspelling, and the first shard would be the wrong target.
     private String shard(JsonNode body, String otherField) {
         for (var field : List.of("brokerName", "group"))
             if (body.hasNonNull(field)) return body.path(field).asString(firstShard);
@@ -155,17 +156,18 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
         return millis;
     }
 
-    /// The caller, for the log.
+    /// Returns the caller's address, for logging.
     static String remote(ServerRequest request) {
         return request.remotePeer().host() + ":" + request.remotePeer().port();
     }
 
-    /// The JSON body of a request that may change something.
+    /// Checks that the caller may make changes, and returns the request's JSON body.
     private JsonNode change(ServerRequest request) {
         return body(access, request);
     }
 
-    /// The same for other routes. Rejects a dry run, which a route that ignores unknown fields would carry out.
+    /// Checks that the caller may make changes, and returns the request's JSON body. Rejects a dry run, which a
+    /// route that ignores unknown fields would execute as a real change.
     static JsonNode body(HttpAccess access, ServerRequest request) {
         return requireNoDryRun(bodyWithDryRun(access, request));
     }
@@ -176,7 +178,7 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
         return body;
     }
 
-    /// The same for a route that supports `dryRun`.
+    /// Checks that the caller may make changes, and returns the JSON body for a route that supports `dryRun`.
     static JsonNode bodyWithDryRun(HttpAccess access, ServerRequest request) {
         access.checkChange(request);
         var body = read(request);
@@ -188,7 +190,8 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
         return JsonFields.flag(body, "dryRun");
     }
 
-    /// For routes that check the caller's rights once they know what the request is about.
+    /// Authenticates the caller and returns the JSON body. The route must check permissions itself, once it knows
+    /// which resources the request affects.
     static JsonNode uncheckedBody(HttpAccess access, ServerRequest request) {
         access.checkForm(request);
         access.checkKnown(request);

@@ -36,7 +36,7 @@ final class DeadLetters {
         reader = new TopicReader(node, cluster);
     }
 
-    /// A page of dead letters, newest first, each with the times of its redrives.
+    /// Returns a page of dead letters, newest first, each with the times of its redrives.
     MessagePage page(String consumer, Optional<Position> last) {
         var topic = Names.deadLetterTopic(consumer);
         var read = last.isPresent() ? reader.before(topic, last.get()) : reader.newest(topic);
@@ -48,7 +48,7 @@ final class DeadLetters {
         return history(consumer, letter.id(), letter.uniqueKey()).timesMillis();
     }
 
-    /// Throws a `Problem` if the history is not known.
+    /// Returns the redrive history of a dead letter. Throws a `Problem` if the lookup fails.
     private RedriveHistory history(String consumer, String id, Optional<String> uniqueKey) {
         var history = new RedriveHistory(consumer, id, uniqueKey);
         var shard = cluster.shardName(ClusterQueries.shardOf(MessageId.parse(id).physicalOffset()));
@@ -60,7 +60,7 @@ final class DeadLetters {
         return history;
     }
 
-    /// Sends the dead letter with this id again, if that was done `times` times before.
+    /// Redrives the dead letter with this id, provided that it has been redriven exactly `times` times before.
     RedriveResult sendAgain(String consumer, String id, int times) {
         var letter = find(consumer, id);
         var uniqueKey = letter.properties().get(PropertyNames.UNIQUE_KEY);

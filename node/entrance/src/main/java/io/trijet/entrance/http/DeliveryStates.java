@@ -17,7 +17,7 @@ import java.util.Set;
 
 /// Decides the state of a message in one consumer group from what the shards have reported. Pure.
 record DeliveryStates(String group) {
-    /// These move a group past a message, or remove its retry, and leave no record of which message it was.
+    /// The drop reasons that skip a message or remove its retry without recording which message was affected.
     private static final Set<DropReason> UNTRACEABLE =
             Set.of(DropReason.RESET, DropReason.DELETION, DropReason.RETRIES_DISABLED, DropReason.DATA_LOSS);
 
@@ -27,7 +27,7 @@ record DeliveryStates(String group) {
         return new MessageDelivery(group, false, false, 0, 0, false, "unknown", "unknown: " + why);
     }
 
-    /// Of a delayed or half message that has no copy in its topic.
+    /// Returns the state of a delayed or half message that has no copy in its destination topic.
     MessageDelivery beforeTopic(FoundMessage message, MessageProgress progress) {
         boolean isWaiting = progress.stage() == MessageProgress.Stage.WAITING;
         boolean isVerdict = HalfMessages.VERDICTS.equals(new QueueKey(message.topic(), message.queue()));
@@ -44,14 +44,14 @@ record DeliveryStates(String group) {
                 : undelivered("withdrawn", "recalled, or deleted from its topic", 0);
     }
 
-    /// Of a message in its topic; empty if the group has passed it.
+    /// Returns the state of a message that is in its topic, or empty if the group has advanced past the message.
     Optional<MessageDelivery> inTopic(MessageProgress progress) {
         return progress.stage() == MessageProgress.Stage.UNREAD
                 ? Optional.of(undelivered("unread", "unread, " + progress.ahead() + " ahead of it", progress.ahead()))
                 : owed(progress, 0, "");
     }
 
-    /// Of a retry; empty if the group has passed it.
+    /// Returns the state of a retry, or empty if the group has advanced past the retry.
     Optional<MessageDelivery> ofRetry(FoundMessage retry, MessageProgress progress) {
         return owed(
                 progress,
@@ -74,7 +74,8 @@ record DeliveryStates(String group) {
                 group, true, true, 0, Math.max(0, letter.tries() - 1), true, "dead-lettered", "dead-lettered");
     }
 
-    /// The group has passed `last`, the newest copy. `accounts` are the group's on that broker name.
+    /// Returns whether a message was consumed or may have been dropped, given that the group has advanced past
+    /// `last`, its newest copy. `accounts` are the group's accounts on that copy's shard.
     MessageDelivery passed(FoundMessage last, Accounts accounts) {
         if (!accounts.countsDrops()) return passedUncounted(last);
         return accounts.drops().stream()

@@ -11,7 +11,7 @@ import java.util.Optional;
 ///
 /// A step that has failed is not tried for further groups, because each would wait for the same timeout.
 final class DeliveryTracer {
-    /// The message may fail again while it is being traced.
+    /// The maximum number of searches for a newer retry; the message may fail again while it is being traced.
     private static final int MAX_STEPS = 5;
 
     private static final String NO_RESPONSE = "a broker name is not responding";
@@ -45,7 +45,8 @@ final class DeliveryTracer {
         }
     }
 
-    /// A message that no longer waits may have reached its topic since the last search.
+    /// Returns the state of a delayed or half message. If the message is no longer waiting, searches again, because
+    /// it may have reached its topic since the last search.
     private MessageDelivery beforeTopic(DeliveryStates states, MessageProgress progress) {
         var next = progress.stage() == MessageProgress.Stage.PASSED ? copies.successor(message) : message;
         if (next.id().equals(message.id())) return states.beforeTopic(message, progress);
@@ -53,7 +54,9 @@ final class DeliveryTracer {
         return in(states.group());
     }
 
-    /// A consumer passes a failed message only once its copy is stored, so copies are searched for afterwards.
+    /// Returns the state of a message that the group has advanced past, by following its retries and dead letters.
+    /// These are searched for after the progress is read, because a consumer advances past a failed message only
+    /// once its copy is stored.
     private MessageDelivery passed(DeliveryStates states) {
         var last = message;
         for (int step = 0; step < MAX_STEPS; step++) {
@@ -74,7 +77,7 @@ final class DeliveryTracer {
         return states.passed(last, required(found, last));
     }
 
-    /// Empty if the group has passed this copy too.
+    /// Returns the state of a retry or dead letter, or empty if the group has advanced past this copy too.
     private Optional<MessageDelivery> ofCopy(DeliveryStates states, FoundMessage copy) {
         if (Names.isDeadLetterTopic(copy.topic())) return Optional.of(states.deadLettered(copy));
         return states.ofRetry(copy, required(accounts.progress(states.group(), copy), copy));

@@ -9,10 +9,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Finds the consumer groups that only fail. The replicas name candidates, and then all of them report on those: a
-/// group may fail on one broker name and succeed on the others. Must not run on a lane.
+/// Finds the consumer groups whose delivery attempts only fail. The replicas first name candidates, and then all
+/// replicas report on every candidate, because a group may fail on one broker name and succeed on the others. Must not
+/// run on a lane.
 record FailingGroups(MemberSurvey survey) {
-    /// Those with the most failures first; none before an upgrade is finished.
+    /// Returns the failing groups, in descending order of failures. The list is empty until an upgrade is finished.
     List<FailingGroup> find() {
         if (survey.view().featureLevel() < FeatureLevel.ACCOUNTS) return List.of();
         var candidates = ask(List.of()).stream().map(FailingGroup::consumer).toList();

@@ -24,7 +24,7 @@ record GroupClients(GroupMembers all) {
         return all.members().stream().anyMatch(member -> member.registration().model() == MessageModel.BROADCASTING);
     }
 
-    /// The id of the client that has a connection, by its address.
+    /// Returns the client ids, keyed by connection address.
     Map<String, String> idsByAddress() {
         var ids = new HashMap<String, String>();
         for (var member : all.members())
@@ -32,7 +32,7 @@ record GroupClients(GroupMembers all) {
         return ids;
     }
 
-    /// Each once, by id, with its newest subscriptions.
+    /// Returns one entry per client, sorted by id, with the client's newest subscriptions.
     List<ConnectedClient> connected() {
         var newest = new TreeMap<String, GroupMembers.Member>();
         for (var member : all.members())
@@ -66,7 +66,7 @@ record GroupClients(GroupMembers all) {
                 subscriptions);
     }
 
-    /// The same tags read the same, in whatever order they were written.
+    /// Returns the filter expression with its tags sorted, so that equal sets of tags compare equal.
     private static String expression(Subscription subscription) {
         if (!subscription.isTagExpression()) return subscription.expression();
         var tags = Subscription.ofTags(subscription.topic(), subscription.expression(), 0)

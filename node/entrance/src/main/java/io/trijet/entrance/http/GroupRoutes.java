@@ -54,7 +54,8 @@ final class GroupRoutes {
                 .post("/v1/console/pause", this::pause);
     }
 
-    /// The group of a request, once the caller may change it.
+    /// Returns the consumer group named in the body, after checking that the caller may change it and that it
+    /// exists.
     private String group(ServerRequest request, JsonNode body, Collection<String> topics) {
         var group = text(body, CONSUMER)
                 .orElseThrow(() -> Problem.wrongParameter("consumer is missing", "specify the consumer group"));
@@ -103,7 +104,7 @@ final class GroupRoutes {
         };
     }
 
-    /// The first client that pulls would take the reset, and the others would not.
+    /// Rejects the reset of a broadcasting group, because only the first client to pull would apply the reset.
     private void rejectBroadcasting(String group) {
         var members = node.known().parts().clients().memberships().of(group);
         if (members != null && members.first().model() == MessageModel.BROADCASTING)
@@ -187,7 +188,8 @@ final class GroupRoutes {
         requireAll(asked);
     }
 
-    /// Waits for all parts of a change, by their names. Unless all were rejected, a failure leaves it half done.
+    /// Waits for all parts of a change, which are keyed by name, and throws a `Problem` if any failed. Unless all
+    /// parts were rejected, the change may then be partly applied.
     private static void requireAll(Map<String, ClusterQueries.PendingCall<?>> parts) {
         var failed = new ArrayList<String>();
         int rejectedCount = 0;

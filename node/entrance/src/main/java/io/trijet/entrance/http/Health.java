@@ -35,7 +35,7 @@ public record Health(List<String> reasons, List<String> refusals, List<String> t
         return reasons.isEmpty();
     }
 
-    /// All but the reasons: `/health/ready` has them together.
+    /// Returns everything except `reasons` as one list, as `/health/ready` reports it.
     List<String> notes() {
         return Stream.of(refusals, troubles, warnings).flatMap(List::stream).toList();
     }
@@ -47,7 +47,7 @@ public record Health(List<String> reasons, List<String> refusals, List<String> t
                 .toList();
     }
 
-    /// A sentence for each cause, which several broker names may share.
+    /// Returns one sentence for each cause of rejections, naming the affected broker names.
     private static List<String> rejections(NodeView view) {
         var names = new LinkedHashMap<Rejection, List<String>>();
         for (var shard : view.shards()) {

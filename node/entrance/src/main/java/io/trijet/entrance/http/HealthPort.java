@@ -33,7 +33,7 @@ public final class HealthPort implements AutoCloseable {
                 HttpConnections.Limits.standard(ControlApi.MAX_CONNECTIONS),
                 () -> meter.add(ServerMetric.HTTP_CONNECTIONS_SLOW, 1));
         server = builder.build().start();
-        // If the library cannot bind, it only logs that and stops.
+        // If Helidon cannot bind the port, it logs the error and stops without throwing.
         if (!server.isRunning()) {
             connections.close();
             throw new IOException("cannot listen for probes on " + listen + " (health-listen): is the port in use?");

@@ -5,10 +5,11 @@ import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import java.util.function.Supplier;
 
-/// Counts messages in the share `REQUESTS` while a caller receives them, which can take minutes.
+/// Charges responses that contain messages to the memory share `REQUESTS` while they are being sent, which can take
+/// minutes.
 ///
-/// None is rejected: it is on the heap already, `LargeAnswers` bounds their number, and a backup does not retry.
-/// Thread-safe.
+/// No response is rejected: it is already on the heap, `LargeAnswers` bounds the number of responses, and a backup does
+/// not retry. Thread-safe.
 final class HeldResponses {
     private final Supplier<MemoryBudget> budget;
 

@@ -65,7 +65,8 @@ final class HistoryRecorder implements AutoCloseable {
                 .page(known.config().self().name(), span, known.parts().clock().wallMillis());
     }
 
-    /// As the leaders last reported them, the longest first.
+    /// Returns the stuck groups as the leaders last reported them, starting with the group that has been stuck
+    /// longest.
     List<StuckGroup> stuck() {
         return stuck;
     }
@@ -78,7 +79,7 @@ final class HistoryRecorder implements AutoCloseable {
         try {
             boolean isClosed = false;
             while (!isClosed && node.served().isEmpty()) isClosed = isClosedSoon();
-            // Also if it is closed by now: the node may have served since the last look.
+            // Record even if already closed: the node may have started serving since the last poll.
             if (node.served().isPresent()) record(node.known(), new ClusterHistory(data));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -200,7 +201,7 @@ final class HistoryRecorder implements AutoCloseable {
                 .toList();
     }
 
-    /// Waits a moment for the last events to be written, and not for a disk that hangs.
+    /// Stops recording. Waits only briefly for the last events to be written, because the disk may hang.
     @Override
     public void close() {
         closed.countDown();

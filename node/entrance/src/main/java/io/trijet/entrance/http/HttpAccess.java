@@ -23,7 +23,8 @@ import java.util.function.Predicate;
 /// token, or a user with `Update` on the cluster, to make changes or read messages. With `authentication = enforcing`,
 /// everything except the public pages needs a user with `Get` on the cluster.
 final class HttpAccess {
-    /// Policy for pages that need no user even if others do. `openPages` are first parts of paths.
+    /// The access settings. `openPages` are the first path segments of the pages that need no user even when
+    /// authentication is enforced.
     record Policy(boolean isEnforcing, Set<String> openPages, boolean trustsLocalCallers) {
         Policy {
             openPages = Set.copyOf(openPages);
@@ -36,7 +37,8 @@ final class HttpAccess {
         }
     }
 
-    /// Open to every user who is known. Each of these routes checks the rights on the consumer group that it is about.
+    /// The paths that are open to every authenticated user. A route that concerns a consumer group checks the
+    /// permissions on that group itself.
     private static final Set<String> FOR_TEAMS = Set.of(
             "/console",
             "/login",
@@ -50,7 +52,7 @@ final class HttpAccess {
             "/v1/console/pause");
 
     private final AccessRule rule;
-    /// Named in the error that a rejected caller gets.
+    /// The token's file, which is named in the error for an unauthenticated caller.
     private final Path tokenFile;
     private final Callers callers;
     private final Policy policy;
@@ -75,13 +77,13 @@ final class HttpAccess {
         checkTrusted(request, isForTeams ? OperatorAccess.KNOWN : OperatorAccess.toCluster(Action.GET));
     }
 
-    /// Throws a `Problem` for a caller who may not look at the consumer group.
+    /// Throws a `Problem` if the caller may not view the consumer group.
     void checkReading(ServerRequest request, String group) {
         if (!policy.isOpen(request.path().path()))
             checkTrusted(request, OperatorAccess.toGroup(Action.GET, group, Action.GET, Action.SUB, Action.UPDATE));
     }
 
-    /// Throws a `Problem` for a caller who is not known, whatever the mode.
+    /// Throws a `Problem` unless the caller is trusted or authenticated, regardless of the authentication mode.
     void checkKnown(ServerRequest request) {
         checkTrusted(request, OperatorAccess.KNOWN);
     }
@@ -91,26 +93,27 @@ final class HttpAccess {
         checkTrusted(request, OperatorAccess.toCluster(Action.UPDATE));
     }
 
-    /// Throws a `Problem` for a caller who may not read and redrive the group's dead letters. Who may consume as the
-    /// group could read them as retries, too.
+    /// Throws a `Problem` if the caller may not read and redrive the group's dead letters. Permission to consume as
+    /// the group suffices, because such a caller could also have read them as retries.
     void checkDeadLetters(ServerRequest request, String group) {
         checkTrusted(request, OperatorAccess.toGroup(Action.UPDATE, group, Action.SUB));
     }
 
-    /// Throws a `Problem` for a caller who may not change the group, or move it in these topics.
+    /// Throws a `Problem` if the caller may not change the group, or may not reset its offsets in the given topics.
     void checkGroupChange(ServerRequest request, String group, Collection<String> topics) {
         checkTrusted(
                 request,
                 OperatorAccess.toGroup(Action.UPDATE, group, Action.UPDATE).andTopics(topics, Action.UPDATE));
     }
 
-    /// Throws a `Problem` for a caller who may change nothing, or does not ask as programs do.
+    /// Throws a `Problem` if the caller may not make changes, or if the request may be a cross-site request.
     void checkChange(ServerRequest request) {
         checkForm(request);
         checkMessages(request);
     }
 
-    /// Throws a `Problem` for a caller who does not ask as programs do.
+    /// Guards against cross-site requests: throws a `Problem` unless the request has an accepted host and origin,
+    /// and a JSON content type.
     void checkForm(ServerRequest request) {
         var source = RequestSource.of(request);
         reject(rule.rejectHost(source));
@@ -127,7 +130,8 @@ final class HttpAccess {
         if (!isTrusted(request)) requireUser(request, needed);
     }
 
-    /// The name of a caller who was let in, for events and the audit. A name that was not proven is not used.
+    /// Returns the name of an authorized caller, for events and the audit log. An unauthenticated user name is
+    /// never used.
     String callerOf(ServerRequest request) {
         var authorization = authorization(request);
         if (rule.hasToken(authorization)) return "the node's token";
@@ -141,7 +145,8 @@ final class HttpAccess {
                 .orElse("a local caller");
     }
 
-    /// Who has logged in at the provider, if anybody has.
+    /// Returns the person whom the identity provider has authenticated, or empty if there is none or the token is
+    /// invalid.
     private Optional<Person> personOf(ServerRequest request) {
         try {
             return logins.person(request);
@@ -156,7 +161,7 @@ final class HttpAccess {
         return isTrustedByPlace || rule.hasToken(authorization(request));
     }
 
-    /// Throws a `Problem` for a caller who is let in, but for less than everything.
+    /// Throws a `Problem` unless the caller has the node's token, is a super user, or is trusted and names no user.
     void checkSuper(ServerRequest request, Predicate<String> isSuper) {
         if (rule.hasToken(authorization(request))) return;
         var given = Credentials.ofBasic(authorization(request));
@@ -164,7 +169,8 @@ final class HttpAccess {
         if (isOther) throw Problem.denied("Settings can only be changed by super user");
     }
 
-    /// Throws a `Problem` unless the request has a user of the cluster who may do this to it, wherever it comes from.
+    /// Throws a `Problem` unless the request authenticates a user or logged-in person with the needed permission.
+    /// Local callers are not exempt.
     void requireUser(ServerRequest request, OperatorAccess needed) {
         var given = Credentials.ofBasic(authorization(request));
         var what = request.prologue().method().text() + " " + request.path().path();
@@ -176,12 +182,13 @@ final class HttpAccess {
         if (why.isPresent()) throw Problem.denied(why.get());
     }
 
-    /// A page of another site cannot send this type without asking the server first.
+    /// Returns whether the content type is JSON, which a page of another site cannot send without a CORS preflight
+    /// request.
     static boolean isJson(String contentType) {
         return contentType.split(";", 2)[0].strip().equalsIgnoreCase("application/json");
     }
 
-    /// The header `Authorization`; empty if there is none.
+    /// Returns the `Authorization` header, or an empty string if there is none.
     static String authorization(ServerRequest request) {
         return request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
     }

@@ -20,7 +20,8 @@ import tools.jackson.databind.SerializationFeature;
 final class HttpAnswers {
     private static final TypeReference<LinkedHashMap<String, Object>> FIELDS = new TypeReference<>() {};
 
-    /// The server must recognize its own exception for a closed connection.
+    /// A writer that does not wrap exceptions, because the HTTP server must recognize its own exception for a
+    /// closed connection.
     private static final ObjectWriter JSON = AnswerJson.MAPPER.writer().without(SerializationFeature.WRAP_EXCEPTIONS);
 
     private HttpAnswers() {}
@@ -42,7 +43,7 @@ final class HttpAnswers {
         });
     }
 
-    /// The encoded response body.
+    /// Encodes a response body as JSON with a trailing newline.
     static byte[] written(Object page) {
         return (AnswerJson.text(page) + "\n").getBytes(StandardCharsets.UTF_8);
     }
@@ -51,7 +52,7 @@ final class HttpAnswers {
         return request.query().first("format").orElse("json").equals("table");
     }
 
-    /// A column for each field of the rows.
+    /// Sends the rows as a text table, with one column per field.
     static void sendTable(ServerResponse response, Supplier<Stream<?>> rows) {
         ResponseBody.send(
                 response,

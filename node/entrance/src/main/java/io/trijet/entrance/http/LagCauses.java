@@ -19,11 +19,12 @@ import java.util.stream.Collectors;
 
 /// Explains why a consumer group is lagging or failing, as far as a broker can determine. Pure.
 final class LagCauses {
-    /// Of each kind; the group's page lists all queues.
+    /// The maximum number of causes reported per kind; the group's page lists all queues.
     private static final int MAX_NAMED = 3;
 
-    /// What is known of a group. `throttled` are the quotas for which it has waited within the last minute. `isLate`:
-    /// its oldest message has waited for as long as a stuck one would. The rates are messages a second.
+    /// The inputs for diagnosing a group. `throttled` are the quotas that delayed the group within the last minute.
+    /// `isLate` is true if its oldest unconsumed message is older than `BacklogCounter.STUCK_AFTER`. Rates are in
+    /// messages per second.
     record Facts(
             boolean isPaused,
             boolean isOrdered,
@@ -34,7 +35,8 @@ final class LagCauses {
             Optional<Rates> rates,
             Optional<GroupAccount> account,
             Optional<FailingGroup> failing) {
-        /// Without the account, only those of POP consumers are known.
+        /// Returns the number of messages being retried. Without the group's account, only the retries of POP
+        /// consumers are counted.
         long retrying() {
             return account.map(known -> known.totals().retrying())
                     .orElseGet(() ->
@@ -46,7 +48,7 @@ final class LagCauses {
 
     private LagCauses() {}
 
-    /// The most likely first; none for a group that keeps up.
+    /// Returns the causes of a group's lag, most likely first. The list is empty if the group keeps up.
     static List<LagCause> of(Facts group) {
         if (group.isPaused)
             return List.of(new LagCause("paused", "The group is paused: it receives no messages until it is resumed."));
@@ -89,7 +91,8 @@ final class LagCauses {
         return causes;
     }
 
-    /// Brokers go by the newest subscription, so each client drops what only the others want, or never pulls it.
+    /// Detects clients with different subscriptions. Brokers use the newest subscription, so each client drops, or
+    /// never pulls, the messages to which only other clients subscribe.
     private static Optional<LagCause> differing(List<ConnectedClient> clients) {
         var first = clients.getFirst();
         return clients.stream()
@@ -136,7 +139,8 @@ final class LagCauses {
                 queue.oldestId());
     }
 
-    /// A quota may keep a client from pulling for long.
+    /// Returns one cause per owner of the stalled queues. Returns none if `mayPull` is false, because a quota can
+    /// keep a healthy client from pulling for a long time.
     private static List<LagCause> stuck(List<ConsumedQueue> standing, boolean mayPull) {
         if (!mayPull) return List.of();
         var byOwner = standing.stream()
@@ -163,7 +167,8 @@ final class LagCauses {
                         longest.oldestId());
     }
 
-    /// A delivery does not record its consumer.
+    /// Describes a client that holds a message without acknowledging it. A delivery does not record its consumer,
+    /// so the client is named only if the group has no other.
     private static LagCause hung(ConsumedQueue queue, List<ConnectedClient> clients) {
         var who = clients.size() == 1 ? "Client " + clients.getFirst().client() : "A client";
         return new LagCause(

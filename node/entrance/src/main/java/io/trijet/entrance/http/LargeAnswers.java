@@ -16,7 +16,7 @@ final class LargeAnswers {
     private final Map<String, Semaphore> byPath = new HashMap<>();
     private final Duration patience;
 
-    /// `patience`: how long a request waits for its turn.
+    /// Creates the limits. `patience` is the longest time that a request waits for a permit.
     LargeAnswers(Duration patience) {
         this.patience = patience;
         limit(
@@ -50,7 +50,7 @@ final class LargeAnswers {
         for (var path : paths) byPath.put(path, turns);
     }
 
-    /// Runs `answer`, which builds and sends the answer, when it is the request's turn.
+    /// Acquires a permit if the path is limited, and runs `answer`, which builds and sends the response.
     void serve(String path, Runnable answer) {
         var turns = byPath.get(path);
         if (turns == null) {

@@ -12,7 +12,7 @@ import java.util.Map;
 record ListPart(String search, String sort, int from, int limit) {
     private static final String DOWN = "-";
 
-    /// `orders` are the orders that the list has, the smallest first.
+    /// Sorts the rows as requested. `orders` maps each sortable field to its ascending comparator.
     <T> List<T> sorted(List<T> rows, Map<String, Comparator<T>> orders) {
         if (sort.isEmpty()) return rows;
         boolean isDown = sort.startsWith(DOWN);

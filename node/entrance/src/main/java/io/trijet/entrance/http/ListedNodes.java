@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 /// The cluster's node list as offered for membership changes, to operators over HTTP and to new nodes that request to
 /// join. Reports when this node's configuration forbids such changes.
 public record ListedNodes(ServerConfig config, BrokerNode node) implements JoinRequests.Cluster {
-    /// While nobody has changed them, those that the cluster was formed with, at the addresses that are configured.
+    /// Returns the current node list. Until the first membership change, it holds the initial members at their
+    /// configured addresses.
     @Override
     public NodeList nodes() {
         var list = node.nodeList();
@@ -29,14 +30,14 @@ public record ListedNodes(ServerConfig config, BrokerNode node) implements JoinR
         return NodeList.formed(members);
     }
 
-    /// Why nobody changes the nodes by this one; empty if that is allowed.
+    /// Returns the reason why this node rejects membership changes, or empty if it allows them.
     public Optional<String> rejection() {
         return config.changes().areAllowed()
                 ? Optional.empty()
                 : Optional.of("membership changes are disabled on this node: voter-changes is off");
     }
 
-    /// Host names may have to be looked up.
+    /// Validates and submits the new node list on a virtual thread, because resolving host names may block.
     @Override
     public void change(NodeList next, Consumer<Optional<String>> rejection) {
         Thread.ofVirtual().name("node list").start(() -> {

@@ -26,12 +26,12 @@ import java.util.function.Supplier;
 final class Logins {
     static final String PAGE = "/login";
 
-    /// A person without any role may log out, too.
+    /// The paths that need no login. They include the logout, so that a person without any role can log out.
     private static final Set<String> OPEN = Set.of(PAGE, LoginFlow.CALLBACK, "/logout");
     private static final String BEGUN = "trijet-login";
     private static final String SESSION = "trijet-session";
-    /// Replaces the session at a log-out. Without it the console would send the browser to the provider, and the
-    /// provider's own session would log the same person in again.
+    /// The value of the session cookie after a logout. Without this marker, the console would redirect the browser
+    /// to the provider, whose own session would log the same person in again.
     private static final String LOGGED_OUT = "logged-out";
     private static final Duration LOGGED_OUT_AGE = Duration.ofDays(30);
     private static final String BEARER = "Bearer ";
@@ -40,7 +40,7 @@ final class Logins {
     private final AccessRule rule;
     private final LoginLog log;
 
-    /// `roles` are the cluster's.
+    /// Sets up the login. `roles` supplies the names of the cluster's roles.
     Logins(Optional<LoginSettings> settings, AccessRule rule, Supplier<Collection<String>> roles, Meter meter) {
         this.rule = rule;
         flow = settings.map(known -> new LoginFlow(known, InstantSource.system(), roles));
@@ -55,13 +55,13 @@ final class Logins {
         return flow.isPresent();
     }
 
-    /// Pages that need nobody to be logged in.
+    /// Returns whether the path belongs to the login flow, and therefore needs no authentication.
     boolean isOpen(String path) {
         return isPossible() && OPEN.contains(path);
     }
 
-    /// By the session of a browser, or the provider's token that a program sends. Throws a `Problem` that says why
-    /// such a token is rejected.
+    /// Returns the person identified by the request's bearer token or, without one, by its session cookie. Throws a
+    /// `Problem` with the reason if the token is rejected.
     Optional<Person> person(ServerRequest request) {
         if (flow.isEmpty()) return Optional.empty();
         var authorization = HttpAccess.authorization(request);
@@ -70,7 +70,7 @@ final class Logins {
                 : session(request);
     }
 
-    /// Who is logged in with this browser, and so can log out.
+    /// Returns the person identified by the browser's session cookie. Only such a person can log out.
     Optional<Person> session(ServerRequest request) {
         return flow.flatMap(known -> cookie(request, SESSION).flatMap(known::ofCookie));
     }
@@ -91,7 +91,7 @@ final class Logins {
         }
     }
 
-    /// Sends the browser to the provider. It comes back to this place of the console.
+    /// Redirects the browser to the provider. After the login, the browser returns to the console view `view`.
     void begin(ServerRequest request, ServerResponse response, String view) {
         boolean hasLoggedOut = cookie(request, SESSION).equals(Optional.of(LOGGED_OUT));
         try {
@@ -103,7 +103,7 @@ final class Logins {
         }
     }
 
-    /// The browser is back from the provider.
+    /// Completes the login when the provider redirects the browser back.
     void finish(ServerRequest request, ServerResponse response) {
         var known = requiredFlow();
         var query = request.query();
@@ -125,7 +125,7 @@ final class Logins {
         }
     }
 
-    /// Like a change, it is a request that a page of another site cannot send.
+    /// Ends the browser's session. Rejects cross-site requests, as the routes that make changes do.
     private void logOut(ServerRequest request, ServerResponse response) {
         if (flow.isEmpty()) throw noProvider();
         if (!HttpAccess.isJson(request.headers().first(HeaderNames.CONTENT_TYPE).orElse("")))
@@ -164,7 +164,8 @@ final class Logins {
         return request.headers().cookies().first(name).asOptional();
     }
 
-    /// Sent with links from the provider, but not with what other sites' pages ask for.
+    /// Creates a `SameSite=Lax` cookie, which a browser sends when it navigates back from the provider, but not
+    /// with requests made by pages of other sites.
     private SetCookie cookie(ServerRequest request, String name, String value, Duration age) {
         return SetCookie.builder(name, value)
                 .path("/")
@@ -175,7 +176,7 @@ final class Logins {
                 .build();
     }
 
-    /// This server as the browser knows it.
+    /// Returns this server's origin as the browser sees it.
     private String origin(ServerRequest request) {
         return rule.publicOrigin(RequestSource.of(request))
                 .orElseGet(() -> (request.isSecure() ? "https://" : "http://") + request.authority());

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberFigures {
     private final ClusterQueries cluster;
     private final NodeView view;
-    /// Of each member, by broker name.
+    /// The runtime statistics that each member reported, by member and broker name.
     private final Map<NodeId, Map<String, Map<String, String>>> reported = new HashMap<>();
 
     private MemberFigures(ClusterQueries cluster, NodeView view) {
@@ -40,7 +40,7 @@ final class MemberFigures {
 
     private record Query(NodeId member, String shard, ClusterQueries.Pending<KvTable> answer) {}
 
-    /// `own` is how the node is that answers.
+    /// Queries all members and returns their state. `own` is the health of this node.
     static Members page(
             ClusterQueries cluster, NodeView view, Health own, List<StuckGroup> stuck, List<FailingGroup> failing) {
         return new MemberFigures(cluster, view)
@@ -75,7 +75,7 @@ final class MemberFigures {
                 failing);
     }
 
-    /// All at once, then waits for each.
+    /// Queries all members for their runtime statistics in parallel, and waits for the responses.
     private void askMembers() {
         var queries = new ArrayList<Query>();
         for (var member : members())
@@ -111,7 +111,8 @@ final class MemberFigures {
                 numbers(own, "getTransferredTps").reduce(Double::sum));
     }
 
-    /// Several broker names may share a cause.
+    /// Returns a member's reasons for rejecting requests, without duplicates: several broker names may report the
+    /// same reason.
     private static List<String> rejections(Collection<Map<String, String>> tables) {
         return tables.stream()
                 .map(table -> table.getOrDefault("refusals", ""))
@@ -124,7 +125,8 @@ final class MemberFigures {
         return tables.stream().flatMap(table -> number(table.get(key)).stream());
     }
 
-    /// Rates are those of the last 10, 60 and 600 seconds.
+    /// Parses the first number in a statistic, or returns empty if it is missing or malformed. A rate has three
+    /// numbers, for the last 10, 60 and 600 seconds.
     private static Optional<Double> number(@Nullable String text) {
         try {
             return text == null ? Optional.empty() : Optional.of(Double.parseDouble(text.split(" ", 2)[0]));

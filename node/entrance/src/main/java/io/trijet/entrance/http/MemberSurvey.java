@@ -19,10 +19,10 @@ import java.util.function.Supplier;
 /// Members that are down are skipped, and so are all other members until the cluster's feature level guarantees that
 /// they support these requests.
 record MemberSurvey(ClusterQueries cluster, NodeView view) {
-    /// `answer` is empty if none came.
+    /// The result from one replica. `answer` is empty if no response arrived.
     record Reply<T>(String node, String shard, boolean leads, Optional<T> answer) {}
 
-    /// Each replica of each broker name.
+    /// Queries every replica of every shard. The returned supplier waits for the responses.
     <T> Supplier<List<Reply<T>>> ofReplicas(OperatorCall<T> call) {
         var asked = view.shards().stream()
                 .flatMap(shard -> shard.replication().replicas().stream()
@@ -41,7 +41,7 @@ record MemberSurvey(ClusterQueries cluster, NodeView view) {
         return () -> asked.stream().map(Supplier::get).toList();
     }
 
-    /// Whom each node throttles.
+    /// Queries each node for the quota entities that it is throttling.
     Supplier<List<Reply<NodeActivity>>> ofThrottled() {
         return ofNodes(_ -> new ConsoleRequest.DescribeNodeActivity(0, -1));
     }
@@ -55,7 +55,7 @@ record MemberSurvey(ClusterQueries cluster, NodeView view) {
         return () -> new Reply<>(node.name(), shard.shard(), shard.leader().equals(Optional.of(node)), pending.await());
     }
 
-    /// The nodes of which an answer is missing.
+    /// Returns the sorted names of the nodes from which a response is missing.
     static List<String> missing(List<? extends Reply<?>> replies) {
         return replies.stream()
                 .filter(reply -> reply.answer().isEmpty())

@@ -18,15 +18,15 @@ import java.util.stream.Stream;
 /// Finds the copies of a message, which share its unique key: those that wait in the broker's own topics, its retries
 /// and its dead letters. Throws a `Problem` if a shard does not respond. Serves one HTTP request, on a virtual thread.
 record MessageCopies(ClusterQueries cluster, NodeView view) {
-    /// Where a message is stored before it reaches its topic.
+    /// The system topics in which a message is stored before it reaches its destination topic.
     private static final List<String> WAITING_TOPICS =
             List.of(Names.TIMER_TOPIC, Names.SCHEDULE_TOPIC, Names.HALF_TOPIC, Names.TRANSACTION_CHECK_TOPIC);
 
-    /// `isComplete` is false if a search reached its limit, so that the newest copy may be missing.
-    /// `maxTries` and `hasDeadLetter` cover all copies.
+    /// The newest retry or dead letter of a message. `isComplete` is false if a search reached its limit, so that
+    /// the newest copy may be missing. `maxTries` and `hasDeadLetter` cover all copies.
     record Newest(Optional<FoundMessage> copy, boolean isComplete, int maxTries, boolean hasDeadLetter) {}
 
-    /// The topic that a message is meant for.
+    /// Returns the topic to which a message is to be delivered.
     static String destination(FoundMessage message) {
         return isWaitingCopy(message)
                 ? message.properties().getOrDefault(PropertyNames.REAL_TOPIC, message.topic())
@@ -37,14 +37,14 @@ record MessageCopies(ClusterQueries cluster, NodeView view) {
         return WAITING_TOPICS.contains(message.topic());
     }
 
-    /// 0 for a message without a timer.
+    /// Returns the time at which a timer message is due, or 0 for a message without a timer.
     static long dueMillis(FoundMessage message) {
         var text = message.properties().getOrDefault(PropertyNames.TIMER_DUE_MILLIS, "");
         return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
     }
 
-    /// The messages with this key that were delayed for the topic or sent to it in a transaction: the newest copy of
-    /// each. The failure of a shard goes to `whenUnknown`.
+    /// Returns the newest copy of each delayed or transactional message that has this key and is destined for the
+    /// topic. Passes the failure of a shard to `whenUnknown`.
     List<FoundMessage> waitingFor(String topic, String key, Consumer<Problem> whenUnknown) {
         var newest = new LinkedHashMap<String, FoundMessage>();
         for (int shard = 0; shard < view.shards().size(); shard++)
@@ -58,7 +58,8 @@ record MessageCopies(ClusterQueries cluster, NodeView view) {
         return List.copyOf(newest.values());
     }
 
-    /// What has become of a delayed or half message; any other message is returned as it is.
+    /// Returns the newest copy of a delayed or half message, which may be in its destination topic. Any other
+    /// message is returned unchanged.
     FoundMessage successor(FoundMessage message) {
         if (!isWaitingCopy(message) || message.uniqueKey().isEmpty()) return message;
         int shard = ClusterQueries.shardOf(MessageId.parse(message.id()).physicalOffset());
@@ -68,7 +69,8 @@ record MessageCopies(ClusterQueries cluster, NodeView view) {
                 .reduce(message, MessageCopies::later);
     }
 
-    /// The newest retry or dead letter of the message in a group. Clients may send those to any broker name.
+    /// Returns the newest retry or dead letter of the message in a group. Searches all shards, because clients may
+    /// send a failed message back to any broker name.
     Newest afterFailure(String group, FoundMessage message) {
         if (message.uniqueKey().isEmpty()) return new Newest(Optional.empty(), true, 0, false);
         var own = List.of(Names.retryTopic(group), Names.deadLetterTopic(group));
@@ -107,7 +109,7 @@ record MessageCopies(ClusterQueries cluster, NodeView view) {
         return isLater ? one : other;
     }
 
-    /// The newest matches, without their bodies.
+    /// The newest messages that match a search, without their bodies. `isCut` is true if there may be more.
     private record Matches(List<FoundMessage> messages, boolean isCut) {}
 
     private Matches copies(int shard, String topic, FoundMessage message) {

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 final class MessageLookup {
     private static final int MAX_FOUND = 32;
     private static final int MAX_TEXT = 64 * 1024;
-    /// The heap for the result of a search by key. Beyond it the oldest messages are left out.
+    /// The maximum heap size of the result of a search by key. The oldest messages are omitted to stay within it.
     private static final long MAX_FOUND_BYTES = 8 << 20;
 
     private final NodeQueries node;
@@ -35,7 +35,8 @@ final class MessageLookup {
         reader = new TopicReader(node, cluster);
     }
 
-    /// `?id=` of a place needs nothing else; all others need `topic=` too. Without any, the newest messages.
+    /// Runs the search that the query parameters describe. An `id` that contains a position suffices; all other
+    /// searches need `topic`. With only a topic, returns its newest messages.
     MessagePage answer(ServerRequest request) {
         var query = request.query();
         var id = query.first("id").map(String::strip).filter(text -> !text.isEmpty());
@@ -52,12 +53,13 @@ final class MessageLookup {
         var rows = withKey(topic, key.get(), failures::add);
         if (query.first("waiting").filter("true"::equals).isPresent())
             addWaiting(rows, topic, key.get(), failures::add);
-        // Matches are returned while another shard is down, except retries: a missing one reads as a delivery.
+        // Return partial results while a shard is down, except for retries: a missing retry would look like a
+        // successful delivery.
         if (!failures.isEmpty() && (rows.isEmpty() || Names.isRetryTopic(topic))) throw failures.getFirst();
         return page(rows);
     }
 
-    /// Adds the delayed messages and transactions that are not in the topic.
+    /// Adds the delayed and transactional messages that have not reached the topic.
     private void addWaiting(List<MessageRow> rows, String topic, String key, Consumer<Problem> whenUnknown) {
         var arrived = rows.stream().map(row -> row.message().uniqueKey()).collect(Collectors.toSet());
         new MessageCopies(cluster, node.requiredView())
@@ -82,7 +84,7 @@ final class MessageLookup {
         return page(new TopicReader.Page(rows, Optional.empty()), MessageLookup::listed);
     }
 
-    /// `list` makes an entry of a message.
+    /// Converts a page of rows to a response, applying `list` to each row.
     static MessagePage page(TopicReader.Page read, Function<MessageRow, ListedMessage> list) {
         return new MessagePage(
                 read.rows().stream().map(list).toList(), read.next().map(Position::text));
@@ -92,7 +94,8 @@ final class MessageLookup {
         return new ListedMessage(row.message(), Optional.empty());
     }
 
-    /// The message at the place that an id names.
+    /// Returns the message at the position that an id encodes, or empty if the id is malformed or no message is
+    /// found.
     private Optional<MessageRow> at(String id, Consumer<Problem> whenUnknown) {
         try {
             long offset = MessageId.parse(id).physicalOffset();

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 
 /// One message for display, in the order in which the messages of a topic are listed.
 record MessageRow(Position position, FoundMessage message) implements Comparable<MessageRow> {
-    /// An entry of a map with two strings, without their characters.
+    /// The heap size of a map entry with two strings, excluding their characters.
     private static final int PROPERTY_BYTES = 112;
 
-    /// A message's place in its topic: by time, then by queue. `shard` is the number of a broker name.
+    /// A message's sort key in its topic: by store time, then by queue. `shard` is the number of its shard.
     record Position(long millis, int shard, int queueId, long queueOffset) implements Comparable<Position> {
         private static final Comparator<Position> ORDER = Comparator.comparingLong(Position::millis)
                 .thenComparingInt(Position::shard)
@@ -25,13 +25,13 @@ record MessageRow(Position position, FoundMessage message) implements Comparable
             return ORDER.compare(this, other);
         }
 
-        /// Whether a queue is before (-1), the same as, or after (1) that of this message.
+        /// Returns -1, 0 or 1 as the given queue sorts before, equal to or after this message's queue.
         int side(int otherShard, int otherQueue) {
             int byGroup = Integer.compare(otherShard, shard);
             return byGroup != 0 ? byGroup : Integer.compare(otherQueue, queueId);
         }
 
-        /// As a caller gives it back for the next page.
+        /// Returns this position as the cursor that a caller passes to get the next page.
         String text() {
             return millis + "." + shard + "." + queueId + "." + queueOffset;
         }
@@ -46,13 +46,13 @@ record MessageRow(Position position, FoundMessage message) implements Comparable
                             Integer.parseInt(parts[2]),
                             Long.parseLong(parts[3]));
             } catch (NumberFormatException _) {
-                // Said below.
+                // Reported below.
             }
             throw Problem.wrongParameter("after is '" + text + "'", "use the value of 'next' from the previous page");
         }
     }
 
-    /// With at most `maxText` bytes of the body.
+    /// Creates the row for a stored message, with at most `maxText` bytes of its body.
     static MessageRow of(StoredMessage message, int shardNumber, String shard, int maxText) {
         var properties = new TreeMap<String, String>();
         message.properties().forEach(properties::put);
@@ -75,7 +75,7 @@ record MessageRow(Position position, FoundMessage message) implements Comparable
         return new MessageRow(position, found);
     }
 
-    /// The heap that the message's properties and text take.
+    /// Returns the heap size of the message's properties and body text.
     static long heapBytes(FoundMessage message) {
         long bytes = message.body().map(body -> body.text().length()).orElse(0);
         for (var property : message.properties().entrySet())

@@ -17,7 +17,8 @@ import java.util.Optional;
 
 /// Renders the beginning of a message's body for display. Pure.
 final class MessageText {
-    /// By their number in the message. Clients before RocketMQ 5 only know zlib, and give none.
+    /// The compression algorithms, indexed by their number in a message's flags. Clients before RocketMQ 5 support
+    /// only zlib, and leave the number 0.
     private static final List<String> COMPRESSIONS = List.of("zlib", "lz4", "zstd", "zlib");
 
     private MessageText() {}
@@ -49,7 +50,7 @@ final class MessageText {
                 .onMalformedInput(CodingErrorAction.REPORT)
                 .onUnmappableCharacter(CodingErrorAction.REPORT);
         var text = CharBuffer.allocate(bytes.length);
-        // The end of a beginning may be the first half of a letter.
+        // A truncated body may end in the middle of a multibyte character.
         var result = decoder.decode(ByteBuffer.wrap(bytes), text, isWhole);
         if (result.isError() || isBinary(text.flip()))
             return new BodyText(HexFormat.of().formatHex(bytes), "hex", stored, isWhole);

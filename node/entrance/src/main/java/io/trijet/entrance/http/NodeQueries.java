@@ -55,8 +55,9 @@ public final class NodeQueries implements MessageLocator {
             new HeldResponses(() -> known().parts().environment().memory());
     private final Supplier<List<String>> warnings;
 
-    /// `node` is empty until the log is recovered; `portTrouble` says why a port for clients is closed that should be
-    /// open; `preparing` says why the node is not ready although it serves; `warnings` are the process's own.
+    /// Creates the queries for a node. `node` is empty until the log is recovered. `portTrouble` supplies the
+    /// reason why a client port is unexpectedly closed, `preparing` the reason why the node is serving but not
+    /// ready, and `warnings` the warnings of the process itself.
     public NodeQueries(
             Supplier<Optional<BrokerNode>> node,
             Supplier<Optional<String>> portTrouble,
@@ -70,23 +71,23 @@ public final class NodeQueries implements MessageLocator {
         this.warnings = warnings;
     }
 
-    /// True if all event loops run their tasks, or one waits for a disk: killing a node that waits for one only takes
-    /// effect when the disk answers.
+    /// Returns true if all event loops are running their tasks, or if one is blocked on a disk. Killing a node that
+    /// is blocked on a disk would take effect only when the disk responds.
     public boolean isAlive() {
         return loops.isInKernel() || loops.areAllRunning(QUICK);
     }
 
-    /// The node's current view, or the previous one if the lane is too busy; empty at the start.
+    /// Returns the node's current view, or the previous one if the lane is too busy. Returns empty during startup.
     Optional<NodeView> view() {
         return node.get().map(known -> ask(QUICK, known::look).orElseGet(known::view));
     }
 
-    /// As `/health/ready` reports it.
+    /// Returns whether the node is ready, as `/health/ready` reports it.
     public boolean isReady() {
         return health().isReady();
     }
 
-    /// Does not use a lane, because it must answer if one hangs.
+    /// Returns the node's health. Uses no lane, so that it works even if a lane hangs.
     Health health() {
         var known = node.get();
         var ofNode = known.map(BrokerNode::warnings).orElse(List.of());
@@ -96,8 +97,8 @@ public final class NodeQueries implements MessageLocator {
                 Stream.concat(warnings.get().stream(), ofNode.stream()).toList());
     }
 
-    /// Why this node takes no request of a client now; empty if it does. A broker name without a leader is no reason:
-    /// the others work.
+    /// Returns the reason why this node currently rejects all client requests, or empty if it accepts them. A shard
+    /// without a leader is not a reason, because the other shards still work.
     Optional<String> rejectsClients() {
         return loops.hang().or(() -> Readiness.rejection(node.get().map(BrokerNode::view), portTrouble.get()));
     }
@@ -113,7 +114,8 @@ public final class NodeQueries implements MessageLocator {
         return reasons.isEmpty() ? preparing.get().stream().toList() : reasons;
     }
 
-    /// Why it is not believed that the node's clock is right; empty if it is.
+    /// Confirms that the node's clock is correct. Returns the reason if the confirmation is rejected, and otherwise
+    /// empty.
     Optional<String> confirmClock() {
         return required(QUICK, answer -> known().confirmClock(answer));
     }
@@ -127,7 +129,7 @@ public final class NodeQueries implements MessageLocator {
                 ofNodes, known().config().settings().site().needsTwoZones() ? 2 : 1, site.isRelaxed());
     }
 
-    /// Why it was not done; empty if it was.
+    /// Relaxes or enforces two-zone acknowledgement. Returns the reason for a failure, or empty on success.
     Optional<String> relaxZones(boolean isRelaxed) {
         if (isRelaxed && !known().config().settings().site().needsTwoZones())
             return Optional.of("this node has ack-zones = 1: there is nothing to relax");
@@ -142,7 +144,7 @@ public final class NodeQueries implements MessageLocator {
         return required(LONG, answer -> known().promote(shard, acceptDataLoss, answer));
     }
 
-    /// Asks all these shards at once. The answers are in their order.
+    /// Queries the given shards in parallel, and returns the results in the order of `shards`.
     <T> List<T> ofEach(List<String> shards, BiConsumer<String, Consumer<T>> query) {
         var answers = new ConcurrentHashMap<String, T>();
         NodeQueries.<Boolean>required(
@@ -158,7 +160,8 @@ public final class NodeQueries implements MessageLocator {
         return required(LONG, answer -> known().transfer(shard, to, answer));
     }
 
-    /// How many messages of a shard that retention would delete; empty if they were not counted in time.
+    /// Returns the number of a shard's messages that the retention settings `after` would delete, or empty if
+    /// counting timed out.
     Optional<Long> deletedBy(DeletionForecasts.Forecast forecast, RetentionAgreement after) {
         return NodeQueries.<Long>ask(LONG, answer -> forecast.count(after, answer));
     }
@@ -171,18 +174,19 @@ public final class NodeQueries implements MessageLocator {
         return required(LONG, answer -> known().proposeNodes(next, answer));
     }
 
-    /// Why the nodes would stay as they are; empty if they would change.
+    /// Validates a membership change without applying it. Returns the reason why it would be rejected, or empty if
+    /// it would be accepted.
     Optional<String> judgeNodes(NodeList next) {
         return required(LONG, answer -> known().judgeNodes(next, answer));
     }
 
-    /// All nodes of the cluster.
+    /// Returns all nodes of the cluster.
     Set<NodeId> members() {
         return known().members();
     }
 
-    /// `linger`: how long to wait for clients to change to other nodes first. False, and nothing changed, if
-    /// no other node could take over this node's shards meanwhile.
+    /// Drains the node, after waiting `linger` for clients to move to other nodes. Returns false, and changes
+    /// nothing, if no other node could take over this node's shards within that time.
     boolean drain(Duration linger) {
         boolean mayLeave = linger.isZero()
                 || NodeQueries.<Boolean>required(LONG.plus(linger), answer -> known().stepDown(linger, answer));
@@ -190,7 +194,7 @@ public final class NodeQueries implements MessageLocator {
         return mayLeave;
     }
 
-    /// `caller` gets the answer, however long that takes.
+    /// Computes the checksum of a log range and passes the result to `caller`, without a timeout.
     void checksum(String shard, long from, long to, ChecksumCaller caller) {
         known().checksum(shard, from, to, caller);
     }
@@ -226,24 +230,26 @@ public final class NodeQueries implements MessageLocator {
                 "use one of these nodes: " + others.stream().map(NodeId::name).collect(Collectors.joining(", ")));
     }
 
-    /// Why this user may not do this, or empty. `what` and `host` are for the log.
+    /// Returns the reason why a user is denied the needed access, or empty if it is granted. `what` and `host` are
+    /// used for logging.
     Optional<String> rejection(Credentials given, OperatorAccess needed, String what, String host) {
         return known().access().rejection(given, needed, what, host);
     }
 
-    /// The same for a person, who may do what the cluster's roles permit.
+    /// Returns the reason why a logged-in person is denied the needed access, or empty if the person's roles grant
+    /// it.
     Optional<String> rejection(Person person, OperatorAccess needed, String what, String host) {
         return known().access()
                 .rejection(person.name(), person.roles(), needed, what, host)
                 .map(why -> why + " " + person.explanation());
     }
 
-    /// The names of the cluster's roles.
+    /// Returns the names of the cluster's roles.
     Collection<String> roles() {
         return known().catalog().access().allRoles();
     }
 
-    /// Empty until clients are accepted.
+    /// Returns the node, or empty until it accepts clients.
     Optional<BrokerNode> served() {
         return node.get();
     }

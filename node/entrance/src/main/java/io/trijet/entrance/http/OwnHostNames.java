@@ -28,7 +28,8 @@ final class OwnHostNames {
         return withDomains(names, read(RESOLVER));
     }
 
-    /// `resolver` as in resolv.conf(5).
+    /// Returns the names, both as given and qualified with each search domain. `resolver` is text in the format of
+    /// resolv.conf(5).
     static Set<String> withDomains(Set<String> names, String resolver) {
         var all = new HashSet<>(names);
         for (var line : resolver.lines().map(String::strip).toList()) {
@@ -44,7 +45,7 @@ final class OwnHostNames {
         try {
             return Files.readString(file);
         } catch (IOException _) {
-            // Not on Linux: the configuration's names are left.
+            // On systems other than Linux, only the configured names are used.
             return "";
         }
     }

@@ -23,7 +23,7 @@ final class PendingQuery<T> implements QueryCaller<T> {
         result.completeExceptionally(Problem.failedQuery());
     }
 
-    /// Empty if there is no result in time. Throws a `Problem` if the query failed.
+    /// Waits for the result, and returns empty on a timeout. Throws a `Problem` if the query failed.
     Optional<T> await(Duration timeout) {
         try {
             return Optional.of(result.get(timeout.toMillis(), TimeUnit.MILLISECONDS));

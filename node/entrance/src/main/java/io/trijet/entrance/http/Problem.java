@@ -40,7 +40,7 @@ final class Problem extends RuntimeException {
         }
     }
 
-    /// A query threw on a lane, which has logged the exception.
+    /// Returns the error for a query that threw an exception on a lane. The lane has already logged the exception.
     static Problem failedQuery() {
         return new Problem(500, "Internal error", "the node failed to run the query", "see the node's log");
     }
@@ -61,7 +61,7 @@ final class Problem extends RuntimeException {
         return new Problem(503, "Not ready", "the node is still recovering its log", "try again in a moment");
     }
 
-    /// `file` has the token.
+    /// Returns the 401 error for a caller that must authenticate. `file` contains the node's token.
     static Problem wantsToken(Path file) {
         return new Problem(
                 401,
@@ -73,7 +73,7 @@ final class Problem extends RuntimeException {
                 file.toString());
     }
 
-    /// The caller gave a user and its secret.
+    /// Returns the 403 error for a caller whose credentials do not grant access.
     static Problem denied(String why) {
         return new Problem(403, "Denied", why, "use trijet user and trijet acl to show and change permissions");
     }

@@ -16,7 +16,7 @@ public record ProcessFacts(
         addresses = new LinkedHashMap<>(addresses);
     }
 
-    /// The build's version, from the jar.
+    /// Returns the build's version from the jar's manifest, or `dev` if there is none.
     public static String buildVersion() {
         var version = ProcessFacts.class.getPackage().getImplementationVersion();
         return version == null ? UNPACKAGED : version;

@@ -16,7 +16,7 @@ import java.util.function.BinaryOperator;
 /// Clients rebalance among themselves without notifying a broker. The owner is therefore the connected client that
 /// holds the queue's lock, or else the one that last pulled from it, at any replica.
 final class QueueOwners {
-    /// `standsMillis` is as the leader has counted it.
+    /// The owner and state of one queue. `standsMillis` is the time without progress, as measured by the leader.
     record Ownership(Optional<String> client, boolean isLocked, long standsMillis, boolean isHeld) {}
 
     private final Map<MessageQueue, GroupActivity.Queue> atLeader = new HashMap<>();

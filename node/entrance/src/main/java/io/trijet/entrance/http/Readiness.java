@@ -20,14 +20,14 @@ import java.util.stream.Collectors;
 /// every shard, and must have been in sync in each shard at some point since it started. A short election does not
 /// affect readiness: requests wait for the next leader.
 final class Readiness {
-    /// Longest time of an election between running nodes.
+    /// The longest time that an election among running nodes is expected to take.
     static final Duration ELECTION = Duration.ofSeconds(2);
 
     private Readiness() {}
 
-    /// Reasons why the node is not ready, each with what to do; empty if it is. `leaderless` are the shards
-    /// without a leader for longer than an election takes, `trouble` is any other reason that clients cannot
-    /// connect.
+    /// Returns the reasons why the node is not ready, each with a remedy; empty if it is ready. `leaderless` are
+    /// the shards that have had no leader for longer than an election takes, and `trouble` is any other reason why
+    /// clients cannot connect.
     static List<String> reasons(Optional<NodeView> view, Set<String> leaderless, Optional<String> trouble) {
         if (view.isEmpty()) return List.of(trouble.orElse("the log is being recovered: wait"));
         var known = view.get();
@@ -41,7 +41,7 @@ final class Readiness {
         return reasons;
     }
 
-    /// The first of the reasons that concern all shards.
+    /// Returns the first reason why the node rejects clients on all shards, or empty if it accepts clients.
     static Optional<String> rejection(Optional<NodeView> view, Optional<String> trouble) {
         boolean isOpen = view.filter(known -> known.serving()
                         && !known.drained()
@@ -83,7 +83,7 @@ final class Readiness {
                 + " them are overloaded. If a majority is permanently lost, see 'trijet recover --help'";
     }
 
-    /// The other nodes that are not known to be alive, and since when.
+    /// Lists the other nodes that are not known to be alive, each with the time for which it has been silent.
     private static String silent(ReplicationView shard) {
         return shard.replicas().stream()
                 .filter(replica -> !replica.node().equals(shard.self()) && replica.state() != MemberHealth.State.ALIVE)

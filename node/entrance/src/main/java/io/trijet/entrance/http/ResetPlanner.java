@@ -23,19 +23,20 @@ import java.util.stream.Collectors;
 /// Computes the offsets to which a reset would move a consumer group, and what the group would skip or receive again.
 /// Read-only.
 record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
-    /// Where the group is to go on.
+    /// The point from which the group is to resume consuming.
     sealed interface Target {
         record Start() implements Target {}
 
         record End() implements Target {}
 
-        /// At the first message that was stored then or later.
+        /// The first message that was stored at or after the given time.
         record Time(long epochMillis) implements Target {}
 
         record Offset(long queueOffset) implements Target {}
     }
 
-    /// Without a topic: all that the group consumes, but not its retries.
+    /// Selects the queues to reset. Without a topic, it selects all topics that the group consumes, except retry
+    /// topics.
     record Queues(Optional<String> topic, Optional<String> brokerName, OptionalInt queueId) {
         boolean has(MessageQueue queue) {
             return topic.map(queue.topic()::equals).orElse(!Names.isRetryTopic(queue.topic()))
@@ -53,7 +54,7 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
         long retriedCount = 0;
         for (var shard : accounts.view().shards()) {
             if (!wanted.brokerName.orElse(shard.name()).equals(shard.name())) continue;
-            // The leader's: a follower may not have the group's last commits.
+            // Query the leader, because a follower may not have the group's latest offset commits.
             var leader = shard.replication().leader().orElseThrow(() -> unanswered(shard.name()));
             var stats = cluster.askMember(leader, shard.name(), request)
                     .await()
@@ -79,7 +80,9 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
         return new OffsetReset(group, resets, remaining(account.await(), resets, retriedCount));
     }
 
-    /// `retriedCount` popped messages are being retried in the queues themselves, which ends with the reset.
+    /// Returns the numbers of retrying, delayed and undecided messages that the group is still owed after the
+    /// reset. `retriedCount` is the number of popped messages being retried in their own queues; the reset ends
+    /// those retries.
     private static Optional<OffsetReset.Remaining> remaining(
             Optional<GroupAccount> account, List<QueueReset> resets, long retriedCount) {
         if (account.isEmpty()) return Optional.empty();
@@ -113,7 +116,8 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
         return () -> of(queue, now, first.getAsLong(), wanted.getAsLong(), progressAt);
     }
 
-    /// `first` is the oldest offset that is kept. What retention has deleted is neither skipped nor repeated.
+    /// Computes the reset of one queue. `first` is the oldest retained offset; messages that retention has deleted
+    /// count as neither skipped nor repeated.
     static QueueReset of(
             MessageQueue queue,
             ConsumeStats.Progress now,
@@ -124,7 +128,8 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
         long next = Math.max(first, now.consumerOffset() + now.inFlight());
         long oldest = Math.max(first, now.oldestOffset());
         long unacknowledged = Math.min(now.inFlight(), Math.max(0, next - oldest));
-        // Only a target among the unacknowledged messages takes a query. If it fails, the most are assumed.
+        // A query is needed only if the target lies among the unacknowledged messages. If it fails, assume the
+        // upper bound.
         long most = Math.clamp(to - oldest, 0, unacknowledged);
         long abandoned = most == 0 || to >= next
                 ? most

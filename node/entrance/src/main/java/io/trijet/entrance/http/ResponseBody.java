@@ -30,7 +30,8 @@ final class ResponseBody extends OutputStream {
         this.response = response;
     }
 
-    /// If `source` throws, the body is not ended, so the caller cannot take a part for the whole.
+    /// Sends the body that `source` writes. If `source` throws, the body is left unterminated, so the client cannot
+    /// mistake a partial body for a complete one.
     static void send(ServerResponse response, String type, Source source) {
         var body = new ResponseBody(response.header(HeaderNames.CONTENT_TYPE, type));
         try {

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /// A file in the data directory with the access token of the control API. Only the node's user can read it, and any
 /// caller that presents the token is trusted. Created once.
 record TokenFile(Path path, AccessToken token) {
-    /// `ApiAccess` of our programs reads the file of this name.
+    /// The file's name, under which `ApiAccess` in the command-line tools also reads it.
     static final String NAME = "http-token";
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenFile.class);
@@ -28,8 +28,8 @@ record TokenFile(Path path, AccessToken token) {
         return data.toAbsolutePath().resolve(NAME);
     }
 
-    /// If it can neither be read nor written there is no valid token, and the node serves its clients all the
-    /// same.
+    /// Reads the token in a data directory, or creates one. If that fails, no caller can present a valid token, but
+    /// the node still serves its clients.
     static TokenFile in(Path data) {
         var path = of(data);
         var drawn = new byte[BYTES];
@@ -48,7 +48,7 @@ record TokenFile(Path path, AccessToken token) {
         return new TokenFile(path, new AccessToken(text));
     }
 
-    /// Atomic.
+    /// Writes the token file atomically, accessible only to its owner.
     private static void write(Path data, String text) throws IOException {
         var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         var fresh = of(data).resolveSibling(NAME + ".new");

@@ -21,10 +21,11 @@ import java.util.stream.Gatherers;
 /// This node's replicas usually know them all. For a group that has consumed only shards without a local replica, those
 /// shards' leaders report the lag.
 record TopicGroups(NodeQueries node, ClusterQueries cluster) {
-    /// Queries share their limits with the requests that are forwarded for clients.
+    /// The maximum number of lag queries in flight. They share their limits with forwarded client requests.
     private static final int MAX_PARALLEL_QUERIES = 100;
 
-    /// `consumers` may lack the groups and the lag of `missingShards`, whose leaders did not answer every query.
+    /// The consumer groups of a topic. `consumers` may omit groups and lag on `missingShards`, whose leaders did
+    /// not respond to every query.
     record Listing(List<TopicConsumer> consumers, List<String> missingShards) {}
 
     Listing of(NodeView view, String topic) {
@@ -62,7 +63,8 @@ record TopicGroups(NodeQueries node, ClusterQueries cluster) {
         return asked;
     }
 
-    /// The clients of a broadcasting group store its offsets, so it has no lag here.
+    /// Returns whether a group is in broadcast mode. Its clients then store the offsets, so the broker knows no
+    /// lag.
     boolean broadcasts(String group) {
         var members = node.known().parts().clients().memberships().of(group);
         return members != null && members.first().model() == MessageModel.BROADCASTING;

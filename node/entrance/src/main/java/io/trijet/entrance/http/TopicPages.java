@@ -28,8 +28,8 @@ import java.util.function.BiFunction;
 final class TopicPages {
     private TopicPages() {}
 
-    /// Kinds of topics that a list also has: those of retries, dead letters and the broker itself,
-    /// and those that keep no message.
+    /// The optional kinds of topics to include in a list: `internal` for retry, dead-letter and system topics, and
+    /// `empty` for topics without retained messages.
     record Kinds(boolean internal, boolean empty) {}
 
     static TopicList list(NodeView view, ListPart part, Kinds kinds) {
@@ -55,7 +55,7 @@ final class TopicPages {
                         .toList());
     }
 
-    /// What each topic keeps, found out once however often topics are compared.
+    /// A cache of topic volumes, so that sorting computes each volume only once.
     private record Volumes(NodeView view, Map<String, TopicVolume> known) {
         Volumes(NodeView view) {
             this(view, new HashMap<>());
@@ -70,7 +70,8 @@ final class TopicPages {
         return Names.isSystemTopic(topic) || Names.groupOf(topic).isPresent();
     }
 
-    /// `rangesOf` returns the ranges of the topic's queues in a shard, if known.
+    /// Returns the details of one topic. `rangesOf` returns the offset ranges of the topic's queues in a shard, if
+    /// known.
     static TopicPage one(
             NodeView view,
             String name,
@@ -106,7 +107,8 @@ final class TopicPages {
                 groups.missingShards());
     }
 
-    /// What all replicas have counted, whichever led meanwhile. The busiest first.
+    /// Returns the topic's producers, busiest first. The counts of all replicas are summed, so leader changes do
+    /// not affect them.
     private static List<TopicProducer> producers(List<MemberSurvey.Reply<TopicProducers>> replies) {
         var sums = new HashMap<List<String>, TopicProducer>();
         for (var reply : replies)
@@ -133,7 +135,7 @@ final class TopicPages {
                 volume.bytes());
     }
 
-    /// How many messages of the topic are kept.
+    /// Returns the number of retained messages in the topic.
     static long messages(NodeView view, String topic) {
         return view.shards().stream()
                 .flatMap(shard -> ranges(shard, topic).values().stream())
@@ -141,7 +143,7 @@ final class TopicPages {
                 .sum();
     }
 
-    /// The topic's queues that ever had a message.
+    /// Returns the offset ranges of the topic's queues in a shard, omitting queues that never had a message.
     static SortedMap<QueueKey, QueueRange> ranges(ShardView shard, String topic) {
         return shard.ranges().subMap(new QueueKey(topic, 0), new QueueKey(topic, Integer.MAX_VALUE));
     }

@@ -20,7 +20,7 @@ record TopicReader(NodeQueries node, ClusterQueries cluster) {
     /// One page of messages. `next` is where the next page begins, if there is one.
     record Page(List<MessageRow> rows, Optional<Position> next) {}
 
-    /// What was stored at this time or later, the oldest first.
+    /// Returns the first page of messages stored at or after the given time, oldest first.
     Page since(String topic, long millis) {
         return after(topic, new Position(millis, -1, -1, -1));
     }
@@ -29,7 +29,7 @@ record TopicReader(NodeQueries node, ClusterQueries cluster) {
         return read(topic, last, false);
     }
 
-    /// The newest first.
+    /// Returns a page of the topic's latest messages, newest first.
     Page newest(String topic) {
         return before(topic, new Position(Long.MAX_VALUE - 1, Integer.MAX_VALUE, 0, 0));
     }
@@ -57,7 +57,8 @@ record TopicReader(NodeQueries node, ClusterQueries cluster) {
         return new Page(List.copyOf(rows), isMore ? Optional.of(rows.getLast().position()) : Optional.empty());
     }
 
-    /// Up to one row more than a page holds, to determine whether there is another page.
+    /// Reads up to one row more than a page holds from one queue; the extra row shows whether there is another
+    /// page.
     private List<MessageRow> rows(String shard, int number, QueueKey queue, Position last, boolean isBackwards) {
         var found = new ArrayList<MessageRow>();
         var start = start(number, queue.queueId(), last, isBackwards);
@@ -72,8 +73,8 @@ record TopicReader(NodeQueries node, ClusterQueries cluster) {
         return found;
     }
 
-    /// Where a queue goes on after a message that may be of another queue: of those that were stored in the same
-    /// millisecond, the queues before that of `last` are through.
+    /// Returns where to resume reading a queue after `last`, which may be in another queue. Messages stored in the
+    /// same millisecond are ordered by queue, so those in lower queues precede `last`.
     private static Start start(int shard, int queueId, Position last, boolean isBackwards) {
         int side = last.side(shard, queueId);
         if (side == 0) return new Start.Offset(isBackwards ? last.queueOffset() : last.queueOffset() + 1);

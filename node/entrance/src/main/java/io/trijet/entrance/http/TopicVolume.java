@@ -5,7 +5,8 @@ import io.trijet.shard.view.NodeView;
 import io.trijet.shard.view.NodeView.ShardView;
 import java.util.Optional;
 
-/// The number of retained messages of a topic and their approximate size; empty until known. Pure.
+/// The number of retained messages of a topic and their approximate size. `bytes` is empty until the size is known.
+/// Pure.
 record TopicVolume(long messages, Optional<Long> bytes) {
     static final TopicVolume NOTHING = new TopicVolume(0, Optional.of(0L));
 
@@ -17,7 +18,7 @@ record TopicVolume(long messages, Optional<Long> bytes) {
         return sum;
     }
 
-    /// So many messages, with the topic's average size in this broker name.
+    /// Estimates the volume of a number of messages from the topic's average message size in the shard.
     static TopicVolume of(ShardView shard, String topic, long messages) {
         if (messages == 0) return NOTHING;
         var average = Optional.ofNullable(shard.messageBytes().get().get(topic));

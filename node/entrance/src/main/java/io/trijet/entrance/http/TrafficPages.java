@@ -26,7 +26,7 @@ final class TrafficPages {
 
     private TrafficPages() {}
 
-    /// Unless asked otherwise, those with the most bytes first.
+    /// Returns one page of traffic totals, by default in descending order of bytes.
     static TrafficList list(ClusterQueries cluster, NodeView view, String by, ListPart part) {
         var kind = KINDS.get(by);
         if (kind == null)
@@ -55,7 +55,7 @@ final class TrafficPages {
                 List.copyOf(missing));
     }
 
-    /// All at once.
+    /// Queries all replicas for their traffic in parallel.
     private static List<Query> ask(ClusterQueries cluster, NodeView view) {
         var queries = new ArrayList<Query>();
         for (var shard : view.shards())

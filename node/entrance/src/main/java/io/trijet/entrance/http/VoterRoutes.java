@@ -61,7 +61,7 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
                 lackOfRoom(shards));
     }
 
-    /// Of the nodes that are still copying.
+    /// Returns the disk space warnings for nodes that are still catching up to become voters.
     private List<String> lackOfRoom(List<ClusterVoters.Shard> shards) {
         return shards.stream()
                 .flatMap(shard ->
@@ -75,7 +75,8 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
         return nodes.stream().map(NodeId::name).sorted().toList();
     }
 
-    /// A change that is already in effect does nothing, so the request may be retried.
+    /// Changes the cluster's nodes and voters. A change that is already in effect does nothing, so the request may
+    /// be retried.
     private void change(ServerRequest request, ServerResponse response) {
         var body = ControlChanges.bodyWithDryRun(access, request);
         ControlChanges.requireKnown(body, "nodes", "coming", "leaving", "left", "copies", "racks", "dryRun");
@@ -113,7 +114,7 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
         send(response, voters());
     }
 
-    /// Every node has a replica of the first shard.
+    /// Returns the nodes that are down. The first shard lists them all, because every node has a replica of it.
     private Set<NodeId> down() {
         return queries.requiredView().shards().stream()
                 .limit(1)
@@ -123,7 +124,8 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
                 .collect(Collectors.toSet());
     }
 
-    /// All others stay as they are, also those that have joined just now.
+    /// Returns the current voters except those in `left`. All other voters remain, including any that have just
+    /// joined.
     private static Set<NodeId> without(Set<NodeId> left, NodeList before) {
         var voters = before.with(NodeList.Role.VOTER);
         voters.removeAll(left);
@@ -141,7 +143,7 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
         });
     }
 
-    /// The list that the next one follows.
+    /// Returns the current node list, on which a change is based.
     NodeList listed() {
         return nodes().nodes();
     }
@@ -150,7 +152,8 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
         return new ListedNodes(config.get(), queries.known());
     }
 
-    /// Written as in `members`. Those that are there already keep their address.
+    /// Parses the joining nodes, in the format of the key `members`. Existing members are omitted, so they keep
+    /// their addresses.
     private SortedMap<NodeId, Address> coming(String text, NodeList before) {
         var coming = new TreeMap<NodeId, Address>();
         try {

@@ -15,7 +15,7 @@ final class Excerpt {
         return text.substring(0, splitsPair ? MAX_CHARS - 1 : MAX_CHARS) + "...";
     }
 
-    /// `['a', 'b']`; a shortened list ends with the number of its values.
+    /// Formats values as `['a', 'b']`. A truncated list is followed by the total number of values.
     static String of(Collection<String> values) {
         var all = values.isEmpty() ? "" : "'" + String.join("', '", values) + "'";
         return "[" + of(all) + "]" + (all.length() > MAX_CHARS ? " (" + values.size() + " in all)" : "");

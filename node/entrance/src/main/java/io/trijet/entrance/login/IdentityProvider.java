@@ -29,7 +29,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An OpenID Connect provider: its endpoints, and the tokens that it issues. Any thread; calls block.
+/// An OpenID Connect provider: its endpoints, and the tokens that it issues. Thread-safe; calls block.
 ///
 /// Its discovery document is fetched on first use and cached; its keys are fetched again when a token uses an unknown
 /// key. The Nimbus SDK builds the requests and parses the responses, and `ProviderClient` sends them.
@@ -39,7 +39,8 @@ final class IdentityProvider {
     private static final List<String> USED_FIELDS = List.of(
             "issuer", "authorization_endpoint", "token_endpoint", "jwks_uri", "token_endpoint_auth_methods_supported");
 
-    /// What follows from the discovery document. `wantsSecretInForm`: it takes no basic authentication.
+    /// The endpoints and verifier derived from the discovery document. `wantsSecretInForm` is true if the provider
+    /// does not accept the client secret as basic authentication.
     private record Discovered(URI authorization, URI token, boolean wantsSecretInForm, TokenVerifier verifier) {}
 
     private final LoginSettings settings;
@@ -54,16 +55,16 @@ final class IdentityProvider {
         client = new ProviderClient(settings.tls(), PATIENCE);
     }
 
-    /// Where people log in.
+    /// Returns the authorization endpoint, where people log in.
     URI authorization() throws LoginException {
         return discovered().authorization;
     }
 
-    /// The token that says who logged in, for the code that the browser brought. It is not verified yet.
+    /// Exchanges an authorization code for an ID token. The token is not verified yet.
     JWT idToken(AuthorizationCodeGrant grant) throws LoginException {
         try {
             var body = client.send(tokenRequest(discovered(), grant).toHTTPRequest());
-            // `OIDCTokenResponse` would require an access token, which a log-in does not use.
+            // `OIDCTokenResponse` would require an access token, which a login does not use.
             return JWTParser.parse(JSONObjectUtils.getString(JSONObjectUtils.parse(body), "id_token"));
         } catch (IOException e) {
             throw new LoginException("the provider rejected the authorization code: " + e.getMessage(), e);
@@ -72,8 +73,8 @@ final class IdentityProvider {
         }
     }
 
-    /// The client authenticates in one way only (RFC 6749 2.3): Okta rejects `client_id` in the form beside basic
-    /// authentication.
+    /// Builds the token request with only one method of client authentication (RFC 6749 2.3): Okta rejects
+    /// `client_id` in the form together with basic authentication.
     private TokenRequest tokenRequest(Discovered provider, AuthorizationCodeGrant grant) {
         var id = new ClientID(settings.clientId());
         if (settings.clientSecret().isEmpty()) return new TokenRequest.Builder(provider.token, id, grant).build();
@@ -83,7 +84,7 @@ final class IdentityProvider {
         return new TokenRequest.Builder(provider.token, authentication, grant).build();
     }
 
-    /// The claims of a token that `TokenVerifier` accepts.
+    /// Verifies a token and returns its claims.
     JWTClaimsSet claims(JWT token) throws LoginException {
         return discovered().verifier.claims(token);
     }
@@ -106,7 +107,8 @@ final class IdentityProvider {
         }
     }
 
-    /// Parses only the fields that a log-in uses: the SDK rejects a whole document for a flaw in any other.
+    /// Fetches the discovery document. Parses only the fields that a login uses, because the SDK rejects the whole
+    /// document if any other field is invalid.
     private Discovered discover() throws IOException, ParseException {
         var issuer = new Issuer(settings.issuer());
         var document = JSONObjectUtils.parse(client.send(new OIDCProviderConfigurationRequest(issuer).toHTTPRequest()));

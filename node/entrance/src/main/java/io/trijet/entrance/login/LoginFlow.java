@@ -32,30 +32,32 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Redirects a browser to the provider and back (OpenID Connect's authorization code flow, with PKCE), and afterwards
-/// identifies it by a cookie. Any thread; calls may wait for the provider.
+/// identifies it by a cookie. Thread-safe; calls may wait for the provider.
 ///
 /// Nodes keep no session state: all of it is sealed in the browser's cookies.
 public final class LoginFlow {
-    /// Where the provider sends the browser back to.
+    /// The path to which the provider redirects the browser after a login.
     public static final String CALLBACK = "/login/callback";
     public static final Duration PATIENCE = Duration.ofMinutes(10);
-    /// Then the browser goes to the provider again, which may not ask anew.
+    /// The lifetime of a session. Afterwards the browser is redirected to the provider again, which need not prompt
+    /// for credentials.
     public static final Duration SESSION = Duration.ofHours(1);
 
-    /// Browsers keep cookies of 4,096 bytes, with their names.
+    /// The maximum length of a cookie's value. Browsers store up to 4,096 bytes per cookie, including its name.
     private static final int MAX_COOKIE_CHARS = 3_800;
 
-    /// A log-in that was begun. `view` is where the browser wants to be afterwards.
+    /// The state of a login in progress. `view` is the console view to return to afterwards.
     private record Begun(String state, String nonce, String verifier, String view) {}
 
-    /// A person in a cookie. `claim` is missing if it did not fit, or if a node of an earlier version wrote the cookie.
+    /// The content of a session cookie. `claim` is null if it did not fit, or if a node of an earlier version wrote
+    /// the cookie.
     private record Session(
             String name, List<String> roles, @Nullable String claim) {}
 
-    /// Where the browser goes next, and the value of the cookie that it keeps.
+    /// A redirect for the browser, with the value of the cookie to set.
     public record Step(String location, String cookie) {}
 
-    /// A log-in that succeeded: the view that `begin` was given, and the value of the session's cookie.
+    /// A successful login: the person, the view that was passed to `begin`, and the value of the session cookie.
     public record Finished(Person person, String view, String cookie) {}
 
     private final LoginSettings settings;
@@ -65,7 +67,7 @@ public final class LoginFlow {
     private final SealedText begun;
     private final SealedText session;
 
-    /// Of a person's roles those count that the cluster has.
+    /// Creates the flow. A person's roles are ignored unless `clusterRoles` contains them.
     public LoginFlow(LoginSettings settings, InstantSource clock, Supplier<Collection<String>> clusterRoles) {
         this.settings = settings;
         this.clock = clock;
@@ -75,8 +77,9 @@ public final class LoginFlow {
         session = new SealedText("session", settings.key());
     }
 
-    /// `origin` is this server as the browser knows it: `https://mq1:8071`. With `reauthenticates` the provider asks
-    /// for credentials even if the browser has a session there.
+    /// Starts a login and returns the redirect to the provider. `origin` is this server's origin as the browser
+    /// sees it, such as `https://mq1:8071`. If `reauthenticates` is true, the provider prompts for credentials even
+    /// if the browser has a session there.
     public Step begin(String origin, String view, boolean reauthenticates) throws LoginException {
         var state = new State();
         var nonce = new Nonce();
@@ -103,7 +106,7 @@ public final class LoginFlow {
         }
     }
 
-    /// The browser is back with a code.
+    /// Completes a login with the authorization code that the provider passed to the callback.
     public Finished finish(String origin, String cookie, String state, String code) throws LoginException {
         var known = begun.open(cookie, clock.instant())
                 .map(text -> JsonMapper.shared().readValue(text, Begun.class))
@@ -120,7 +123,7 @@ public final class LoginFlow {
         return new Finished(person, known.view, cookie(person));
     }
 
-    /// The failure for a browser that is back with an error in place of a code (RFC 6749 4.1.2.1).
+    /// Returns the exception for a callback that carries an error instead of a code (RFC 6749 4.1.2.1).
     public static LoginException rejection(String error, String description) {
         return new LoginException("the provider returned an error: "
                 + Excerpt.of(description.isBlank() ? error : error + ": " + description));
@@ -151,7 +154,7 @@ public final class LoginFlow {
         throw new LoginException(Excerpt.of(person.name()) + " has too many roles");
     }
 
-    /// Who keeps this cookie; empty if nobody is logged in.
+    /// Returns the person identified by a session cookie, or empty if the cookie is invalid or has expired.
     public Optional<Person> ofCookie(String cookie) {
         var unknown = "the claim '" + settings.rolesClaim() + "' was read at login";
         return session.open(cookie, clock.instant())
@@ -159,7 +162,8 @@ public final class LoginFlow {
                 .map(kept -> new Person(kept.name, kept.roles, Objects.requireNonNullElse(kept.claim, unknown)));
     }
 
-    /// Whom a bearer token of the provider names. Empty if it is not a JSON Web Token, as a node's own token is not.
+    /// Verifies a bearer token of the provider and returns the person that it identifies. Returns empty for text
+    /// that is not a JSON Web Token, such as a node's own token.
     public Optional<Person> ofToken(String text) throws LoginException {
         JWT token;
         try {

@@ -9,7 +9,7 @@ import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs who logged in with which roles, who logged out, and why a login or a token was rejected. Any thread.
+/// Logs who logged in with which roles, who logged out, and why a login or a token was rejected. Thread-safe.
 ///
 /// A caller can repeat a request at will, so at most `MAX_LINES` such lines are written in each period, followed by the
 /// number suppressed. Successful logins are always logged.
@@ -20,7 +20,7 @@ public final class LoginLog {
     private final Logger log;
     private final InstantSource clock;
     private final Meter meter;
-    /// Guarded by `this`, like `lineCount`.
+    /// The start of the current rate-limit period. Guarded by `this`, like `lineCount`.
     private Instant periodStart = Instant.EPOCH;
 
     private long lineCount;

@@ -11,7 +11,7 @@ public record Person(String name, List<String> roles, String claim) {
         roles = List.copyOf(roles);
     }
 
-    /// A sentence that explains a denial.
+    /// Returns a sentence that lists the person's roles and their source, to explain a denial.
     public String explanation() {
         return (roles.isEmpty() ? "No role in this cluster" : "Roles " + Excerpt.of(roles)) + ": " + claim + ".";
     }

@@ -33,7 +33,7 @@ final class ProviderClient {
         client = builder.build();
     }
 
-    /// The body of the answer. Any status but 200 is an `IOException`.
+    /// Sends a request and returns the response body. Throws an `IOException` for any status other than 200.
     String send(HTTPRequest request) throws IOException {
         var asked = translated(request);
         var awaited = client.sendAsync(

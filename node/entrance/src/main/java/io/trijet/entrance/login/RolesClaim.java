@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A claim that is missing, `null` or of another type gives no groups, and the description says which of these it is.
 record RolesClaim(List<String> groups, String description) {
-    /// A claim that the token has; it may be `null`.
+    /// A claim that is present in the token. Its value may be `null`.
     private record Found(@Nullable Object value) {}
 
     static RolesClaim read(String name, Map<String, ?> claims) {
         var found = find(name, claims);
         if (found.isEmpty()) return new RolesClaim(List.of(), whyMissing(name, claims));
         var claim = "the claim '" + name + "' ";
-        // At some providers people may enter any address.
+        // Some providers let users enter any email address.
         if (name.equals("email") && String.valueOf(claims.get("email_verified")).equals("false"))
             return new RolesClaim(List.of(), claim + "held an address that the provider has not verified");
         var value = found.get().value;
@@ -33,8 +33,9 @@ record RolesClaim(List<String> groups, String description) {
         return new RolesClaim(groups, claim + "held " + Excerpt.of(groups));
     }
 
-    /// A dot leads into an object, as in `realm_access.roles`, or else is part of a name, as in
-    /// `https://example.com/roles`. The depth of the recursion is bounded by the dots in the configured name.
+    /// Looks up a claim by name. A dot either selects a member of a nested object, as in `realm_access.roles`, or
+    /// is part of a name, as in `https://example.com/roles`. The recursion depth is bounded by the number of dots
+    /// in the configured name.
     private static Optional<Found> find(String name, Map<?, ?> object) {
         for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
             if (!(object.get(name.substring(0, dot)) instanceof Map<?, ?> inner)) continue;
@@ -44,7 +45,8 @@ record RolesClaim(List<String> groups, String description) {
         return object.containsKey(name) ? Optional.of(new Found(object.get(name))) : Optional.empty();
     }
 
-    /// `_claim_names` lists claims that are to be fetched elsewhere (OpenID Connect Core 5.6.2).
+    /// Explains why a claim is missing. `_claim_names` lists the claims that must be fetched from another source
+    /// (OpenID Connect Core 5.6.2).
     private static String whyMissing(String name, Map<String, ?> claims) {
         if (claims.get("_claim_names") instanceof Map<?, ?> elsewhere && elsewhere.containsKey(name))
             return "the provider left the claim '" + name + "' out of the token, as Entra ID does above 200 groups;"

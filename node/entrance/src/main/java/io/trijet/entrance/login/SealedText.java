@@ -24,7 +24,7 @@ record SealedText(String purpose, SecretKey key) {
         return sealed + "." + ENCODER.encodeToString(hash(sealed));
     }
 
-    /// Empty if it was not sealed with this key for this purpose, or no longer holds.
+    /// Returns the original text, or empty if it was not sealed with this key for this purpose, or has expired.
     Optional<String> open(String sealed, Instant now) {
         var parts = sealed.split("\\.", -1);
         if (parts.length != PARTS) return Optional.empty();

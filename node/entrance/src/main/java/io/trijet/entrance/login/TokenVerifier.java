@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/// Verifies that a token is signed by the provider, is meant for this cluster, and has not expired. Any thread; a call
+/// Verifies that a token is signed by the provider, is meant for this cluster, and has not expired. Thread-safe; a call
 /// may wait for the provider's keys.
 ///
 /// The library makes the decision. This class adds the claim values to its error messages, but only for tokens with a
 /// valid signature.
 final class TokenVerifier {
-    /// Only such with a public key: the provider alone can sign.
+    /// The accepted signature algorithms. All are asymmetric, so that only the provider can sign.
     private static final Set<JWSAlgorithm> ALGORITHMS = Set.of(
             JWSAlgorithm.RS256,
             JWSAlgorithm.RS384,
@@ -69,7 +69,7 @@ final class TokenVerifier {
     }
 
     private void check(JWTClaimsSet claims) throws BadJWTException {
-        // For the library a claim that is null is present.
+        // The library treats a claim whose value is null as present.
         for (var name : REQUIRED)
             if (claims.getClaim(name) == null) throw new BadJWTException("the token has no claim '" + name + "'");
         try {
