@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.fuzz;
 
+import io.trijet.fuzz.input.EditInputs;
 import io.trijet.broker.BrokerAttack;
 import io.trijet.broker.filter.SqlFilterAttack;
 import io.trijet.broker.group.RegistrationMessageAttack;
@@ -46,6 +47,8 @@ public enum Target {
     JSON_HEADER(HeaderAttack::json, "a frame's header in JSON", 400, 1 << 20),
     BINARY_HEADER(HeaderAttack::binary, "a frame's header in RocketMQ's binary form", 400, 1 << 20),
     REQUEST(RequestAttack::new, "fields and body of every known request", 800, 1 << 20),
+EDIT(EditInputs::edit, "an administrative edit", 800, 1 << 20),
+PREVIEW(EditInputs::preview, "the preview of edits", 800, 1 << 20),
     JSON(JsonAttack::new, "RocketMQ's JSON", 800, 1 << 20),
     MESSAGE(MessageAttack::new, "a stored message", 400, 1 << 20),
     BATCH(BatchAttack::new, "a batch of messages", 400, 1 << 20),
