@@ -1,50 +1,57 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.trijet.cluster.config.AccessMode;
 import io.trijet.cluster.config.AccessSettings;
-import io.trijet.protocol.edit.BrokerSelection;
-import io.trijet.protocol.edit.ConfigPatch;
-import io.trijet.protocol.access.Credentials;
-import java.time.Duration;
-import io.trijet.protocol.edit.Edit;
-import io.trijet.protocol.edit.EditRejection;
+import io.trijet.cluster.config.UserSecrets;
 import io.trijet.protocol.EditRequest;
 import io.trijet.protocol.EditResponses;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Limits;
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.edit.EditResult;
 import io.trijet.protocol.edit.ExpectedState;
+import io.trijet.protocol.edit.Preview;
+import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.protocol.Fields;
-import java.util.stream.IntStream;
-import io.trijet.protocol.Limits;
+import io.trijet.replication.ReplicationMode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.trijet.protocol.Permission;
-import io.trijet.protocol.edit.Preview;
-import io.trijet.replication.ReplicationMode;
-import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.Response;
-import io.trijet.protocol.name.SettingScope;
-import io.trijet.protocol.body.SettingsChange;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import io.trijet.protocol.body.TopicConfig;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import io.trijet.cluster.config.UserSecrets;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /// Previews and edits on three nodes with three broker names.
 final class EditsTest {
     private static final List<String> BROKERS = List.of("broker-a", "broker-b", "broker-c");
-    private static final Edit QUOTA = new Edit.AlterSettings(new SettingScope(SettingScope.Kind.USER, "ann"), new SettingsChange(new TreeMap<>(Map.of("quota-in", "1/s")), List.of()));
+    private static final Edit QUOTA = new Edit.AlterSettings(
+            new SettingScope(SettingScope.Kind.USER, "ann"),
+            new SettingsChange(new TreeMap<>(Map.of("quota-in", "1/s")), List.of()));
     private static final Edit DELETE = new Edit.DeleteTopic("T", BrokerSelection.ALL);
 
     private TestCluster cluster = new TestCluster(ReplicationMode.RAFT, 3, BROKERS, UnaryOperator.identity());
 
     private static Edit topic(String name, int queues) {
-        return new Edit.PutTopic(TopicConfig.of(name, 1, Permission.READ_WRITE), ConfigPatch.NONE.with(ConfigPatch.QUEUES, queues), Edit.Mode.CREATE_OR_ALTER, BrokerSelection.PRESENT);
+        return new Edit.PutTopic(
+                TopicConfig.of(name, 1, Permission.READ_WRITE),
+                ConfigPatch.NONE.with(ConfigPatch.QUEUES, queues),
+                Edit.Mode.CREATE_OR_ALTER,
+                BrokerSelection.PRESENT);
     }
 
     private static EditRequest apply(Edit... edits) {
@@ -61,7 +68,9 @@ final class EditsTest {
     }
 
     private List<Integer> queues() {
-        return cluster.node(0).broker().catalog().topicOnEach(BROKERS, "T").values().stream().map(TopicConfig::writeQueues).toList();
+        return cluster.node(0).broker().catalog().topicOnEach(BROKERS, "T").values().stream()
+                .map(TopicConfig::writeQueues)
+                .toList();
     }
 
     @Test
@@ -71,7 +80,8 @@ final class EditsTest {
         var preview = (Preview) ask(new EditRequest.PreviewEdits(edits));
         assertThat(queues()).isEmpty();
         assertThat(ask(apply(topic("T", 3)))).isInstanceOf(EditResult.Applied.class);
-        assertThat(ask(new EditRequest.ApplyEdits(edits, preview.expected()))).isInstanceOf(EditRejection.Conflict.class);
+        assertThat(ask(new EditRequest.ApplyEdits(edits, preview.expected())))
+                .isInstanceOf(EditRejection.Conflict.class);
         assertThat(queues()).containsExactly(3, 3, 3);
         assertThat(cluster.node(0).broker().catalog().settings().of("user:ann")).isEmpty();
     }
@@ -83,7 +93,10 @@ final class EditsTest {
         var client = new TestClient(cluster, cluster.node(0), 2);
         assertThat(ask(client, apply(topic("T", 2)))).isInstanceOf(EditResult.Applied.class);
         assertThat(queues()).containsExactly(2, 2, 2);
-        assertThat(ask(client, apply(DELETE))).isInstanceOfSatisfying(EditResult.Unknown.class, unknown -> assertThat(unknown.remark()).contains("remain on broker-c:"));
+        assertThat(ask(client, apply(DELETE)))
+                .isInstanceOfSatisfying(
+                        EditResult.Unknown.class,
+                        unknown -> assertThat(unknown.remark()).contains("remain on broker-c:"));
     }
 
     @Test
@@ -93,7 +106,8 @@ final class EditsTest {
         var client = new TestClient(cluster, cluster.node(2), 2);
         assertThat(client.sendMessage("T", "old").code()).isZero();
         assertThat(storedCount(client)).isOne();
-        assertThat(ask(apply(DELETE, new Edit.DeleteGroup("G", true, BrokerSelection.ALL)))).isInstanceOf(EditResult.Applied.class);
+        assertThat(ask(apply(DELETE, new Edit.DeleteGroup("G", true, BrokerSelection.ALL))))
+                .isInstanceOf(EditResult.Applied.class);
         ask(apply(topic("T", 1)));
         assertThat(storedCount(client)).isZero();
     }
@@ -101,7 +115,8 @@ final class EditsTest {
     private long storedCount(TestClient client) {
         cluster.pass(Duration.ofSeconds(1));
         var queue = Fields.of("topic", "T", "queueId", "0");
-        return Long.parseLong(TestClient.field(client.ask(RequestCode.GET_MAX_OFFSET, queue), "offset")) - Long.parseLong(TestClient.field(client.ask(RequestCode.GET_MIN_OFFSET, queue), "offset"));
+        return Long.parseLong(TestClient.field(client.ask(RequestCode.GET_MAX_OFFSET, queue), "offset"))
+                - Long.parseLong(TestClient.field(client.ask(RequestCode.GET_MIN_OFFSET, queue), "offset"));
     }
 
     @Test
@@ -110,7 +125,8 @@ final class EditsTest {
         cluster.start();
         cluster.node(1).kill();
         var client = new TestClient(cluster, cluster.node(0));
-        for (int attempt = 0; attempt < 2; attempt++) assertThat(ask(client, apply(QUOTA))).isInstanceOf(EditResult.Unknown.class);
+        for (int attempt = 0; attempt < 2; attempt++)
+            assertThat(ask(client, apply(QUOTA))).isInstanceOf(EditResult.Unknown.class);
         assertThat(ask(client, new EditRequest.PreviewEdits(List.of(QUOTA)))).isInstanceOf(Preview.class);
     }
 
@@ -123,7 +139,8 @@ final class EditsTest {
         var line = world.connect();
         world.network.isolate(leader.machine.id());
         var asked = Stream.of(apply(topic("T", 1)), apply(topic("T", 0)), new EditRequest.PreviewEdits(List.of(DELETE)))
-                .map(request -> world.post(leader, line, request.code(), Fields.NONE, request.encode())).toList();
+                .map(request -> world.post(leader, line, request.code(), Fields.NONE, request.encode()))
+                .toList();
         world.world.runFor(20 * ConsumerWorld.SECOND);
         for (int number : asked) assertThat(line.answer(number)).isEmpty();
         assertThat(line.closedBecause()).contains("leader");
@@ -141,13 +158,15 @@ final class EditsTest {
     @Test
     void a_permissive_cluster_guards_settings_but_not_topics() {
         var admin = new Credentials("admin", "first-secret");
-        var access = new AccessSettings(AccessMode.PERMISSIVE, UserSecrets.sealedWith(new byte[32]), Optional.of(admin), false, 10);
+        var access = new AccessSettings(
+                AccessMode.PERMISSIVE, UserSecrets.sealedWith(new byte[32]), Optional.of(admin), false, 10);
         cluster = new TestCluster(ReplicationMode.RAFT, 3, BROKERS, settings -> settings.with(access));
         cluster.start();
         cluster.until(() -> cluster.node(1).broker().catalog().access().hasSuperUser());
         assertThat(ask(apply(topic("T", 1)))).isInstanceOf(EditResult.Applied.class);
         assertThat(ask(apply(topic("T", 2), QUOTA))).isInstanceOf(EditRejection.Denied.class);
-        assertThat(ask(new EditRequest.ApplyEdits(List.of(QUOTA), ExpectedState.ANY, true))).isInstanceOf(EditRejection.Unsupported.class);
+        assertThat(ask(new EditRequest.ApplyEdits(List.of(QUOTA), ExpectedState.ANY, true)))
+                .isInstanceOf(EditRejection.Unsupported.class);
         var client = new TestClient(cluster, cluster.node(1), 1);
         client.user = admin;
         assertThat(ask(client, apply(QUOTA))).isEqualTo(new EditResult.Applied(BROKERS, List.of()));
@@ -159,7 +178,10 @@ final class EditsTest {
         cluster = new TestCluster(ReplicationMode.RAFT, 3, BROKERS, settings -> settings.with(limits));
         cluster.start();
         var edits = IntStream.range(0, 40).mapToObj(i -> topic("T" + i, 1)).toArray(Edit[]::new);
-        assertThat(ask(apply(edits))).isInstanceOf(EditRejection.Invalid.class).asString().contains("split the request");
+        assertThat(ask(apply(edits)))
+                .isInstanceOf(EditRejection.Invalid.class)
+                .asString()
+                .contains("split the request");
         assertThat(cluster.node(0).broker().catalog().topicCount()).isZero();
     }
 }

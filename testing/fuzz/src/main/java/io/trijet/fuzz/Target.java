@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.fuzz;
 
-import io.trijet.fuzz.input.EditInputs;
 import io.trijet.broker.BrokerAttack;
 import io.trijet.broker.filter.SqlFilterAttack;
 import io.trijet.broker.group.RegistrationMessageAttack;
@@ -13,6 +12,7 @@ import io.trijet.dispatch.forward.ForwardedMessageAttack;
 import io.trijet.entrance.http.GuardAttack;
 import io.trijet.entrance.http.StoredPropertiesAttack;
 import io.trijet.entrance.remoting.StreamAttack;
+import io.trijet.fuzz.input.EditInputs;
 import io.trijet.fuzz.input.FuzzTarget;
 import io.trijet.lab.LabAttack;
 import io.trijet.protocol.FrameAttack;
@@ -47,8 +47,8 @@ public enum Target {
     JSON_HEADER(HeaderAttack::json, "a frame's header in JSON", 400, 1 << 20),
     BINARY_HEADER(HeaderAttack::binary, "a frame's header in RocketMQ's binary form", 400, 1 << 20),
     REQUEST(RequestAttack::new, "fields and body of every known request", 800, 1 << 20),
-EDIT(EditInputs::edit, "an administrative edit", 800, 1 << 20),
-PREVIEW(EditInputs::preview, "the preview of edits", 800, 1 << 20),
+    EDIT(EditInputs::edit, "an administrative edit", 800, 1 << 20),
+    PREVIEW(EditInputs::preview, "the preview of edits", 800, 1 << 20),
     JSON(JsonAttack::new, "RocketMQ's JSON", 800, 1 << 20),
     MESSAGE(MessageAttack::new, "a stored message", 400, 1 << 20),
     BATCH(BatchAttack::new, "a batch of messages", 400, 1 << 20),

@@ -15,8 +15,8 @@ import java.util.SortedMap;
 
 /// Merges edits into the configs of topics, or of consumer groups, so that several edits of one name yield one config.
 final class ConfigMerge<C extends NamedConfig<C>> {
-/// Limits the attributes that one edit names, which are copied for each broker name before they are validated.
-static final int MAX_ATTRIBUTES = 128;
+    /// Limits the attributes that one edit names, which are copied for each broker name before they are validated.
+    static final int MAX_ATTRIBUTES = 128;
 
     /// The rules that differ between topics and consumer groups.
     interface Rules<C> {
@@ -57,12 +57,15 @@ static final int MAX_ATTRIBUTES = 128;
         return context.isValidated() ? fault(before, after, edit.mode()) : Optional.empty();
     }
 
-private Optional<String> formFault(Edit.Put<C> edit) {
-var change = edit.patch().attributes();
-int count = edit.initial().attributes().size() + change.set().size() + change.removed().size();
-if (count > MAX_ATTRIBUTES) return Optional.of("an edit names " + count + " attributes; the maximum is " + MAX_ATTRIBUTES);
-return edit.patch().fault(edit.initial());
-}
+    private Optional<String> formFault(Edit.Put<C> edit) {
+        var change = edit.patch().attributes();
+        int count = edit.initial().attributes().size()
+                + change.set().size()
+                + change.removed().size();
+        if (count > MAX_ATTRIBUTES)
+            return Optional.of("an edit names " + count + " attributes; the maximum is " + MAX_ATTRIBUTES);
+        return edit.patch().fault(edit.initial());
+    }
 
     private Optional<EditRejection> fault(SortedMap<String, C> before, SortedMap<String, C> after, Edit.Mode mode) {
         SortedMap<String, String> inherited = before.isEmpty()

@@ -1,45 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.edit;
 
-import io.trijet.protocol.access.Acl;
-import io.trijet.protocol.body.AclInfo;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
 import io.trijet.protocol.Attributes;
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.Previews;
+import io.trijet.protocol.access.Acl;
+import io.trijet.protocol.access.RoleName;
+import io.trijet.protocol.body.AclInfo;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.body.UserInfo;
 import io.trijet.protocol.edit.BrokerSelection;
-import io.trijet.shard.state.BrokerState;
 import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.edit.ExpectedState;
-import io.trijet.replication.FeatureLevel;
-import io.trijet.replication.FlushMode;
-import io.trijet.protocol.body.GroupConfig;
-import java.io.IOException;
+import io.trijet.protocol.edit.Preview;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
-import io.trijet.cluster.config.Limit;
-import java.util.List;
-import io.trijet.cluster.config.NodeConfig;
-import io.trijet.environment.NodeId;
-import java.util.Objects;
-import java.util.Optional;
-import io.trijet.shard.state.PerBroker;
-import io.trijet.protocol.Permission;
-import io.trijet.protocol.edit.Preview;
-import io.trijet.protocol.Previews;
-import java.util.Random;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.protocol.access.RoleName;
-import io.trijet.world.SimulatedDisk;
-import java.util.SortedMap;
+import io.trijet.shard.state.BrokerState;
+import io.trijet.shard.state.PerBroker;
 import io.trijet.shard.state.StateChange;
 import io.trijet.storage.StorageConfig;
-import org.junit.jupiter.api.Test;
-import io.trijet.protocol.body.TopicConfig;
-import io.trijet.protocol.body.UserInfo;
+import io.trijet.world.SimulatedDisk;
 import io.trijet.world.World;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import org.junit.jupiter.api.Test;
 
 /// Plans edits against a catalog with three broker names, and applies the records.
 final class EditPlannerTest {
@@ -57,9 +58,17 @@ final class EditPlannerTest {
     }
 
     private static NodeConfig config(List<String> brokers) {
-        var member = new NodeConfig.Member(new NodeId("n0"), new Address("10.0.0.1", 10911), new Address("10.0.0.1", 9876));
+        var member =
+                new NodeConfig.Member(new NodeId("n0"), new Address("10.0.0.1", 10911), new Address("10.0.0.1", 9876));
         var settings = NodeConfig.Settings.defaults(StorageConfig.withSegments(1 << 20), FlushMode.SYNC);
-        return new NodeConfig("trijet", "c1", member.node(), List.of(member), brokers, ReplicationMode.ASYNC, settings.with(settings.limits().with(Limit.MAX_TOPICS, 3)));
+        return new NodeConfig(
+                "trijet",
+                "c1",
+                member.node(),
+                List.of(member),
+                brokers,
+                ReplicationMode.ASYNC,
+                settings.with(settings.limits().with(Limit.MAX_TOPICS, 3)));
     }
 
     private static Edit topic(String name, ConfigPatch patch) {
@@ -79,11 +88,13 @@ final class EditPlannerTest {
     }
 
     private EditPlan plan(ExpectedState expected, Edit... edits) {
-        return EditPlanner.plan(new EditContext(config, state, level, EditContext.Purpose.APPLY), List.of(edits), expected);
+        return EditPlanner.plan(
+                new EditContext(config, state, level, EditContext.Purpose.APPLY), List.of(edits), expected);
     }
 
     private Preview preview(Edit... edits) {
-        var plan = EditPlanner.plan(new EditContext(config, state, level, EditContext.Purpose.PREVIEW), List.of(edits), ExpectedState.ANY);
+        var plan = EditPlanner.plan(
+                new EditContext(config, state, level, EditContext.Purpose.PREVIEW), List.of(edits), ExpectedState.ANY);
         return Previews.of(BROKERS, ((EditPlan.Accepted) plan).differences());
     }
 
@@ -100,7 +111,10 @@ final class EditPlannerTest {
     }
 
     private void assertRejected(Class<? extends EditRejection> type, ExpectedState expected, Edit... edits) {
-        assertThat(plan(expected, edits)).isInstanceOfSatisfying(EditPlan.Rejected.class, plan -> assertThat(plan.rejection()).isInstanceOf(type));
+        assertThat(plan(expected, edits))
+                .isInstanceOfSatisfying(
+                        EditPlan.Rejected.class,
+                        plan -> assertThat(plan.rejection()).isInstanceOf(type));
     }
 
     private void assertInvalid(Edit... edits) {
@@ -113,7 +127,8 @@ final class EditPlannerTest {
 
     @Test
     void creating_a_group_again_keeps_its_settings() {
-        assertThat(apply(group(NONE.with("consumeMessageOrderly", true).with("retryMaxTimes", 100)))).hasExactlyElementsOfTypes(StateChange.TopicsPut.class, StateChange.GroupsPut.class);
+        assertThat(apply(group(NONE.with("consumeMessageOrderly", true).with("retryMaxTimes", 100))))
+                .hasExactlyElementsOfTypes(StateChange.TopicsPut.class, StateChange.GroupsPut.class);
         assertThat(apply(group(NONE))).isEmpty();
     }
 
@@ -150,15 +165,23 @@ final class EditPlannerTest {
         assertInvalid(valid, topic("U", NONE, Edit.Mode.CREATE_OR_ALTER, BrokerSelection.of("d")));
         assertInvalid(valid, new Edit.DeleteTopic("U", new BrokerSelection.Named(List.of())));
         assertInvalid(valid, new Edit.DeleteTopic("T", BrokerSelection.ALL));
-        assertRejected(EditRejection.NotFound.class, ExpectedState.ANY, valid, topic("U", NONE, Edit.Mode.ALTER, BrokerSelection.ALL));
-        assertRejected(EditRejection.NotFound.class, ExpectedState.ANY, new Edit.PutGroup(GroupConfig.named("G"), NONE, Edit.Mode.ALTER, BrokerSelection.ALL));
+        assertRejected(
+                EditRejection.NotFound.class,
+                ExpectedState.ANY,
+                valid,
+                topic("U", NONE, Edit.Mode.ALTER, BrokerSelection.ALL));
+        assertRejected(
+                EditRejection.NotFound.class,
+                ExpectedState.ANY,
+                new Edit.PutGroup(GroupConfig.named("G"), NONE, Edit.Mode.ALTER, BrokerSelection.ALL));
     }
 
     @Test
     void limits_count_the_whole_list() {
         assertInvalid(topic("T", NONE), topic("U", NONE), topic("V", NONE), topic("W", NONE));
         assertInvalid(topic("T", NONE), topic("U", NONE), topic("V", NONE), group(NONE));
-        assertThat(apply(topic("T", NONE), topic("U", NONE), topic("V", NONE), topic("V", NONE))).hasSize(1);
+        assertThat(apply(topic("T", NONE), topic("U", NONE), topic("V", NONE), topic("V", NONE)))
+                .hasSize(1);
     }
 
     @Test
@@ -175,19 +198,28 @@ final class EditPlannerTest {
 
     @Test
     void a_preview_warns_of_changes_that_harm_messages() {
-        apply(topic("T", NONE.with("order", true).withAttribute(SIZE, "2MiB").withAttribute(Attributes.RESERVE_TIME, "5")));
-        assertThat(risks(topic("T", NONE.withoutAttribute(SIZE).withAttribute(Attributes.RESERVE_TIME, "6")))).isEmpty();
-        for (var patch : List.of(NONE.withAttribute(SIZE, "1MiB"), NONE.withAttribute(Attributes.RESERVE_TIME, "4"), NONE.withoutAttribute(Attributes.RESERVE_TIME)))
+        apply(topic(
+                "T", NONE.with("order", true).withAttribute(SIZE, "2MiB").withAttribute(Attributes.RESERVE_TIME, "5")));
+        assertThat(risks(topic("T", NONE.withoutAttribute(SIZE).withAttribute(Attributes.RESERVE_TIME, "6"))))
+                .isEmpty();
+        for (var patch : List.of(
+                NONE.withAttribute(SIZE, "1MiB"),
+                NONE.withAttribute(Attributes.RESERVE_TIME, "4"),
+                NONE.withoutAttribute(Attributes.RESERVE_TIME)))
             assertThat(risks(topic("T", patch))).containsExactly(Preview.Risk.SHORTENS_RETENTION);
         assertThat(risks(topic("T", NONE.with("readQueueNums", 2)))).containsExactly(Preview.Risk.HIDES_QUEUES);
         assertThat(risks(topic("T", NONE.with(ConfigPatch.QUEUES, 2)))).containsExactly(Preview.Risk.MOVES_KEYS);
-        assertThat(risks(new Edit.DeleteTopic("T", BrokerSelection.ALL))).containsExactly(Preview.Risk.DELETES_MESSAGES);
+        assertThat(risks(new Edit.DeleteTopic("T", BrokerSelection.ALL)))
+                .containsExactly(Preview.Risk.DELETES_MESSAGES);
     }
 
     @Test
     void a_preview_is_the_same_for_a_right_and_a_wrong_secret() {
         apply(new Edit.CreateUser(ann("right")));
-        assertThat(preview(new Edit.AlterUser(ann("right")))).isEqualTo(preview(new Edit.AlterUser(ann("wrong")))).asString().doesNotContain("right");
+        assertThat(preview(new Edit.AlterUser(ann("right"))))
+                .isEqualTo(preview(new Edit.AlterUser(ann("wrong"))))
+                .asString()
+                .doesNotContain("right");
         assertThat(preview(new Edit.CreateUser(ann("right")))).isEqualTo(preview(new Edit.CreateUser(ann("wrong"))));
         assertRejected(EditRejection.AlreadyExists.class, ExpectedState.ANY, new Edit.CreateUser(ann("wrong")));
     }
@@ -195,7 +227,11 @@ final class EditPlannerTest {
     @Test
     void later_edits_see_the_users_and_roles_of_earlier_ones() {
         var entry = AclInfo.entry("Topic:T", List.of("Pub"), List.of("10.0.0.0/8"), "Allow");
-        Edit[] edits = {new Edit.CreateUser(ann("s")), new Edit.PutAcl(new Acl(RoleName.asUser("dev"), List.of(entry), List.of())), new Edit.SetRoles("ann", List.of("dev"))};
+        Edit[] edits = {
+            new Edit.CreateUser(ann("s")),
+            new Edit.PutAcl(new Acl(RoleName.asUser("dev"), List.of(entry), List.of())),
+            new Edit.SetRoles("ann", List.of("dev"))
+        };
         var expected = preview(edits).expected();
         assertThat(apply(expected, edits)).hasSize(3);
         assertThat(apply(expected, edits)).isEmpty();
@@ -207,26 +243,39 @@ final class EditPlannerTest {
     void random_edits_change_only_what_they_name_match_their_previews_and_can_be_repeated() {
         var random = new Random(1);
         var keys = List.of("readQueueNums", "writeQueueNums", "perm", "topicSysFlag", SIZE);
-        var selections = List.of(BrokerSelection.ALL, BrokerSelection.PRESENT, BrokerSelection.of("a"), BrokerSelection.of("c"), new BrokerSelection.Named(List.of("a", "b")));
+        var selections = List.of(
+                BrokerSelection.ALL,
+                BrokerSelection.PRESENT,
+                BrokerSelection.of("a"),
+                BrokerSelection.of("c"),
+                new BrokerSelection.Named(List.of("a", "b")));
         for (int step = 0; step < 2000; step++) {
             var before = stored();
             var key = keys.get(random.nextInt(keys.size()));
-            var patch = key.equals(SIZE) ? NONE.withAttribute(SIZE, random.nextInt(1, 4) + "MiB") : NONE.with(key, random.nextInt(1, 8));
-            var mode = Edit.Mode.values()[random.nextInt(before.isEmpty() ? 2 : 3)];
+            var patch = key.equals(SIZE)
+                    ? NONE.withAttribute(SIZE, random.nextInt(1, 4) + "MiB")
+                    : NONE.with(key, random.nextInt(1, 8));
+            var mode = List.of(Edit.Mode.CREATE_OR_ALTER, Edit.Mode.CREATE_IF_MISSING, Edit.Mode.ALTER)
+                    .get(random.nextInt(before.isEmpty() ? 2 : 3));
             var brokers = selections.get(random.nextInt(selections.size()));
             boolean deletes = random.nextInt(5) == 0;
             var edit = deletes ? new Edit.DeleteTopic("T", brokers) : topic("T", patch, mode, brokers);
             var preview = preview(edit);
             var records = apply(preview.expected(), edit);
             var after = stored();
-            assertThat(preview.differences()).as("step %d", step).containsExactly(new Difference.OfTopic("T", before, after));
+            assertThat(preview.differences())
+                    .as("step %d", step)
+                    .containsExactly(new Difference.OfTopic("T", before, after));
             if (!deletes) assertThat(records).hasSize(before.equals(after) ? 0 : 1);
             if (!deletes && mode == Edit.Mode.ALTER) assertThat(after.keySet()).isEqualTo(before.keySet());
             before.forEach((broker, was) -> {
                 boolean isSelected = !(brokers instanceof BrokerSelection.Named(var names)) || names.contains(broker);
                 if (isSelected && deletes) assertThat(after).doesNotContainKey(broker);
-                else if (!isSelected || mode == Edit.Mode.CREATE_IF_MISSING) assertThat(after).containsEntry(broker, was);
-                else assertThat(unnamed(Objects.requireNonNull(after.get(broker)), key)).isEqualTo(unnamed(was, key));
+                else if (!isSelected || mode == Edit.Mode.CREATE_IF_MISSING)
+                    assertThat(after).containsEntry(broker, was);
+                else
+                    assertThat(unnamed(Objects.requireNonNull(after.get(broker)), key))
+                            .isEqualTo(unnamed(was, key));
             });
             apply(preview.expected(), edit);
             assertThat(stored()).isEqualTo(after);
@@ -235,6 +284,8 @@ final class EditPlannerTest {
 
     private static List<JsonObject.Member> unnamed(TopicConfig topic, String key) {
         var named = new JsonValue.Text(key.equals(SIZE) ? "attributes" : key);
-        return topic.toJson().members().stream().filter(member -> !member.key().equals(named)).toList();
+        return topic.toJson().members().stream()
+                .filter(member -> !member.key().equals(named))
+                .toList();
     }
 }

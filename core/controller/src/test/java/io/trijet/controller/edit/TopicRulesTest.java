@@ -3,9 +3,9 @@ package io.trijet.controller.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.ConfigPatch;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -39,7 +39,11 @@ class TopicRulesTest {
     }
 
     private static Optional<SortedMap<String, String>> changed(SortedMap<String, String> before, String change) {
-        return TopicRules.change(change).map(read -> Attributes.changed(before, read));
+        var topic = TopicConfig.of("T", 1, 6).withAttributes(before);
+        return TopicRules.change(change)
+                .map(read -> ConfigPatch.allOf(topic.withAttributes(read))
+                        .applyTo(topic)
+                        .attributes());
     }
 
     @Test

@@ -133,7 +133,7 @@ public final class RequestInputs {
             var body = BODIES.getOrDefault(code, otherwise).getBytes(StandardCharsets.UTF_8);
             requests.add(frame(code, fields, MemorySegment.ofArray(body)));
         }
-requests.addAll(EditInputs.requests());
+        requests.addAll(EditInputs.requests());
         return requests;
     }
 
