@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -144,6 +145,15 @@ record AccessPlan(
         roles.put(name, List.copyOf(wanted));
         details.add(new Detail(
                 UserReader.ROLES, String.join(",", before), wanted.isEmpty() ? "none" : String.join(",", wanted)));
+    }
+
+    /// Returns the users and roles that change, or whose policies do.
+    Set<String> subjects() {
+        var names = new TreeSet<String>();
+        for (var change : userChanges) names.add(change.name());
+        for (var acl : policies.puts()) names.add(acl.user());
+        for (var removal : policies.removals()) names.add(removal.user());
+        return names;
     }
 
     Stream<Change> changes() {

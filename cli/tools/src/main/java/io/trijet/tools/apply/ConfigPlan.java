@@ -2,30 +2,39 @@
 package io.trijet.tools.apply;
 
 import io.trijet.protocol.body.NamedConfig;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.tools.apply.Change.Kind;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The changes that make topics, or consumer groups, match the files: settings to put on each broker name, and names to
-/// delete. Each broker name is compared separately, because an earlier change may have been interrupted between two.
-/// Pure.
+/// The edits and deletions that make topics, or consumer groups, match the files. Each broker name is compared
+/// separately. Pure.
+///
+/// `before` and `after` hold the configs of the changed names, by name and broker name. They are used for checks,
+/// warnings and the expected state, and are never written.
 record ConfigPlan<C extends NamedConfig<C>>(
-        List<Change> changes, SortedMap<String, List<C>> puts, List<String> deletions) {
+        List<Change> changes,
+        List<Edit.Put<C>> edits,
+        List<String> deletions,
+        SortedMap<String, SortedMap<String, C>> before,
+        SortedMap<String, SortedMap<String, C>> after) {
     /// What is not wanted is deleted only if `prunes`.
     static <C extends NamedConfig<C>> ConfigPlan<C> of(
             Settings<C> settings,
             SortedMap<String, Map<String, String>> wanted,
             SortedMap<String, SortedMap<String, C>> present,
             boolean prunes) {
-        var plan = new ConfigPlan<C>(new ArrayList<>(), new TreeMap<>(), new ArrayList<>());
+        var plan = new ConfigPlan<C>(
+                new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new TreeMap<>(), new TreeMap<>());
         wanted.forEach((name, values) -> plan.compare(settings, name, values, present));
         if (!prunes) return plan;
         var unwanted = new TreeSet<String>();
@@ -33,6 +42,7 @@ record ConfigPlan<C extends NamedConfig<C>>(
         unwanted.removeAll(wanted.keySet());
         for (var name : unwanted) {
             plan.deletions.add(name);
+            plan.before.put(name, onEach(name, present));
             plan.changes.add(Change.of(Kind.DELETE, settings.what(), name, List.of()));
         }
         return plan;
@@ -43,39 +53,65 @@ record ConfigPlan<C extends NamedConfig<C>>(
             String name,
             Map<String, String> values,
             SortedMap<String, SortedMap<String, C>> present) {
-        var elsewhere = elsewhere(name, present);
-        var all = new HashMap<>(elsewhere.isEmpty() ? settings.initial().apply(name) : Map.of());
-        all.putAll(values);
-        var origin = elsewhere.orElseGet(() -> settings.usual().apply(name));
+        var known = onEach(name, present);
+        var edit = edit(settings, name, values, known.values());
+        var edited = edit.applyTo(known, List.copyOf(present.keySet()));
         Map<Change, List<String>> different = new LinkedHashMap<>();
-        boolean staysPut = present.values().stream()
-                .map(configs -> configs.get(name))
-                .filter(Objects::nonNull)
-                .anyMatch(config ->
-                        settings.staysPut().test(config) || settings.staysPut().test(settings.with(all, config)));
-        present.forEach((broker, configs) -> {
-            var before = configs.get(name);
-            if (before == null && staysPut) return;
-            var after = settings.with(all, before == null ? origin : before);
-            var change = before == null
-                    ? Change.of(Kind.MAKE, settings.what(), name, settings.unusual(after))
-                    : Change.of(Kind.CHANGE, settings.what(), name, settings.differences(before, after));
-            if (change.kind() == Kind.CHANGE && change.settings().isEmpty()) return;
-            puts.computeIfAbsent(broker, _ -> new ArrayList<>()).add(after);
-            different.computeIfAbsent(change, _ -> new ArrayList<>()).add(broker);
+        edited.forEach((broker, config) -> {
+            var old = known.get(broker);
+            var change = old == null
+                    ? Change.of(Kind.MAKE, settings.what(), name, settings.unusual(config))
+                    : Change.of(Kind.CHANGE, settings.what(), name, settings.differences(old, config));
+            if (old == null || !change.settings().isEmpty())
+                different.computeIfAbsent(change, _ -> new ArrayList<>()).add(broker);
         });
+        if (different.isEmpty()) return;
+        edits.add(edit);
+        before.put(name, known);
+        after.put(name, edited);
         different.forEach((change, brokers) -> changes.add(
                 brokers.size() == present.size()
                         ? change
                         : new Change(change.kind(), change.what(), name, change.settings(), brokers)));
     }
 
-    /// As the first broker name has it that has it: one that lacks it gets the same settings.
-    private static <C extends NamedConfig<C>> Optional<C> elsewhere(
-            String name, SortedMap<String, SortedMap<String, C>> present) {
-        return present.values().stream()
-                .map(configs -> configs.get(name))
-                .filter(Objects::nonNull)
-                .findFirst();
+    /// Returns the edit that sets the file's values and no others. Defaults apply only if the name is new.
+    private static <C extends NamedConfig<C>> Edit.Put<C> edit(
+            Settings<C> settings, String name, Map<String, String> values, Collection<C> known) {
+        var usual = settings.usual().apply(name);
+        var initial = new HashMap<>(settings.initial().apply(name));
+        initial.putAll(values);
+        var patch = settings.patch(values, known.isEmpty() ? List.of(usual) : known);
+        boolean staysPut = known.stream()
+                .anyMatch(config ->
+                        settings.staysPut().test(config) || settings.staysPut().test(patch.applyTo(config)));
+        return settings.edits()
+                .put(
+                        settings.with(initial, usual),
+                        patch,
+                        Edit.Mode.CREATE_OR_ALTER,
+                        staysPut ? BrokerSelection.PRESENT : BrokerSelection.ALL);
+    }
+
+    /// Returns the configs of a changed name after the plan, by broker name; empty if it is deleted.
+    SortedMap<String, C> after(String name) {
+        return after.getOrDefault(name, Collections.emptySortedMap());
+    }
+
+    /// Returns the configs that the edits create or change, by broker name.
+    SortedMap<String, List<C>> puts() {
+        var puts = new TreeMap<String, List<C>>();
+        before.forEach((name, known) -> after(name).forEach((broker, config) -> {
+            if (!config.equals(known.get(broker)))
+                puts.computeIfAbsent(broker, _ -> new ArrayList<>()).add(config);
+        }));
+        return puts;
+    }
+
+    /// Returns the config on each broker name that has it.
+    static <C> SortedMap<String, C> onEach(String name, SortedMap<String, SortedMap<String, C>> byBroker) {
+        var found = new TreeMap<String, C>();
+        byBroker.forEach((broker, configs) -> found.computeIfAbsent(broker, _ -> configs.get(name)));
+        return found;
     }
 }

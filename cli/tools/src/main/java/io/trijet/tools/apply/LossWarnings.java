@@ -7,6 +7,7 @@ import io.trijet.protocol.body.Accounts;
 import io.trijet.protocol.body.Drop;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicStats;
+import io.trijet.protocol.edit.Difference;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.TopicAdmin;
 import java.time.Duration;
@@ -33,14 +34,14 @@ record LossWarnings(TopicAdmin admin, long nowMillis) {
         MessageCount count(Step step, TopicStats stats) throws Failure;
     }
 
-    List<String> of(TopicChange change) {
+    List<String> of(Difference.OfTopic change) {
         var steps = new ArrayList<Step>();
         change.before()
                 .forEach((broker, before) ->
                         steps.add(new Step(broker, before, change.after().getOrDefault(broker, before))));
         var warnings = change.after().isEmpty() ? deletion(steps) : limits(steps);
         return warnings.stream()
-                .map(text -> "topic " + change.topic() + ": " + text)
+                .map(text -> "topic " + change.name() + ": " + text)
                 .toList();
     }
 

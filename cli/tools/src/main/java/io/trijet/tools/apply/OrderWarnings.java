@@ -4,6 +4,7 @@ package io.trijet.tools.apply;
 import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.body.QueueCounts;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.Difference;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.TopicAdmin;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ public record OrderWarnings(TopicAdmin admin) {
     private static final int MAX_TOPICS = 20;
 
     /// One warning for each FIFO topic whose writable queues change, and one that explains them.
-    List<String> of(List<TopicChange> changes) {
+    List<String> of(List<Difference.OfTopic> changes) {
         var warnings = new ArrayList<String>();
         for (var change : changes) {
             if (change.after().isEmpty()
@@ -29,10 +30,11 @@ public record OrderWarnings(TopicAdmin admin) {
             var before = writable(change.before());
             var after = writable(change.after());
             if (before.equals(after)) continue;
-            if (!before.isEmpty() && !after.isEmpty()) warnings.add(moved(change.topic(), before, after));
+            if (!before.isEmpty() && !after.isEmpty()) warnings.add(moved(change.name(), before, after));
             else if (change.before().size() > 1)
-                warnings.add("FIFO topic " + change.topic()
-                        + ": its keys move between queues while the permission is changed on each broker name in turn");
+                warnings.add("FIFO topic " + change.name()
+                        + ": in a cluster whose upgrade is not finished, its keys move between queues"
+                        + " while the permission is changed on each broker name in turn");
         }
         return explained(warnings);
     }

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.apply;
 
+import io.trijet.protocol.Previews;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.Preview;
 import io.trijet.protocol.name.Names;
 import io.trijet.tools.apply.Change.Kind;
 import io.trijet.tools.exit.Failure;
-import io.trijet.tools.wire.TopicAdmin;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// All changes that make a cluster match the files.
@@ -19,14 +20,7 @@ import java.util.stream.Stream;
 /// Each step is idempotent, and completed steps are not planned again: after an interruption, apply the same files
 /// again.
 public record Plan(
-        SettingsPlan settings,
-        AccessPlan access,
-        ConfigPlan<GroupConfig> groups,
-        ConfigPlan<TopicConfig> topics,
-        List<TopicChange> topicChanges) {
-    /// Of one request.
-    private static final int MAX = 100;
-
+        SettingsPlan settings, AccessPlan access, ConfigPlan<GroupConfig> groups, ConfigPlan<TopicConfig> topics) {
     /// What is not wanted is deleted only if `prunes`, in sections that a file has. `self` is the user as whom this
     /// is done: it is never deleted.
     public static Plan of(WantedState wanted, PresentState present, boolean prunes, String self) throws Failure {
@@ -39,24 +33,20 @@ public record Plan(
                 SettingsPlan.of(wanted.settings(), present.settings(), prunes),
                 AccessPlan.of(wanted, present, prunes, self, faults),
                 ConfigPlan.of(Settings.OF_GROUP, wanted.groups(), present.groups(), prunes),
-                topics,
-                topicChanges(topics, present));
+                topics);
         faults.check();
         return plan;
     }
 
-    private static List<TopicChange> topicChanges(ConfigPlan<TopicConfig> topics, PresentState present) {
-        var after = new TreeMap<String, SortedMap<String, TopicConfig>>();
-        topics.puts().forEach((broker, configs) -> {
-            for (var topic : configs)
-                after.computeIfAbsent(topic.name(), name -> TopicAdmin.onEach(name, present.topics()))
-                        .put(broker, topic);
-        });
-        for (var name : topics.deletions()) after.put(name, Collections.emptySortedMap());
-        return after.entrySet().stream()
-                .map(topic -> new TopicChange(
-                        topic.getKey(), TopicAdmin.onEach(topic.getKey(), present.topics()), topic.getValue()))
-                .toList();
+    /// Returns the preview of the changes of topics and groups. The controller cannot compute it yet, because the
+    /// changes may need limits that the same plan raises.
+    private Preview preview() {
+        var differences = new ArrayList<Difference>();
+        topics.before()
+                .forEach((name, before) -> differences.add(new Difference.OfTopic(name, before, topics.after(name))));
+        groups.before()
+                .forEach((name, before) -> differences.add(new Difference.OfGroup(name, before, groups.after(name))));
+        return Previews.of(List.of(), differences);
     }
 
     /// In the order in which they are made; what is deleted comes last.
@@ -76,8 +66,7 @@ public record Plan(
 
     /// Which messages the changes delete or reorder. Asks the cluster, and changes nothing.
     public List<String> warnings(Admins admins) throws Failure {
-        return Stream.concat(
-                        settings.warnings().stream(), TopicChange.warnings(topicChanges, admins.cluster()).stream())
+        return Stream.concat(settings.warnings().stream(), TopicWarnings.of(preview(), admins.cluster()).stream())
                 .toList();
     }
 
@@ -94,61 +83,45 @@ public record Plan(
         return change.kind() == Kind.DELETE;
     }
 
-    /// Makes the changes. Limits are set first and removed last: the rest may need higher ones. Topics come after users
-    /// and
-    /// groups: as soon as one is there, clients may use it.
+    /// Makes the changes, and stops at a topic, group or scope of settings that has changed since it was read.
     ///
-    /// What shall be kept always has a time that keeps it, also if this is interrupted: topics get times of their
-    /// own before that of the log changes, and lose them afterwards.
+    /// Limits are set first and removed last, because the other changes may need higher ones. Topics come after
+    /// users and groups, because clients may use a topic at once. A topic gets its own retention before the log's
+    /// changes, and loses it afterwards, so an interrupted run deletes no messages that the files retain.
     public void run(Admins admins) throws Failure {
-        var cluster = admins.cluster();
-        settings.run(admins.settings(), false);
+        var editor = admins.cluster().editor();
+        var expected = preview().expected();
+        var writer = new SettingsWriter(editor, settings.before());
+        writer.apply(settings.assignments(false));
         access.run(admins.users());
-        put(groups.puts(), cluster::putGroups);
-        for (var topic : newFifoTopics()) cluster.createMissingTopic(topic);
-        put(topicsWithRetention(true), cluster::putTopics);
-        settings.run(admins.settings(), true);
-        settings.delete(admins.settings(), true);
-        put(topicsWithRetention(false), cluster::putTopics);
-        for (var topic : topics.deletions()) cluster.deleteTopic(topic);
-        for (var group : groups.deletions()) cluster.deleteGroup(group, false);
-        settings.delete(admins.settings(), false);
+        editor.apply(groups.edits(), expected);
+        editor.apply(topicsWithRetention(true), expected);
+        writer.apply(settings.assignments(true));
+        writer.apply(settings.deletions(true));
+        editor.apply(topicsWithRetention(false), expected);
+        editor.apply(
+                topics.deletions().stream()
+                        .map(name -> new Edit.DeleteTopic(name, BrokerSelection.ALL))
+                        .toList(),
+                expected);
+        editor.apply(
+                groups.deletions().stream()
+                        .map(name -> new Edit.DeleteGroup(name, false, BrokerSelection.ALL))
+                        .toList(),
+                expected);
+        writer.apply(settings.deletions(false));
         access.finish(admins.users());
     }
 
-    /// Each is created on all broker names in one step: the next run would not add those that an interrupted one left
-    /// out.
-    private List<TopicConfig> newFifoTopics() {
-        return topicChanges.stream()
-                .filter(change -> change.before().isEmpty())
-                .map(change -> change.after().firstEntry().getValue())
-                .filter(TopicConfig::isFifo)
+    /// Returns the edits of the topics that have their own retention time afterwards, or of those that have none.
+    List<Edit.Put<TopicConfig>> topicsWithRetention(boolean isOwn) {
+        return topics.edits().stream()
+                .filter(edit -> hasOwnRetention(edit.name()) == isOwn)
                 .toList();
     }
 
-    /// Topics to put, by broker name, that have a time of their own afterwards, or those that have none.
-    SortedMap<String, List<TopicConfig>> topicsWithRetention(boolean isOwn) {
-        var part = new TreeMap<String, List<TopicConfig>>();
-        topics.puts().forEach((broker, all) -> {
-            var some = all.stream()
-                    .filter(topic -> isOwn != ReservedTime.of(topic).isEmpty())
-                    .toList();
-            if (!some.isEmpty()) part.put(broker, some);
-        });
-        return part;
-    }
-
-    /// Puts settings on one broker name.
-    @FunctionalInterface
-    private interface Writer<C> {
-        void put(String broker, List<C> configs) throws Failure;
-    }
-
-    private static <C> void put(SortedMap<String, List<C>> puts, Writer<C> writer) throws Failure {
-        for (Map.Entry<String, List<C>> broker : puts.entrySet()) {
-            var configs = broker.getValue();
-            for (int i = 0; i < configs.size(); i += MAX)
-                writer.put(broker.getKey(), configs.subList(i, Math.min(configs.size(), i + MAX)));
-        }
+    private boolean hasOwnRetention(String topic) {
+        return topics.after(topic).values().stream()
+                .anyMatch(config -> !ReservedTime.of(config).isEmpty());
     }
 }

@@ -3,10 +3,10 @@ package io.trijet.tools.apply;
 
 import io.trijet.protocol.Attributes;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.text.Units;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /// The human-readable form of the attribute `reserve.size`: the space that a topic's messages may use on each broker
 /// name. Pure.
@@ -22,25 +22,13 @@ public final class ReservedSize {
                 .orElse("");
     }
 
-    /// The change of the topic's attributes for `500MiB`, `10GiB` or `default`.
-    public static String change(String size) {
+    /// Adds the size `500MiB`, `10GiB` or `default` to a patch. Throws `IllegalArgumentException` if it is invalid.
+    public static ConfigPatch patch(ConfigPatch patch, String size) {
         var value = canonical(size)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "a topic's size must be a number with a unit, such as 500MiB, 10GB or 1.5TiB, or 'default'; was '"
                                 + size + "'"));
-        return "+" + Attributes.RESERVE_SIZE + "=" + attribute(value);
-    }
-
-    private static String attribute(String size) {
-        return size.isEmpty() ? Attributes.NOT_RESERVED : size;
-    }
-
-    /// The topic with this size, which is as `of` has it.
-    public static TopicConfig with(TopicConfig topic, String size) {
-        if (size.equals(of(topic))) return topic;
-        var attributes = new TreeMap<>(topic.attributes());
-        attributes.put(Attributes.RESERVE_SIZE, attribute(size));
-        return topic.withAttributes(attributes);
+        return patch.withAttribute(Attributes.RESERVE_SIZE, value.isEmpty() ? Attributes.NOT_RESERVED : value);
     }
 
     /// `1GiB` for `1024MiB`, as `of` has it; empty if `text` is no size. It needs a unit: a bare number could mean

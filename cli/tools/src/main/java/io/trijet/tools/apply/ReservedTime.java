@@ -3,10 +3,10 @@ package io.trijet.tools.apply;
 
 import io.trijet.protocol.Attributes;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.text.Units;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /// The human-readable form of a topic's retention time. RocketMQ's attribute `reserve.time` is in hours. Pure.
 public final class ReservedTime {
@@ -21,17 +21,9 @@ public final class ReservedTime {
         return hours.equals(NONE) ? "" : hours + "h";
     }
 
-    /// The change of the topic's attributes for `12h`, `30d` or `default`.
-    public static String change(String time) {
-        return "+" + Attributes.RESERVE_TIME + "=" + hours(time);
-    }
-
-    /// The topic with this time, which is as `of` has it.
-    public static TopicConfig with(TopicConfig topic, String time) {
-        if (time.equals(of(topic))) return topic;
-        var attributes = new TreeMap<>(topic.attributes());
-        attributes.put(Attributes.RESERVE_TIME, time.isEmpty() ? NONE : hours(time));
-        return topic.withAttributes(attributes);
+    /// Adds the retention `12h`, `30d` or `default` to a patch. Throws `IllegalArgumentException` if it is invalid.
+    public static ConfigPatch patch(ConfigPatch patch, String time) {
+        return patch.withAttribute(Attributes.RESERVE_TIME, hours(time));
     }
 
     /// `24h` for `1d`, as `of` has it; empty if `text` is no time.

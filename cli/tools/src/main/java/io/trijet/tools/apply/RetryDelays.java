@@ -3,6 +3,7 @@ package io.trijet.tools.apply;
 
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.GroupRetryPolicy;
+import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.MalformedJsonException;
 import io.trijet.protocol.text.Units;
@@ -29,14 +30,12 @@ public final class RetryDelays {
         }
     }
 
-    /// An exponential policy stays one while its delays do. Throws `IllegalArgumentException` with what is wrong.
-    public static GroupConfig with(GroupConfig group, String text) {
-        var policy = policy(text);
-        if (policy.map(GroupRetryPolicy::delaysMillis)
-                .equals(group.retryPolicy().map(GroupRetryPolicy::delaysMillis))) return group;
-        var json = policy.map(GroupRetryPolicy::toJson)
+    /// Adds these delays to a patch. Throws `IllegalArgumentException` if they are invalid.
+    public static ConfigPatch patch(ConfigPatch patch, String text) {
+        var json = policy(text)
+                .map(GroupRetryPolicy::toJson)
                 .orElseGet(() -> JsonObject.builder().build());
-        return group.with(JsonObject.builder().put("groupRetryPolicy", json).build());
+        return patch.with("groupRetryPolicy", json);
     }
 
     private static Optional<GroupRetryPolicy> policy(String text) {

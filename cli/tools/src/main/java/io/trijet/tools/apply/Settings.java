@@ -6,12 +6,17 @@ import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.NamedConfig;
 import io.trijet.protocol.body.TopicConfig;
-import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.name.Names;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -24,42 +29,61 @@ record Settings<C extends NamedConfig<C>>(
         Function<String, C> usual,
         Function<String, Map<String, String>> initial,
         Predicate<C> staysPut,
+        EditFactory<C> edits,
         List<Setting<C>> all) {
+    /// The constructor of `Edit.PutTopic` or `Edit.PutGroup`.
+    @FunctionalInterface
+    interface EditFactory<C extends NamedConfig<C>> {
+        Edit.Put<C> put(C initial, ConfigPatch patch, Edit.Mode mode, BrokerSelection brokers);
+    }
+
     private static final String TYPE = "message.type";
     private static final String UNTYPED = "UNSPECIFIED";
     private static final Map<String, Integer> PERMISSIONS =
             Map.of("read-write", Permission.READ_WRITE, "read", Permission.READ, "write", Permission.WRITE, "none", 0);
+
+    /// The keys that affect each other, so that a patch needs them even if they already have the wanted value.
+    private static final Set<String> INTERDEPENDENT = Set.of("queues", "read-queues");
 
     static final Settings<TopicConfig> OF_TOPIC = new Settings<>(
             "topic",
             name -> TopicConfig.of(name, 0, Permission.READ_WRITE),
             name -> Map.of("queues", Names.isDeadLetterTopic(name) ? "1" : "8"),
             topic -> topic.isFifo() || "PRIORITY".equals(topic.attributes().get(TYPE)),
+            Edit.PutTopic::new,
             List.<Setting<TopicConfig>>of(
                     new Setting<>(
                             "queues",
                             Values.count(1, Integer.MAX_VALUE),
                             topic -> Integer.toString(topic.writeQueues()),
-                            (topic, count) -> topic.withWriteQueues(Integer.parseInt(count))),
+                            field(ConfigPatch.QUEUES)),
                     new Setting<>(
                             "read-queues",
                             Values.count(1, Integer.MAX_VALUE),
                             topic -> topic.readQueues() == topic.writeQueues()
                                     ? ""
                                     : Integer.toString(topic.readQueues()),
-                            (topic, count) -> topic.with(one("readQueueNums", count))),
+                            field("readQueueNums")),
                     new Setting<>(
                             "type",
                             Values.oneOf("NORMAL", "FIFO", "DELAY", "TRANSACTION", "PRIORITY", "MIXED", UNTYPED),
                             topic -> topic.attributes().getOrDefault(TYPE, UNTYPED),
-                            (topic, type) -> topic.withAttributes(attribute(topic.attributes(), TYPE, type))),
+                            (patch, type) -> patch.withAttribute(TYPE, type)),
                     new Setting<>(
                             "permission",
                             Values.oneOf("read-write", "read", "write", "none"),
                             topic -> permission(topic.permission()),
-                            (topic, word) -> topic.with(one("perm", Integer.toString(permission(topic, word))))),
-                    new Setting<>("retention", Values.RETENTION, ReservedTime::of, ReservedTime::with),
-                    new Setting<>("retention-size", Values.RETENTION_SIZE, ReservedSize::of, ReservedSize::with),
+                            (patch, word) -> patch.with(ConfigPatch.READ_WRITE, PERMISSIONS.getOrDefault(word, 0))),
+                    new Setting<>(
+                            "retention",
+                            Values.RETENTION,
+                            ReservedTime::of,
+                            (patch, time) -> ReservedTime.patch(patch, orDefault(time))),
+                    new Setting<>(
+                            "retention-size",
+                            Values.RETENTION_SIZE,
+                            ReservedSize::of,
+                            (patch, size) -> ReservedSize.patch(patch, orDefault(size))),
                     member("ordered", Values.TRUTH, "order", TopicConfig::ordered)));
 
     /// The broker creates these topics, and decides everything about them but how long their messages are kept.
@@ -68,6 +92,7 @@ record Settings<C extends NamedConfig<C>>(
             OF_TOPIC.usual,
             OF_TOPIC.initial,
             OF_TOPIC.staysPut,
+            OF_TOPIC.edits,
             OF_TOPIC.all.stream()
                     .filter(setting -> setting.key().startsWith("retention"))
                     .toList());
@@ -77,6 +102,7 @@ record Settings<C extends NamedConfig<C>>(
             GroupConfig::named,
             _ -> Map.of(),
             _ -> false,
+            Edit.PutGroup::new,
             List.<Setting<GroupConfig>>of(
                     member("consumes", Values.TRUTH, "consumeEnable", GroupConfig::consumeEnabled),
                     member("broadcasts", Values.TRUTH, "consumeBroadcastEnable", GroupConfig::broadcastEnabled),
@@ -91,29 +117,26 @@ record Settings<C extends NamedConfig<C>>(
                             "retry-delays",
                             new Values("durations, such as 1s,10s,5m, or default", RetryDelays::canonical),
                             RetryDelays::of,
-                            RetryDelays::with),
+                            RetryDelays::patch),
                     new Setting<>(
                             "priority-factor",
                             Values.count(0, 100),
                             group -> group.attributes().getOrDefault(Attributes.PRIORITY_FACTOR, "100"),
-                            (group, percent) -> group.withAttributes(
-                                    attribute(group.attributes(), Attributes.PRIORITY_FACTOR, percent)))));
+                            (patch, percent) -> patch.withAttribute(Attributes.PRIORITY_FACTOR, percent))));
 
     /// A setting that is one member of the configuration's JSON, with this `name`.
     private static <C extends NamedConfig<C>> Setting<C> member(
             String key, Values values, String name, Function<C, Object> value) {
-        return new Setting<>(key, values, value.andThen(Object::toString), (old, text) -> old.with(one(name, text)));
+        return new Setting<>(key, values, value.andThen(Object::toString), field(name));
     }
 
-    /// One member that changes. Numbers and Booleans are also parsed from strings.
-    static JsonObject one(String member, String value) {
-        return JsonObject.builder().put(member, value).build();
+    /// Returns a function that patches one field. Numbers and Booleans are parsed from strings.
+    private static BiFunction<ConfigPatch, String, ConfigPatch> field(String name) {
+        return (patch, text) -> patch.with(name, new JsonValue.Text(text));
     }
 
-    private static TreeMap<String, String> attribute(Map<String, String> before, String name, String value) {
-        var attributes = new TreeMap<>(before);
-        attributes.put(name, value);
-        return attributes;
+    private static String orDefault(String canonical) {
+        return canonical.isEmpty() ? "default" : canonical;
     }
 
     private static String permission(int bits) {
@@ -124,23 +147,27 @@ record Settings<C extends NamedConfig<C>>(
                 .orElseThrow();
     }
 
-    /// What else the topic's permission says stays.
-    private static int permission(TopicConfig topic, String word) {
-        return (topic.permission() & ~Permission.READ_WRITE) | PERMISSIONS.getOrDefault(word, 0);
-    }
-
     List<String> keys() {
         return all.stream().map(Setting::key).toList();
     }
 
-    /// The configuration with these values, by key.
+    /// Returns the configuration with these values, by key.
     C with(Map<String, String> values, C config) {
-        var changed = config;
+        return patch(values, List.of(config)).applyTo(config);
+    }
+
+    /// Returns the patch that sets these values, by key. It omits a value that all `configs` already have, so that
+    /// an equivalent form, such as an exponential retry policy, is kept.
+    ConfigPatch patch(Map<String, String> values, Collection<C> configs) {
+        var patch = ConfigPatch.NONE;
         for (var setting : all) {
             var value = values.get(setting.key());
-            if (value != null) changed = setting.with().apply(changed, value);
+            if (value == null) continue;
+            boolean isSet = configs.stream().map(setting.value()).allMatch(value::equals);
+            if (!isSet || INTERDEPENDENT.contains(setting.key()))
+                patch = setting.patch().apply(patch, value);
         }
-        return changed;
+        return patch;
     }
 
     /// What differs between two configurations.

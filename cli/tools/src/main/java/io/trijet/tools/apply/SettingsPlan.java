@@ -2,26 +2,30 @@
 package io.trijet.tools.apply;
 
 import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.text.Units;
 import io.trijet.tools.apply.Change.Detail;
 import io.trijet.tools.apply.Change.Kind;
-import io.trijet.tools.exit.Failure;
-import io.trijet.tools.wire.SettingsAdmin;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/// The values to set and remove, by scope, so that quotas and settings match the files. Pure except for `run` and
-/// `delete`.
+/// The values to set and remove, by scope, so that quotas and settings match the files. Pure.
+///
+/// `warnings` has one entry for each change of the log's retention that is not plainly an increase: the values in
+/// the nodes' files and the number of messages are not known here.
 record SettingsPlan(
         List<Change> changes,
         SortedMap<String, SortedMap<String, String>> sets,
-        SortedMap<String, List<String>> removals) {
+        SortedMap<String, List<String>> removals,
+        SortedMap<String, SortedMap<String, String>> before,
+        List<String> warnings) {
     /// How the keys `retention` and `retention-size` begin.
     private static final String RETENTION = "retention";
 
@@ -30,7 +34,7 @@ record SettingsPlan(
             SortedMap<String, SortedMap<String, String>> wanted,
             SortedMap<String, SortedMap<String, String>> present,
             boolean prunes) {
-        var plan = new SettingsPlan(new ArrayList<>(), new TreeMap<>(), new TreeMap<>());
+        var plan = new SettingsPlan(new ArrayList<>(), new TreeMap<>(), new TreeMap<>(), present, new ArrayList<>());
         wanted.forEach((scope, values) -> {
             var before = present.getOrDefault(scope, Collections.emptySortedMap());
             values.forEach((key, value) -> {
@@ -57,26 +61,19 @@ record SettingsPlan(
 
     private void add(Kind kind, String scope, String key, List<Detail> details) {
         var quota = QuotaKind.ofKey(key);
-        changes.add(Change.of(
+        var change = Change.of(
                 kind,
                 quota.isPresent() ? "quota" : "setting",
                 scope + " " + quota.map(QuotaKind::option).orElse(key),
-                details));
+                details);
+        changes.add(change);
+        if (key.startsWith(RETENTION) && details.stream().noneMatch(detail -> isIncrease(key, detail)))
+            warnings.add(change + ": if the nodes currently retain more, this deletes an unknown number"
+                    + " of messages from all topics, except those whose own retention is longer");
     }
 
-    /// One for each change of the log's retention, unless it is plainly an increase. The values in the nodes' files
-    /// and the number of messages are not known here.
-    List<String> warnings() {
-        return changes.stream()
-                .filter(change -> change.name().contains(" " + RETENTION))
-                .filter(change -> change.settings().stream().noneMatch(detail -> isIncrease(change, detail)))
-                .map(change -> change + ": if the nodes currently retain more, this deletes an unknown number"
-                        + " of messages from all topics, except those whose own retention is longer")
-                .toList();
-    }
-
-    private static boolean isIncrease(Change change, Detail detail) {
-        var units = change.name().endsWith(RETENTION) ? Units.MILLIS : Units.BYTES;
+    private static boolean isIncrease(String key, Detail detail) {
+        var units = key.equals(RETENTION) ? Units.MILLIS : Units.BYTES;
         try {
             return units.parse(detail.after()) >= units.parse(detail.before());
         } catch (IllegalArgumentException _) {
@@ -84,10 +81,17 @@ record SettingsPlan(
         }
     }
 
-    /// Sets how long the log is kept, or all else that is wanted.
-    void run(SettingsAdmin settings, boolean isOfRetention) throws Failure {
-        for (var scope : part(isOfRetention).entrySet())
-            settings.change(scope(scope.getKey()), new SettingsChange(scope.getValue(), List.of()));
+    /// Returns the scopes that change.
+    List<String> scopes() {
+        return Stream.concat(sets.keySet().stream(), removals.keySet().stream()).toList();
+    }
+
+    /// Returns the edits that set the log's retention, or those that set all other keys.
+    List<Edit.AlterSettings> assignments(boolean isOfRetention) {
+        return part(isOfRetention).entrySet().stream()
+                .map(each ->
+                        new Edit.AlterSettings(scope(each.getKey()), new SettingsChange(each.getValue(), List.of())))
+                .toList();
     }
 
     SortedMap<String, SortedMap<String, String>> part(boolean isOfRetention) {
@@ -99,15 +103,17 @@ record SettingsPlan(
         return part;
     }
 
-    /// Removes the settings of how long the log is kept, or all others that are not wanted.
-    void delete(SettingsAdmin settings, boolean isOfRetention) throws Failure {
-        for (var scope : removals.entrySet()) {
-            var keys = scope.getValue().stream()
+    /// Returns the edits that remove the log's retention, or those that remove all other unwanted keys.
+    List<Edit.AlterSettings> deletions(boolean isOfRetention) {
+        var edits = new ArrayList<Edit.AlterSettings>();
+        removals.forEach((scope, all) -> {
+            var keys = all.stream()
                     .filter(key -> key.startsWith(RETENTION) == isOfRetention)
                     .toList();
             if (!keys.isEmpty())
-                settings.change(scope(scope.getKey()), new SettingsChange(Collections.emptySortedMap(), keys));
-        }
+                edits.add(new Edit.AlterSettings(scope(scope), new SettingsChange(Collections.emptySortedMap(), keys)));
+        });
+        return edits;
     }
 
     private static SettingScope scope(String text) {

@@ -5,11 +5,13 @@ import io.trijet.protocol.access.Credentials;
 import io.trijet.tools.apply.Change;
 import io.trijet.tools.apply.ClusterFacts;
 import io.trijet.tools.apply.ClusterFiles;
+import io.trijet.tools.apply.ConflictCheck;
 import io.trijet.tools.apply.Plan;
 import io.trijet.tools.apply.PlanCheck;
 import io.trijet.tools.apply.PresentState;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.ConflictFailure;
 import io.trijet.tools.wire.OwnCredentials;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,10 +79,12 @@ public final class ApplyCommand implements Callable<Integer> {
             return plan.changes().isEmpty() ? ExitCode.DONE : ExitCode.NO;
         }
         confirm(plan.deletions(), warnings);
+        if (!warnings.isEmpty() || !plan.deletions().isEmpty())
+            new ConflictCheck(present, PresentState.read(admins, wanted.sections())).requireUnchanged(plan);
         try {
             plan.run(admins);
         } catch (Failure e) {
-            throw e.withHint((e.hint().isEmpty() ? "" : e.hint() + "\n  ")
+            throw e.withHint((e.hint().isEmpty() || e instanceof ConflictFailure ? "" : e.hint() + "\n  ")
                     + "the changes made so far remain: run the same command to finish");
         }
         show(plan, warnings);

@@ -4,19 +4,18 @@ package io.trijet.tools.cli;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.api.answer.ConsolePages;
 import io.trijet.api.answer.GroupAccount;
-import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.GroupConfig;
-import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.tools.apply.RetryDelays;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import io.trijet.tools.wire.ErrorResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -106,42 +105,25 @@ public final class GroupCommand {
                         + " the last one is repeated; 'default' uses the cluster's delays")
         private List<String> delays = new ArrayList<>();
 
-        boolean isEmpty() {
-            return ordered == null && maxRetries == null && delays.isEmpty();
-        }
-
-        GroupConfig changed(GroupConfig group) throws Failure {
-            var changes = JsonObject.builder();
-            if (ordered != null) changes.put("consumeMessageOrderly", ordered.booleanValue());
-            if (maxRetries != null) changes.put("retryMaxTimes", maxRetries.longValue());
-            var changed = group.with(changes.build());
-            return delays.isEmpty()
-                    ? changed
+        /// Returns a patch with the given options and nothing else.
+        ConfigPatch patch() throws Failure {
+            var patch = delays.isEmpty()
+                    ? ConfigPatch.NONE
                     : Failure.checked(
-                            () -> RetryDelays.with(changed, String.join(",", delays)),
+                            () -> RetryDelays.patch(ConfigPatch.NONE, String.join(",", delays)),
                             "write --retry-delays as 1s,10s,5m");
+            if (ordered != null) patch = patch.with("consumeMessageOrderly", ordered);
+            if (maxRetries != null) patch = patch.with("retryMaxTimes", maxRetries);
+            return patch;
         }
     }
 
     @Command(description = "Creates a group, or updates an existing one, which keeps its other settings.")
     int create(@Mixin CommandContext context, @Parameters(paramLabel = GROUP) String group, @Mixin GroupOptions options)
             throws Failure {
-        var fresh = options.changed(GroupConfig.named(group));
-        var cluster = context.admin();
-        List<Optional<GroupConfig>> known = List.of();
-        try {
-            known = cluster.groupsByBroker().values().stream()
-                    .map(groups -> Optional.ofNullable(groups.get(group)))
-                    .toList();
-        } catch (ErrorResponse e) {
-            // A user who may not list groups can still write one with default settings.
-            if (e.responseCode() != ResponseCode.NO_PERMISSION || !options.isEmpty()) throw e;
-        }
-        var before = known.stream().flatMap(Optional::stream).findFirst();
-        boolean isReady =
-                options.isEmpty() && before.isPresent() && known.stream().allMatch(Optional::isPresent);
-        // Attributes in a request are changes: none leaves them as they are.
-        if (!isReady) cluster.createGroup(options.changed(before.orElse(fresh)).withAttributes(new TreeMap<>()));
+        var edit = new Edit.PutGroup(
+                GroupConfig.named(group), options.patch(), Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL);
+        context.admin().editor().apply(edit);
         return context.done(Map.of("created", group), "group " + group + " is ready");
     }
 
@@ -157,7 +139,7 @@ public final class GroupCommand {
             context.done(new Deletion(group, false), "group " + group + " does not exist; nothing was deleted");
             return mayLack ? ExitCode.DONE : ExitCode.NO;
         }
-        cluster.deleteGroup(group, withOffsets);
+        cluster.editor().apply(new Edit.DeleteGroup(group, withOffsets, BrokerSelection.ALL));
         return context.done(
                 new Deletion(group, true),
                 "group " + group

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.api.answer.DeletionPreview;
 import io.trijet.api.answer.NodeSettings;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.tools.exit.ExitCode;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -70,9 +72,17 @@ public final class SettingsCommand {
 
     private static int change(CommandContext context, Confirmation confirmation, Changed change)
             throws Failure, InterruptedException {
-        var request = Map.of("scope", change.scope, "set", change.set, "remove", change.unset);
+        var request =
+                new TreeMap<String, Object>(Map.of("scope", change.scope, "set", change.set, "remove", change.unset));
         var keys = change.unset.isEmpty() ? change.set.keySet() : change.unset;
-        confirmation.ask(SettingsWarnings.of(context.nodes(), request, keys), context.output::report);
+        if (SettingsWarnings.mayDelete(keys)) {
+            var previews = SettingsWarnings.previews(context.nodes(), request);
+            confirmation.ask(SettingsWarnings.of(previews), context.output::report);
+            previews.stream()
+                    .findFirst()
+                    .flatMap(DeletionPreview::expected)
+                    .ifPresent(state -> request.put("expected", state));
+        }
         try (var api = any(context.nodes())) {
             api.post("/v1/config", request, PATIENCE);
         }

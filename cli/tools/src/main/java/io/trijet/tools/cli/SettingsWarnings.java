@@ -25,10 +25,13 @@ final class SettingsWarnings {
 
     private SettingsWarnings() {}
 
-    /// Asks nodes until every broker name is counted. `request` is the body of the change, which has these `keys`.
-    static List<String> of(Nodes nodes, Map<String, ?> request, Collection<String> keys)
-            throws Failure, InterruptedException {
-        if (keys.stream().noneMatch(key -> DELETING.contains(key.toLowerCase(Locale.ROOT)))) return List.of();
+    /// Returns whether a change of these keys can delete messages.
+    static boolean mayDelete(Collection<String> keys) {
+        return keys.stream().anyMatch(key -> DELETING.contains(key.toLowerCase(Locale.ROOT)));
+    }
+
+    /// Asks nodes for previews until every broker name is counted. `request` is the body of the change.
+    static List<DeletionPreview> previews(Nodes nodes, Map<String, ?> request) throws Failure, InterruptedException {
         var previews = new ArrayList<DeletionPreview>();
         for (var node : nodes.all()) {
             var preview = preview(node.http(), request);
@@ -36,7 +39,7 @@ final class SettingsWarnings {
             previews.add(preview.get());
             if (previews.getFirst().shortened().isEmpty() || uncounted(previews).isEmpty()) break;
         }
-        return of(previews);
+        return previews;
     }
 
     /// Empty if the node is down or of an earlier version. Fails if it rejects the request as wrong.

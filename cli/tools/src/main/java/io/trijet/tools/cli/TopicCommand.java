@@ -4,21 +4,23 @@ package io.trijet.tools.cli;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.Preview;
 import io.trijet.tools.apply.PresentState;
 import io.trijet.tools.apply.ReservedSize;
 import io.trijet.tools.apply.ReservedTime;
-import io.trijet.tools.apply.TopicChange;
+import io.trijet.tools.apply.TopicWarnings;
 import io.trijet.tools.cli.TopicListing.Row;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.ClusterAdmin;
+import io.trijet.tools.wire.ConflictFailure;
 import io.trijet.tools.wire.TopicAdmin;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,6 +38,7 @@ public final class TopicCommand {
     private static final String QUEUES = "the number of queues on each broker name; if it is reduced,"
             + " the other queues stay readable (default: 8, or the current number)";
     private static final int NEW_QUEUES = 8;
+    private static final int MAX_ATTEMPTS = 3;
     private static final String RETENTION =
             "how long its messages are retained, such as 12h or 30d; default: the retention of the nodes' log";
     private static final String SIZE = "the space that its messages may use on each broker name,"
@@ -101,43 +104,28 @@ public final class TopicCommand {
             MIXED
         }
 
-        /// The change of the topic's attributes.
-        String attributes() throws Failure {
-            var changes = new ArrayList<String>();
-            if (retention.isPresent())
-                changes.add(Failure.checked(() -> ReservedTime.change(retention.get()), "write --retention 30d"));
-            if (size.isPresent())
-                changes.add(Failure.checked(() -> ReservedSize.change(size.get()), "write --retention-size 10GiB"));
-            type.ifPresent(kind -> changes.add("+" + TopicConfig.MESSAGE_TYPE + "=" + kind));
-            return String.join(",", changes);
+        /// Returns a patch with the given options and nothing else.
+        ConfigPatch patch() throws Failure {
+            var resized = queues.map(count -> ConfigPatch.NONE.with(ConfigPatch.QUEUES, count))
+                    .orElse(ConfigPatch.NONE);
+            var typed = type.map(kind -> resized.withAttribute(TopicConfig.MESSAGE_TYPE, kind.name()))
+                    .orElse(resized);
+            var timed = Failure.checked(
+                    () -> retention.map(time -> ReservedTime.patch(typed, time)).orElse(typed),
+                    "write --retention 30d");
+            return Failure.checked(
+                    () -> size.map(limit -> ReservedSize.patch(timed, limit)).orElse(timed),
+                    "write --retention-size 10GiB");
         }
 
-        TopicChange change(String topic, SortedMap<String, SortedMap<String, TopicConfig>> byBroker) throws Failure {
-            var before = TopicAdmin.onEach(topic, byBroker);
-            var model = before.isEmpty()
-                    ? TopicConfig.of(topic, queues.orElse(NEW_QUEUES), Permission.READ_WRITE)
-                    : before.firstEntry().getValue();
-            var after = new TreeMap<>(before);
-            for (var name : brokers(before.keySet(), byBroker.keySet())) {
-                var known = before.getOrDefault(name, model);
-                after.put(name, typed(with(queues.map(known::withWriteQueues).orElse(known), retention, size)));
-            }
-            return new TopicChange(topic, before, after);
-        }
-
-        Set<String> brokers(Set<String> having, Set<String> all) throws Failure {
-            if (broker.isEmpty()) return having.isEmpty() || isEverywhere ? all : having;
-            if (all.contains(broker.get()) && !isEverywhere) return Set.of(broker.get());
+        BrokerSelection brokers(ClusterAdmin cluster) throws Failure {
+            if (broker.isEmpty()) return isEverywhere ? BrokerSelection.ALL : BrokerSelection.PRESENT;
+            var all = cluster.brokerNames();
+            if (all.contains(broker.get()) && !isEverywhere) return BrokerSelection.of(broker.get());
             throw new Failure(
                     ExitCode.USAGE,
                     "--broker-name must be one of " + all + ", and cannot be combined with --all-broker-names",
                     "trijet broker list shows them");
-        }
-
-        private TopicConfig typed(TopicConfig topic) {
-            var attributes = new TreeMap<>(topic.attributes());
-            type.ifPresent(kind -> attributes.put(TopicConfig.MESSAGE_TYPE, kind.name()));
-            return topic.withAttributes(attributes);
         }
     }
 
@@ -148,36 +136,37 @@ public final class TopicCommand {
             @Mixin Wanted wanted,
             @Mixin Confirmation confirmation)
             throws Failure {
-        var attributes = wanted.attributes();
+        var patch = wanted.patch();
         var cluster = context.admin();
-        var change = wanted.change(topic, cluster.topicsByBroker());
-        confirmation.ask(TopicChange.warnings(List.of(change), cluster), context.output::report);
-        // In one step, because repeating an interrupted command would not add the other broker names.
-        if (change.before().isEmpty() && wanted.broker.isEmpty())
-            cluster.createMissingTopic(change.after().firstEntry().getValue());
-        var admin = TopicAdmin.of(cluster);
-        for (var each : change.after().entrySet())
-            if (wanted.broker.orElse(each.getKey()).equals(each.getKey()))
-                admin.put(each.getKey(), each.getValue(), attributes);
+        var initial = TopicConfig.of(topic, wanted.queues.orElse(NEW_QUEUES), Permission.READ_WRITE);
+        var edit = new Edit.PutTopic(initial, patch, Edit.Mode.CREATE_OR_ALTER, wanted.brokers(cluster));
+        var preview = confirmAndApply(edit, cluster, confirmation, context.output);
+        var change = (Difference.OfTopic) preview.differences().getFirst();
         var row = Row.of(change.after(), false);
         var readable = row.readQueues() > row.writeQueues() ? " (consumers read " + row.readQueues() + ")" : "";
         var kept = wanted.retention.map(time -> ", retention " + time).orElse("")
                 + wanted.size.map(limit -> ", retention size " + limit).orElse("");
-        var where = change.after().size() < admin.leaders().size()
+        var where = change.after().size() < preview.brokerNames().size()
                 ? ", on " + String.join(", ", change.after().keySet()) + " only"
                 : "";
         return context.done(row, "topic " + topic + " has " + row.writeQueues() + " queues" + readable + kept + where);
     }
 
-    /// The topic as it is after that change of its attributes.
-    private static TopicConfig with(TopicConfig topic, Optional<String> retention, Optional<String> size) {
-        var timed = retention
-                .flatMap(ReservedTime::canonical)
-                .map(time -> ReservedTime.with(topic, time))
-                .orElse(topic);
-        return size.flatMap(ReservedSize::canonical)
-                .map(limit -> ReservedSize.with(timed, limit))
-                .orElse(timed);
+    /// Previews, confirms and applies the edit, and returns the preview that was applied. After a conflict it
+    /// starts again only if there was nothing to confirm, as when a send has just created the topic.
+    private static Preview confirmAndApply(Edit edit, ClusterAdmin cluster, Confirmation confirmation, Output output)
+            throws Failure {
+        for (int attempt = 1; ; attempt++) {
+            var preview = cluster.editor().preview(edit);
+            var warnings = TopicWarnings.of(preview, cluster);
+            confirmation.ask(warnings, output::report);
+            try {
+                cluster.editor().apply(List.of(edit), preview.expected());
+                return preview;
+            } catch (ConflictFailure e) {
+                if (!warnings.isEmpty() || attempt == MAX_ATTEMPTS) throw e;
+            }
+        }
     }
 
     @Command(description = "Deletes a topic. Its messages can no longer be read.")
@@ -188,14 +177,14 @@ public final class TopicCommand {
             @Mixin Confirmation confirmation)
             throws Failure {
         var cluster = context.admin();
-        var change = new TopicChange(
-                topic, TopicAdmin.onEach(topic, cluster.topicsByBroker()), Collections.emptySortedMap());
-        if (change.before().isEmpty()) {
+        var edit = new Edit.DeleteTopic(topic, BrokerSelection.ALL);
+        var preview = cluster.editor().preview(edit);
+        if (preview.differences().stream().noneMatch(Difference::isChange)) {
             context.done(new Deletion(topic, false), "topic " + topic + " does not exist; nothing was deleted");
             return mayLack ? ExitCode.DONE : ExitCode.NO;
         }
-        confirmation.ask(TopicChange.warnings(List.of(change), cluster), context.output::report);
-        cluster.deleteTopic(topic);
+        confirmation.ask(TopicWarnings.of(preview, cluster), context.output::report);
+        cluster.editor().apply(List.of(edit), preview.expected());
         return context.done(new Deletion(topic, true), "topic " + topic + " deleted");
     }
 

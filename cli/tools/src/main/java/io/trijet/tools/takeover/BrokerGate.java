@@ -81,7 +81,7 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
     }
 
     /// Has an old broker apply these settings to the topic and notify its name servers.
-    void putTopic(Address address, TopicConfig topic) throws Failure {
+    private void putTopic(Address address, TopicConfig topic) throws Failure {
         cluster.ask(
                 address,
                 RequestCode.UPDATE_AND_CREATE_TOPIC,

@@ -8,6 +8,9 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.NamedConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.UserInfo;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.takeover.CopiedItem.Outcome;
 import io.trijet.tools.wire.ClusterAdmin;
@@ -122,7 +125,20 @@ public final class MetadataCopy {
         known.values()
                 .removeIf(group ->
                         group.equals(GroupConfig.named(group.name())) && !group.equals(wanted.get(group.name())));
-        here.putGroupsEverywhere(missing("group", wanted, known));
+        here.editor()
+                .applyWithRetries(missing("group", wanted, known).stream()
+                        .map(group -> new Edit.PutGroup(
+                                group, patch(group, known), Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL))
+                        .toList());
+    }
+
+    /// Returns the patch that gives a topic or group the old cluster's settings. An existing topic keeps its
+    /// permission, which records the progress of its move.
+    private static <C extends NamedConfig<C>> ConfigPatch patch(C wanted, Map<String, C> known) {
+        var all = ConfigPatch.allOf(wanted);
+        var fields = new TreeMap<>(all.fields());
+        if (known.containsKey(wanted.name())) fields.remove("perm");
+        return new ConfigPatch(fields, all.attributes());
     }
 
     private void copySettings(InventoryReader from) throws Failure {
@@ -176,23 +192,30 @@ public final class MetadataCopy {
                         "topic " + topic.name() + " is closed to producers here: trijet takeover back --undo opens it");
         put(
                 missing("topic", wanted, known),
+                known,
                 topic -> broadcast.contains(topic.name())
                         && !known.containsKey(topic.name())
                         && topic.permission() == Permission.READ_WRITE);
     }
 
-    private void put(List<TopicConfig> topics, Predicate<TopicConfig> isReadFirst)
+    private void put(List<TopicConfig> topics, Map<String, TopicConfig> known, Predicate<TopicConfig> isReadFirst)
             throws Failure, InterruptedException {
-        here.putTopicsEverywhere(topics.stream()
-                .map(topic -> isReadFirst.test(topic) ? Permissions.with(Permission.READ, topic) : topic)
-                .toList());
+        here.editor()
+                .applyWithRetries(topics.stream()
+                        .map(topic -> isReadFirst.test(topic) ? Permissions.with(Permission.READ, topic) : topic)
+                        .map(topic -> new Edit.PutTopic(
+                                topic, patch(topic, known), Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL))
+                        .toList());
         var later = topics.stream().filter(isReadFirst).toList();
         if (later.isEmpty()) return;
         var wait = routesLast.plus(REBALANCES_EVERY);
         progress.accept("waiting " + wait.toSeconds()
                 + " s for broadcasting consumers to discover the new queues before producers do ...");
         Thread.sleep(wait);
-        here.putTopicsEverywhere(later);
+        here.editor()
+                .applyWithRetries(later.stream()
+                        .map(topic -> Permissions.edit(topic.permission(), topic, Edit.Mode.ALTER))
+                        .toList());
     }
 
     /// What is there keeps its permission: the topic may have moved already.

@@ -5,6 +5,7 @@ import io.trijet.environment.Address;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.QueueCounts;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
@@ -77,7 +78,7 @@ public final class OrderedMove {
             changeOver(here);
             awaitProducers(here);
         }
-        for (var known : there.values()) closeAtBroker(known.broker(), known.config());
+        for (var known : there.entrySet()) closeAtBroker(known.getKey(), known.getValue());
         awaitConsumers(ignored);
         put(here, Permission.READ_WRITE);
         release();
@@ -142,7 +143,7 @@ public final class OrderedMove {
     }
 
     private void put(TopicConfig here, int permission) throws Failure, InterruptedException {
-        own.admin().putTopicsEverywhere(List.of(Permissions.with(permission, here)));
+        own.admin().editor().applyWithRetries(List.of(Permissions.edit(permission, here, Edit.Mode.CREATE_OR_ALTER)));
     }
 
     /// A name server that was down in the meantime still has to be updated.
@@ -207,9 +208,9 @@ public final class OrderedMove {
 
     /// From now on the broker itself reports this whenever it registers. Done any earlier, it would have rejected
     /// producers that still had the old route.
-    private void closeAtBroker(Address broker, TopicConfig known) throws Failure {
-        var closed = Permissions.with(known.permission() & ~Permission.WRITE, known);
-        new BrokerGate(old.cluster(), "").putTopic(broker, closed);
+    private void closeAtBroker(String name, OldTopic known) throws Failure {
+        var close = Permissions.edit(known.config().permission() & ~Permission.WRITE, known.config(), Edit.Mode.ALTER);
+        old.cluster().admin().editor().applyOn(name, known.broker(), close);
     }
 
     private void awaitConsumers(Set<String> ignored) throws Failure, InterruptedException {

@@ -4,6 +4,7 @@ package io.trijet.tools.takeover;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.name.Names;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -87,8 +88,9 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
 
     private void change(int permission, List<TopicConfig> topics) throws Failure, InterruptedException {
         own.admin()
-                .putTopicsEverywhere(topics.stream()
-                        .map(topic -> Permissions.with(permission, topic))
+                .editor()
+                .applyWithRetries(topics.stream()
+                        .map(topic -> Permissions.edit(permission, topic, Edit.Mode.ALTER))
                         .toList());
     }
 

@@ -15,7 +15,6 @@ import io.trijet.protocol.body.ClusterInfo;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.ConsumerConnections;
 import io.trijet.protocol.body.GroupConfig;
-import io.trijet.protocol.body.JsonBody;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.NameList;
@@ -23,8 +22,9 @@ import io.trijet.protocol.body.RequestModeSetting;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.body.TopicStats;
-import io.trijet.protocol.json.Json;
-import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -37,22 +37,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
-/// Administers the topics and groups of a cluster through its name servers and leaders, as RocketMQ's own tools do.
+/// Reads the topics, groups and offsets of a cluster through its name servers and leaders, as RocketMQ's own tools
+/// do.
 ///
-/// Each broker name has its own topics and groups, so requests go to each one, addressed by its name, which any node
-/// understands.
+/// Each broker name has its own topics and groups, so requests go to each one, addressed by its name, which any
+/// node understands. Changes of topics and groups go through the `editor`.
 public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
 
     /// The longest that one takes on a starved machine.
     private static final Duration ELECTION = Duration.ofSeconds(10);
 
     private static final Duration LOOK = Duration.ofMillis(200);
-    private static final String TOPICS = "topicConfigList";
-    private static final String GROUPS = "groupConfigList";
-    private static final int MAX_PUT = 100;
-    private static final Duration PUTS_WITHIN = Duration.ofMinutes(2);
 
     public ClusterAdmin {
         nameServers = List.copyOf(nameServers);
@@ -66,9 +63,33 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
     /// Who leads each broker name: the address of id 0, or a failure if one has none for longer than an election takes.
     public SortedMap<String, Address> leaders() throws Failure {
         var leaders = new TreeMap<String, Address>();
-        for (var broker : ledBrokers()) leaders.put(broker.brokerName(), leaderOf(broker));
-        if (leaders.isEmpty()) throw new Failure(ExitCode.TRY_AGAIN, "no broker is known", "check trijet status");
+        for (var broker : awaitLeaders(_ -> true)) leaders.put(broker.brokerName(), leaderOf(broker));
+        if (leaders.isEmpty()) throw noBroker();
         return leaders;
+    }
+
+    /// Waits for elections like `leaders`, but omits a broker name that still has no leader.
+    public SortedMap<String, Address> availableLeaders() throws Failure {
+        var leaders = new TreeMap<String, Address>();
+        for (var broker : awaitLeaders(_ -> true))
+            if (broker.addresses().containsKey(0L)) leaders.put(broker.brokerName(), leaderOf(broker));
+        return leaders;
+    }
+
+    static Failure noBroker() {
+        return new Failure(ExitCode.TRY_AGAIN, "no broker is known", "check trijet status");
+    }
+
+    /// Returns all broker names, including those without a leader.
+    public List<String> brokerNames() throws Failure {
+        return info().ownBrokers().stream()
+                .map(BrokerAddresses::brokerName)
+                .sorted()
+                .toList();
+    }
+
+    public ClusterEditor editor() {
+        return new ClusterEditor(this);
     }
 
     /// The broker names that have no leader now.
@@ -79,10 +100,13 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
                 .toList();
     }
 
-    private List<BrokerAddresses> ledBrokers() throws Failure {
+    /// Returns the selected broker names once all of them have a leader, or an election has timed out.
+    private List<BrokerAddresses> awaitLeaders(Predicate<String> isSelected) throws Failure {
         long began = System.nanoTime();
         while (true) {
-            var brokers = List.copyOf(info().ownBrokers());
+            var brokers = info().ownBrokers().stream()
+                    .filter(broker -> isSelected.test(broker.brokerName()))
+                    .toList();
             boolean areLed =
                     brokers.stream().allMatch(broker -> broker.addresses().containsKey(0L));
             boolean isOver = System.nanoTime() - began > ELECTION.toNanos();
@@ -105,10 +129,11 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return Address.parse(address);
     }
 
-    private Address leaderOf(String broker) throws Failure {
-        var leader = leaders().get(broker);
-        if (leader == null) throw new Failure(ExitCode.TRY_AGAIN, "no leader for " + broker, "try again in a moment");
-        return leader;
+    /// Returns the leader of one broker name, and waits if it is being elected.
+    Address leaderOf(String broker) throws Failure {
+        var found = awaitLeaders(broker::equals);
+        if (found.isEmpty()) throw new Failure(ExitCode.TRY_AGAIN, "no leader for " + broker, "try again in a moment");
+        return leaderOf(found.getFirst());
     }
 
     public TopicRoute route(String topic) throws Failure {
@@ -125,11 +150,6 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return allPages(CatalogPages.Table.TOPICS, TopicConfig::fromJson);
     }
 
-    /// Made, or changed to this, on one broker name: all or none.
-    public void putTopics(String broker, List<TopicConfig> topics) throws Failure {
-        put(broker, RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, TOPICS, topics);
-    }
-
     /// Topics that belong to the system, by what the cluster itself says.
     public Set<String> systemTopics() throws Failure {
         var names = ask(
@@ -140,52 +160,23 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return Set.copyOf(names.names());
     }
 
-    /// Made, or changed to this, on every leader.
+    /// Creates the topic on all broker names, or sets its queues and permission.
     public void createTopic(String topic, int queues, int permission) throws Failure {
-        broadcast(
-                RequestCode.UPDATE_AND_CREATE_TOPIC,
-                fields(TopicConfig.of(topic, queues, permission)).build(),
-                Response.NO_BODY);
+        var patch = ConfigPatch.NONE
+                .with("readQueueNums", queues)
+                .with("writeQueueNums", queues)
+                .with("perm", permission);
+        editor().apply(new Edit.PutTopic(
+                TopicConfig.of(topic, queues, permission), patch, Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL));
     }
 
-    /// Made at once on all broker names that do not have it, as a send makes it: also while some have no leader.
+    /// Creates the topic on the broker names that lack it.
     public void createMissingTopic(String topic, int queues, int permission) throws Failure {
         createMissingTopic(TopicConfig.of(topic, queues, permission));
     }
 
-    /// The same with all its settings.
     public void createMissingTopic(TopicConfig topic) throws Failure {
-        var attributes = topic.attributes().entrySet().stream()
-                .map(attribute -> "+" + attribute.getKey() + "=" + attribute.getValue())
-                .collect(Collectors.joining(","));
-        var fields = fields(topic)
-                .add("attributes", attributes)
-                .add("trijetIfMissing", true)
-                .build();
-        var nodes = info().ownBrokers().stream()
-                .flatMap(broker -> broker.addresses().values().stream())
-                .map(Address::parse)
-                .toList();
-        ask(nodes, RequestCode.UPDATE_AND_CREATE_TOPIC, fields, ignored -> "");
-    }
-
-    static Fields.Builder fields(TopicConfig topic) {
-        return Fields.builder()
-                .add("topic", topic.name())
-                .add("defaultTopic", "TBW102")
-                .add("readQueueNums", topic.readQueues())
-                .add("writeQueueNums", topic.writeQueues())
-                .add("perm", topic.permission())
-                .add("topicFilterType", "SINGLE_TAG")
-                .add("topicSysFlag", topic.sysFlag())
-                .add("order", topic.ordered());
-    }
-
-    public void deleteTopic(String topic) throws Failure {
-        broadcast(RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", topic), Response.NO_BODY);
-        // Brokers of other clusters that are registered here may have a topic with this name, too.
-        var fields = Fields.of("topic", topic, "trijetOwnBrokers", "true");
-        ask(nameServers, RequestCode.DELETE_TOPIC_IN_NAMESRV, fields, ignored -> "");
+        editor().apply(new Edit.PutTopic(topic, ConfigPatch.NONE, Edit.Mode.CREATE_IF_MISSING, BrokerSelection.ALL));
     }
 
     /// All queues of the topic on the broker names that have it.
@@ -208,67 +199,20 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return merged(groupsByBroker());
     }
 
-    /// Made, or changed to this, on one broker name: all or none.
-    public void putGroups(String broker, List<GroupConfig> groups) throws Failure {
-        put(broker, RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST, GROUPS, groups);
-    }
-
-    /// Any number of them, on every broker name. While leaders change it tries again: twice does no harm.
-    public void putTopicsEverywhere(List<TopicConfig> topics) throws Failure, InterruptedException {
-        putEverywhere(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, TOPICS, topics);
-    }
-
-    /// The same for groups.
-    public void putGroupsEverywhere(List<GroupConfig> groups) throws Failure, InterruptedException {
-        putEverywhere(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST, GROUPS, groups);
-    }
-
-    private void putEverywhere(int code, String member, List<? extends JsonBody> configs)
-            throws Failure, InterruptedException {
-        long began = System.nanoTime();
-        for (int done = 0; done < configs.size(); ) {
-            var part = configs.subList(done, Math.min(configs.size(), done + MAX_PUT));
-            try {
-                broadcast(code, Fields.NONE, list(member, part));
-                done += part.size();
-                began = System.nanoTime();
-            } catch (Failure e) {
-                boolean mayPass = e.code() == ExitCode.UNREACHABLE || e.code() == ExitCode.TRY_AGAIN;
-                if (!mayPass || System.nanoTime() - began > PUTS_WITHIN.toNanos()) throw e;
-                Thread.sleep(LOOK);
-            }
-        }
-    }
-
-    private static MemorySegment list(String member, List<? extends JsonBody> configs) {
-        return Json.writeBytes(
-                JsonObject.builder().put(member, configs, JsonBody::toJson).build());
-    }
-
-    private void put(String broker, int code, String member, List<? extends JsonBody> configs) throws Failure {
-        requests().success(List.of(leaderOf(broker)), code, of(broker).build(), list(member, configs));
-    }
-
     /// Those of each broker name, by name.
     public SortedMap<String, SortedMap<String, GroupConfig>> groupsByBroker() throws Failure {
         return allPages(CatalogPages.Table.GROUPS, GroupConfig::fromJson);
     }
 
+    /// Creates the group on all broker names. An existing group gets only the settings that are not the defaults.
     public void createGroup(GroupConfig group) throws Failure {
-        broadcast(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.NONE, group.encode());
+        var patch = ConfigPatch.between(group.defaults(), group);
+        editor().apply(new Edit.PutGroup(group, patch, Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL));
     }
 
     /// Whether a group of the remoting protocol pulls or pops a topic.
     public void setRequestMode(RequestModeSetting setting) throws Failure {
         broadcast(RequestCode.SET_MESSAGE_REQUEST_MODE, Fields.NONE, setting.encode());
-    }
-
-    public void deleteGroup(String group, boolean cleanOffsets) throws Failure {
-        var fields = Fields.builder()
-                .add("groupName", group)
-                .add("cleanOffset", cleanOffsets)
-                .build();
-        broadcast(RequestCode.DELETE_SUBSCRIPTIONGROUP, fields, Response.NO_BODY);
     }
 
     /// How far the group is in every queue of every broker.

@@ -20,7 +20,6 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /// The single path by which the tools send requests to brokers and name servers, Trijet's or RocketMQ's: one connection
 /// for each request, and a `Failure` with an exit code for anything but success.
@@ -29,13 +28,9 @@ import java.util.Set;
 public record Requests(CallerIdentity caller, Duration patience, int tries) {
     private static final Duration USUAL_PATIENCE = Duration.ofSeconds(5);
 
-    /// The requests that also fail with `NO_PERMISSION` if the user that they name does not exist, as in RocketMQ.
-    private static final Set<Integer> ABOUT_A_USER = Set.of(
-            RequestCode.AUTH_UPDATE_USER,
-            RequestCode.AUTH_CREATE_ACL,
-            RequestCode.AUTH_GIVE_ROLES,
-            RequestCode.AUTH_ROTATE_SECRET,
-            RequestCode.AUTH_FINISH_ROTATION);
+    static final String USERS_HINT = "trijet user list shows the users";
+    static final String CREDENTIALS_HINT =
+            "specify an authorized user: TRIJET_CREDENTIALS=FILE with the lines 'accessKey: ...' and 'secretKey: ...'";
 
     public static Requests as(CallerIdentity caller) {
         return new Requests(caller, USUAL_PATIENCE, 1);
@@ -77,19 +72,19 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
     /// The answer of that node, if it is a success.
     public static Frame checked(Address address, int code, Frame answer) throws Failure {
         if (answer.code() == ResponseCode.SUCCESS) return answer;
-        throw failure(address, code, Response.of(answer));
+        throw failure(code, Response.of(answer), hintFor(address, code, answer));
     }
 
-    /// Converts an error response to the request `code` into a failure with an exit code and a hint.
-    static ErrorResponse failure(Address address, int code, Response error) {
-        return new ErrorResponse(exitCodeFor(error.code()), code, error, hintFor(address, code, error));
+    /// Converts an error response to the request `code` into a failure with an exit code.
+    static ErrorResponse failure(int code, Response error, String hint) {
+        return new ErrorResponse(exitCodeFor(error.code()), code, error, hint);
     }
 
-    private static String hintFor(Address address, int code, Response error) {
+    private static String hintFor(Address address, int code, Frame error) {
         if (error.code() != ResponseCode.NO_PERMISSION) return "asked " + address;
-        var credentials = "specify an authorized user: TRIJET_CREDENTIALS=FILE"
-                + " with the lines 'accessKey: ...' and 'secretKey: ...'";
-        return ABOUT_A_USER.contains(code) ? "trijet user list shows the users; or " + credentials : credentials;
+        // These requests report an unknown user with the same code.
+        boolean namesUser = code == RequestCode.AUTH_ROTATE_SECRET || code == RequestCode.AUTH_FINISH_ROTATION;
+        return namesUser ? USERS_HINT + "; or " + CREDENTIALS_HINT : CREDENTIALS_HINT;
     }
 
     private static int exitCodeFor(int responseCode) {

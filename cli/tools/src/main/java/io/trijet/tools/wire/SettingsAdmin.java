@@ -10,6 +10,7 @@ import io.trijet.protocol.body.CatalogLimits;
 import io.trijet.protocol.body.ScopedSettings;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.config.ConfigText;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.tools.exit.Failure;
@@ -50,9 +51,9 @@ public record SettingsAdmin(List<Address> nodes) {
                 ConfigText.of(body.toArray(ValueLayout.JAVA_BYTE)).values(new ArrayList<>()));
     }
 
-    /// All of it or nothing.
+    /// Sets and removes the settings of one scope atomically.
     public void change(SettingScope scope, SettingsChange change) throws Failure {
-        report(RequestCode.CHANGE_SETTINGS, Fields.of("scope", scope.toString()), change.encode());
+        new ClusterAdmin(nodes).editor().apply(new Edit.AlterSettings(scope, change));
     }
 
     private MemorySegment report(int code, Fields fields, MemorySegment body) throws Failure {

@@ -41,14 +41,6 @@ public record TopicAdmin(ClusterAdmin cluster, SortedMap<String, Address> leader
         return onEach;
     }
 
-    /// Creates or changes the topic there. `attributes` is a change of those that it has: `+name=value,-name`.
-    public void put(String broker, TopicConfig topic, String attributes) throws Failure {
-        ask(
-                broker,
-                RequestCode.UPDATE_AND_CREATE_TOPIC,
-                ClusterAdmin.fields(topic).add("attributes", attributes));
-    }
-
     /// The offset ranges of the topic's queues there.
     public TopicStats stats(String broker, String topic) throws Failure {
         var answer = ask(broker, RequestCode.GET_TOPIC_STATS_INFO, about(topic));

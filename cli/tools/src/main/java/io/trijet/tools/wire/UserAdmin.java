@@ -7,18 +7,22 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.UserRequest;
 import io.trijet.protocol.access.Acl;
+import io.trijet.protocol.access.ResourcePattern;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.JsonBody;
 import io.trijet.protocol.body.UserAccount;
 import io.trijet.protocol.body.UserInfo;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
+import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The users of a cluster and their permissions. Any node accepts the requests; they go to the first shard's leader.
 public record UserAdmin(List<Address> nodes) {
@@ -41,11 +45,11 @@ public record UserAdmin(List<Address> nodes) {
     }
 
     public void create(UserInfo user) throws Failure {
-        report(RequestCode.AUTH_CREATE_USER, Fields.of(USER, user.name()), user);
+        apply(new Edit.CreateUser(user));
     }
 
     public void update(UserInfo user) throws Failure {
-        report(RequestCode.AUTH_UPDATE_USER, Fields.of(USER, user.name()), user);
+        apply(new Edit.AlterUser(user));
     }
 
     /// Another secret; the one before stays valid for `overlap`.
@@ -64,12 +68,17 @@ public record UserAdmin(List<Address> nodes) {
     }
 
     public void delete(String user) throws Failure {
-        report(RequestCode.AUTH_DELETE_USER, Fields.of(USER, user), Response.NO_BODY);
+        apply(new Edit.DeleteUser(user));
     }
 
     /// These are all roles of the user from now on.
     public void giveRoles(String user, List<String> roles) throws Failure {
-        report(RequestCode.AUTH_GIVE_ROLES, Fields.of(USER, user, "roles", String.join(",", roles)), Response.NO_BODY);
+        // An argument may itself be a comma-separated list.
+        var names = roles.stream()
+                .flatMap(list -> Stream.of(list.split(",", -1)))
+                .map(String::strip)
+                .filter(role -> !role.isEmpty());
+        apply(new Edit.SetRoles(user, names.toList()));
     }
 
     /// Of users and of roles, without what a user may do by its roles.
@@ -83,23 +92,27 @@ public record UserAdmin(List<Address> nodes) {
 
     /// Adds these entries, each instead of the one that has its resource.
     public void put(Acl entries) throws Failure {
-        report(
-                RequestCode.AUTH_CREATE_ACL,
-                Fields.of(SUBJECT, AclInfo.subjectOf(entries.user())),
-                new AclInfo(entries));
+        apply(new Edit.PutAcl(entries));
     }
 
-    /// Removes the entry for a resource; all of the user if it is empty.
+    /// Removes the user's entry for a resource, or all of its entries if `resource` is empty.
     public void removeAcl(String user, String resource) throws Failure {
-        var fields = Fields.builder().add(SUBJECT, AclInfo.subjectOf(user));
-        if (!resource.isEmpty()) fields.add("resource", resource);
-        report(RequestCode.AUTH_DELETE_ACL, fields.build(), Response.NO_BODY);
+        apply(new Edit.DeleteAcl(user, resource.isEmpty() ? Optional.empty() : Optional.of(pattern(resource)), false));
     }
 
-    /// Removes the entry for a resource from those that decide only where no other does.
+    /// Removes the entry for a resource from the user's default policies.
     public void removeDefault(String user, String resource) throws Failure {
-        var fields = Fields.of(SUBJECT, AclInfo.subjectOf(user), "resource", resource, "policyType", "Default");
-        report(RequestCode.AUTH_DELETE_ACL, fields, Response.NO_BODY);
+        apply(new Edit.DeleteAcl(user, Optional.of(pattern(resource)), true));
+    }
+
+    private static ResourcePattern pattern(String resource) throws Failure {
+        return ResourcePattern.of(resource.strip())
+                .orElseThrow(
+                        () -> new Failure(ExitCode.REJECTED, "invalid resource '" + resource + "'", "trijet acl list"));
+    }
+
+    private void apply(Edit edit) throws Failure {
+        new ClusterAdmin(nodes).editor().apply(edit);
     }
 
     private List<JsonValue> list(int code, Fields fields) throws Failure {

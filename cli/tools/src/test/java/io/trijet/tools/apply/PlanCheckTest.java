@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trijet.environment.Address;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.CatalogLimits;
 import io.trijet.protocol.body.CatalogLimits.Gated;
 import io.trijet.protocol.body.GroupConfig;
@@ -135,6 +136,8 @@ final class PlanCheckTest {
     void the_own_secret_is_changed_after_everything_else() throws Exception {
         var requests = new CopyOnWriteArrayList<Integer>();
         try (var broker = new AnsweringBroker(request -> {
+            if (request.code() == RequestCode.GET_TOPIC_CONFIG)
+                return Response.reject(ResponseCode.TOPIC_NOT_EXIST, "no");
             requests.add(request.code());
             return Response.ok();
         })) {
@@ -143,7 +146,7 @@ final class PlanCheckTest {
                     .plan()
                     .run(new Admins(new ClusterAdmin(nodes), new UserAdmin(nodes), new SettingsAdmin(nodes)));
         }
-        assertThat(requests).containsExactly(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, RequestCode.AUTH_UPDATE_USER);
+        assertThat(requests).containsExactly(RequestCode.UPDATE_AND_CREATE_TOPIC, RequestCode.AUTH_UPDATE_USER);
     }
 
     @Test

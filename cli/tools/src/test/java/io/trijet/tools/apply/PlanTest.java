@@ -12,7 +12,10 @@ import io.trijet.protocol.body.GroupRetryPolicy;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.UserAccount;
 import io.trijet.protocol.body.UserInfo;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.ConflictFailure;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -298,11 +301,8 @@ final class PlanTest {
                 topics: { audit: { retention: 30d }, old: { retention: default }, new: {} }
                 settings: { cluster: { retention: 1h, retention-size: 1GiB, max-topics: 9 } }
                 """, present, false);
-        assertThat(plan.topicsWithRetention(true)).containsOnlyKeys("broker-a", "broker-b");
-        for (var first : plan.topicsWithRetention(true).values())
-            assertThat(first).extracting(TopicConfig::name).containsExactly("audit");
-        for (var last : plan.topicsWithRetention(false).values())
-            assertThat(last).extracting(TopicConfig::name).containsExactly("new", "old");
+        assertThat(plan.topicsWithRetention(true)).extracting(Edit.Put::name).containsExactly("audit");
+        assertThat(plan.topicsWithRetention(false)).extracting(Edit.Put::name).containsExactly("new", "old");
         assertThat(plan.settings().part(false)).isEqualTo(Map.of("cluster", Map.of("max-topics", "9")));
         assertThat(plan.settings().part(true))
                 .isEqualTo(Map.of("cluster", Map.of("retention", "1h", "retention-size", "1GiB")));
@@ -315,7 +315,8 @@ final class PlanTest {
                 new TopicConfig("b", 16, 4, Permission.READ, 0, true, new TreeMap<>(Map.of("message.type", "FIFO"))),
                 topic("no", 1).withAttributes(new TreeMap<>(Map.of("reserve.time", "48", "reserve.size", "2GiB"))));
         var entries = List.of(AclInfo.entry("Topic:*", List.of("Pub", "Sub"), List.of("10.1.0.0/16"), "Deny"));
-        var groups = new TreeMap<>(Map.of("g", GroupConfig.named("g").with(Settings.one("retryMaxTimes", "3"))));
+        var groups = new TreeMap<>(
+                Map.of("g", ConfigPatch.NONE.with("retryMaxTimes", 3).applyTo(GroupConfig.named("g"))));
         var user = new UserInfo("007", Optional.of("s"), Optional.of(true), Optional.of(false));
         var present = new PresentState(
                 new TreeMap<>(Map.of("broker-a", byName(topics))),
@@ -368,11 +369,40 @@ final class PlanTest {
         assertThat(changes("topics: { '%DLQ%g': { retention: 30d } }", EMPTY, false))
                 .containsExactly("+ topic %DLQ%g: queues 1, retention 720h");
 
-        var topics = List.of(ReservedTime.with(topic("%DLQ%g", 1), "720h"), topic("%DLQ%other", 1));
+        var topics = List.of(
+                ReservedTime.patch(ConfigPatch.NONE, "720h").applyTo(topic("%DLQ%g", 1)), topic("%DLQ%other", 1));
         var present = present(topics, topics);
         var exported = ClusterFileWriter.describe(present);
         assertThat(exported).containsEntry("topics", Map.of("%DLQ%g", Map.of("retention", "720h")));
         assertThat(changes(ClusterFileWriter.yaml(exported), present, true)).isEmpty();
         assertThat(changes("topics: {}", present, true)).isEmpty();
+    }
+
+    @Test
+    void an_edit_names_only_keys_of_the_file() throws Exception {
+        var limited = List.of(ReservedSize.patch(ConfigPatch.NONE, "1MiB").applyTo(topic("a", 1)));
+        var edits = plan("topics: { a: { permission: read } }", present(limited, limited), false)
+                .topics()
+                .edits();
+
+        assertThat(edits)
+                .extracting(Edit.Put::patch)
+                .containsExactly(ConfigPatch.NONE.with(ConfigPatch.READ_WRITE, Permission.READ));
+    }
+
+    @Test
+    void only_a_change_of_a_planned_resource_is_a_conflict() throws Exception {
+        var plan = plan(
+                "{ topics: { a: {} }, users: { u: { secret: s } }, settings: { cluster: { retention: 1h } } }",
+                EMPTY,
+                false);
+        new ConflictCheck(EMPTY, present(List.of(topic("other", 1)), List.of())).requireUnchanged(plan);
+
+        for (var changed : List.of(
+                present(List.of(), List.of(topic("a", 1))),
+                withUser(new UserInfo("u", Optional.empty(), Optional.of(true), Optional.of(true))),
+                withSettings(new TreeMap<>(Map.of("cluster", new TreeMap<>(Map.of("retention", "9h")))))))
+            assertThatThrownBy(() -> new ConflictCheck(EMPTY, changed).requireUnchanged(plan))
+                    .isInstanceOf(ConflictFailure.class);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.ConfigPatch;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -15,26 +16,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReservedSizeTest {
     @ParameterizedTest
     @CsvSource({
-        "64KiB, +reserve.size=64KiB",
-        "500MiB, +reserve.size=500MiB",
-        "1024MiB, +reserve.size=1GiB",
-        "1536GiB, +reserve.size=1536GiB",
-        "4096TiB, +reserve.size=4096TiB",
-        "10GB, +reserve.size=9537MiB",
-        "10Gi, +reserve.size=10GiB",
-        "10 GiB, +reserve.size=10GiB",
-        "1.5GiB, +reserve.size=1536MiB",
-        "1000000MiB, +reserve.size=977GiB",
-        "default, +reserve.size=-1"
+        "64KiB, 64KiB",
+        "500MiB, 500MiB",
+        "1024MiB, 1GiB",
+        "1536GiB, 1536GiB",
+        "4096TiB, 4096TiB",
+        "10GB, 9537MiB",
+        "10Gi, 10GiB",
+        "10 GiB, 10GiB",
+        "1.5GiB, 1536MiB",
+        "1000000MiB, 977GiB",
+        "default, -1"
     })
-    void a_size_becomes_the_attribute(String size, String change) {
-        assertThat(ReservedSize.change(size)).isEqualTo(change);
+    void a_size_becomes_the_attribute(String size, String value) {
+        assertThat(ReservedSize.patch(ConfigPatch.NONE, size).attributes().set())
+                .isEqualTo(Map.of("reserve.size", value));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0GiB", "100", "10Gb", "-1", "1000000TiB"})
     void other_sizes_are_rejected(String size) {
-        assertThatThrownBy(() -> ReservedSize.change(size)).hasMessageContaining("'" + size + "'");
+        assertThatThrownBy(() -> ReservedSize.patch(ConfigPatch.NONE, size)).hasMessageContaining("'" + size + "'");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.ConfigPatch;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -14,21 +15,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class ReservedTimeTest {
     @ParameterizedTest
-    @CsvSource({
-        "1h, +reserve.time=1",
-        "30d, +reserve.time=720",
-        "1.5d, +reserve.time=36",
-        "120 m, +reserve.time=2",
-        "default, +reserve.time=-1"
-    })
-    void a_time_becomes_the_attribute_in_hours(String time, String change) {
-        assertThat(ReservedTime.change(time)).isEqualTo(change);
+    @CsvSource({"1h, 1", "30d, 720", "1.5d, 36", "120 m, 2", "default, -1"})
+    void a_time_becomes_the_attribute_in_hours(String time, String value) {
+        assertThat(ReservedTime.patch(ConfigPatch.NONE, time).attributes().set())
+                .isEqualTo(Map.of("reserve.time", value));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0h", "90m", "30", "-1", "d"})
     void other_times_are_rejected(String time) {
-        assertThatThrownBy(() -> ReservedTime.change(time)).hasMessageContaining("'" + time + "'");
+        assertThatThrownBy(() -> ReservedTime.patch(ConfigPatch.NONE, time)).hasMessageContaining("'" + time + "'");
     }
 
     @Test

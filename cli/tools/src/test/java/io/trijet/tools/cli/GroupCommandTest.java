@@ -94,6 +94,7 @@ final class GroupCommandTest {
         mayList = false;
 
         assertThat(run("create", "fresh")).isEqualTo(ExitCode.DONE);
+        assertThat(run("create", "orders")).isEqualTo(ExitCode.DONE);
         assertThat(written).containsExactly("fresh");
     }
 
@@ -142,6 +143,10 @@ final class GroupCommandTest {
                 mayList
                         ? Response.ok(new GroupConfigs(groups, new DataVersion(0, 0, 0)).encode())
                         : Response.reject(ResponseCode.NO_PERMISSION, "no permission");
+            case RequestCode.GET_SUBSCRIPTIONGROUP_CONFIG ->
+                "orders".equals(request.fields().get("group"))
+                        ? Response.ok(groups.getFirst().encode())
+                        : Response.reject(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "no");
             case RequestCode.GET_ACCOUNTS ->
                 accounts(String.valueOf(request.fields().get("consumerGroup")));
             case RequestCode.GET_CONSUMER_CONNECTION_LIST ->

@@ -2,9 +2,15 @@
 package io.trijet.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.protocol.ResponseCode;
+import java.util.List;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageAccessor;
+import org.apache.rocketmq.common.message.MessageQueue;
 import org.junit.jupiter.api.Test;
 
 final class SavedMessagesTest {
@@ -20,5 +26,23 @@ final class SavedMessagesTest {
         assertThat(again.getProperties()).containsOnlyKeys("TAGS", "KEYS", "WAIT");
         assertThat(again.getBody()).containsExactly(1, 2);
         assertThat(again.getFlag()).isEqualTo(3);
+    }
+
+    @Test
+    void only_a_missing_topic_has_no_queues() throws Exception {
+        assertThat(SavedMessages.queues(failingWith(ResponseCode.TOPIC_NOT_EXIST), "T"))
+                .isEmpty();
+        assertThatThrownBy(() -> SavedMessages.queues(failingWith(ResponseCode.SYSTEM_BUSY), "T"))
+                .isInstanceOf(MQClientException.class);
+    }
+
+    /// Returns a producer whose route lookups fail as those of the official client do.
+    private static DefaultMQProducer failingWith(int code) {
+        return new DefaultMQProducer() {
+            @Override
+            public List<MessageQueue> fetchPublishMessageQueues(String topic) throws MQClientException {
+                throw new MQClientException("no queues", new MQClientException(code, "no route"));
+            }
+        };
     }
 }

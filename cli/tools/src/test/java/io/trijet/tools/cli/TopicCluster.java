@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// Two broker names behind one socket that have the topic `t`, or not. Each of its queues has ten messages of 1 KiB,
 /// one from each of the last ten days.
@@ -49,6 +50,9 @@ final class TopicCluster implements AutoCloseable {
     /// False: like nodes of an earlier version, it adds no fields of ours to its responses.
     boolean isCurrent = true;
     boolean returnsStats = true;
+
+    /// Runs before each request is answered, with its code: the place for a second operator's changes.
+    volatile Consumer<Integer> onRequest = _ -> {};
 
     private final AnsweringBroker socket;
 
@@ -76,6 +80,7 @@ final class TopicCluster implements AutoCloseable {
     }
 
     private synchronized Response answer(Frame request) {
+        onRequest.accept(request.code());
         var broker = field(request, "bname");
         var topic = Optional.ofNullable(onEach.get(broker));
         return switch (request.code()) {
@@ -83,6 +88,9 @@ final class TopicCluster implements AutoCloseable {
                 Response.ok(NameList.topics(List.of()).encode());
             case RequestCode.GET_ALL_TOPIC_CONFIG ->
                 Response.ok(new TopicConfigs(topic.stream().toList(), new DataVersion(0, 0, 0)).encode());
+            case RequestCode.GET_TOPIC_CONFIG ->
+                topic.map(known -> Response.ok(known.encode()))
+                        .orElse(Response.reject(ResponseCode.TOPIC_NOT_EXIST, "no"));
             case RequestCode.GET_TOPIC_STATS_INFO ->
                 topic.map(known -> stats(broker, known)).orElse(Response.reject(ResponseCode.TOPIC_NOT_EXIST, "no"));
             case RequestCode.SEARCH_OFFSET_BY_TIMESTAMP -> {
@@ -131,7 +139,7 @@ final class TopicCluster implements AutoCloseable {
         writes.add(request.code());
         if (request.code() == RequestCode.DELETE_TOPIC_IN_BROKER) onEach.remove(broker);
         if (request.code() == RequestCode.UPDATE_AND_CREATE_TOPIC)
-            for (var name : broker.isEmpty() ? BROKERS : List.of(broker)) put(name, request);
+            for (var name : field(request, "trijetIfMissing").isEmpty() ? List.of(broker) : BROKERS) put(name, request);
         if (request.code() == RequestCode.UPDATE_AND_CREATE_TOPIC_LIST)
             for (var topic : JsonObject.asObject("body", Json.read(request.body()))
                     .list("topicConfigList", TopicConfig::fromJson)) onEach.put(broker, topic);

@@ -3,20 +3,30 @@ package io.trijet.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.protocol.EditResponses;
+import io.trijet.protocol.Previews;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.Difference;
+import io.trijet.tools.apply.ReservedSize;
 import io.trijet.tools.cli.TopicCluster.Run;
 import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.wire.AnsweringBroker;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The commands that change topics, run without a terminal.
 final class TopicCommandTest {
@@ -233,5 +243,85 @@ final class TopicCommandTest {
         cluster.has(8, "", "broker-b");
         cluster.isCurrent = false;
         assertThat(topic("delete", "t").err()).contains("an unknown number of delayed and undecided ones");
+    }
+
+    /// Gives the topic a retention size of 1 MiB, and raises it when the command sends this request.
+    private void raiseRetentionSizeAt(int request) {
+        cluster.has(4, "+reserve.size=1MiB", "broker-a", "broker-b");
+        cluster.onRequest = code -> {
+            if (code == request) cluster.has(4, "+reserve.size=1GiB", "broker-a", "broker-b");
+        };
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"create t --retention 1h", "delete t"})
+    void a_change_after_the_preview_is_a_conflict(String command) {
+        raiseRetentionSizeAt(RequestCode.GET_TOPIC_STATS_INFO);
+
+        var run = cluster.run(new TopicCommand(), command.split(" ", -1));
+
+        assertThat(run.code()).isEqualTo(ExitCode.REJECTED);
+        assertThat(run.err()).contains("conflict", "nothing was changed");
+        assertThat(cluster.writes).isEmpty();
+    }
+
+    @Test
+    void a_conflict_is_retried_if_there_was_nothing_to_confirm() {
+        raiseRetentionSizeAt(RequestCode.GET_TOPIC_STATS_INFO);
+
+        assertThat(topic("create", "t", "--retention", "30d", "-o", "json").out())
+                .contains("720h", "1GiB");
+    }
+
+    @Test
+    void apply_changes_nothing_if_a_topic_changed_during_its_confirmation() throws IOException {
+        raiseRetentionSizeAt(RequestCode.GET_TOPIC_STATS_INFO);
+
+        var run = apply("{ groups: { g: {} }, topics: { t: { retention: 1h } } }");
+
+        assertThat(run.code()).isEqualTo(ExitCode.REJECTED);
+        assertThat(run.err()).contains("conflict: topic t", "nothing was changed");
+        assertThat(cluster.writes).isEmpty();
+    }
+
+    @Test
+    void apply_never_reverts_a_setting_that_its_file_omits() throws IOException {
+        raiseRetentionSizeAt(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP);
+
+        assertThat(apply("{ groups: { g: {} }, topics: { t: { queues: 5 } } }").err())
+                .contains("conflict", "the changes made so far remain")
+                .doesNotContain("nothing was changed");
+        assertThat(apply("topics: { t: { queues: 5 } }").code()).isEqualTo(ExitCode.DONE);
+        assertThat(cluster.onEach.values()).extracting(ReservedSize::of).containsExactly("1GiB", "1GiB");
+    }
+
+    @Test
+    void creating_a_topic_downloads_no_list() {
+        var codes = new CopyOnWriteArrayList<Integer>();
+        cluster.onRequest = codes::add;
+
+        topic("create", "t");
+
+        assertThat(codes).doesNotContain(RequestCode.GET_ALL_TOPIC_CONFIG);
+    }
+
+    @Test
+    void with_a_controller_a_topic_takes_two_requests_and_only_the_first_leader() throws IOException {
+        var names = List.of("broker-a", "broker-b");
+        var after = new TreeMap<>(Map.of("broker-a", TopicConfig.of("t", 8, 6)));
+        var preview = Previews.of(names, List.of(new Difference.OfTopic("t", new TreeMap<>(), after)));
+        var codes = new CopyOnWriteArrayList<Integer>();
+        try (var controller = new AnsweringBroker(request -> {
+            codes.add(request.code());
+            return EditResponses.write(preview);
+        })) {
+            controller.lead(names);
+            controller.leadOnlyTheController();
+            var command = CommandLineProgram.parserOf(new TopicCommand()).setOut(new PrintWriter(new StringWriter()));
+
+            assertThat(command.execute("create", "t", "--namesrv", controller.address()))
+                    .isEqualTo(ExitCode.DONE);
+        }
+        assertThat(codes).containsExactly(RequestCode.PREVIEW_EDITS, RequestCode.APPLY_EDITS);
     }
 }

@@ -17,8 +17,6 @@ import io.trijet.protocol.body.QueueCounts;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicConfigs;
 import io.trijet.protocol.body.TopicRoute;
-import io.trijet.protocol.json.Json;
-import io.trijet.protocol.json.JsonObject;
 import io.trijet.tools.wire.AnsweringBroker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +40,9 @@ final class OrderedMoveTest {
     private final SortedMap<String, Integer> registered = new TreeMap<>(Map.of(OLD, 6, "trijet-a", 0, "trijet-b", 0));
     /// What producers were told, one after the other.
     private final List<String> reported = new ArrayList<>();
+    /// The read queues in each write here. An operator raises them from 4 to 9 after the move has listed the topic.
+    private final List<String> writtenReadQueues = new ArrayList<>();
+
     private int there = Permission.READ_WRITE;
     private int here;
     /// Producers were sent here while sends were refused.
@@ -80,11 +81,11 @@ final class OrderedMoveTest {
 
     private synchronized Response answerOfOwn(Frame request) {
         register();
-        if (request.code() != RequestCode.UPDATE_AND_CREATE_TOPIC_LIST) return topic(here);
-        here = JsonObject.asObject("body", Json.read(request.body()))
-                .list("topicConfigList", TopicConfig::fromJson)
-                .getFirst()
-                .permission();
+        if (request.code() == RequestCode.GET_TOPIC_CONFIG)
+            return Response.ok(TopicConfig.of("T", 9, here).withWriteQueues(4).encode());
+        if (request.code() != RequestCode.UPDATE_AND_CREATE_TOPIC) return topic(here);
+        here = Integer.parseInt(NameServerValues.field(request, "perm"));
+        writtenReadQueues.add(NameServerValues.field(request, "readQueueNums"));
         return Response.ok();
     }
 
@@ -119,6 +120,7 @@ final class OrderedMoveTest {
         }
         assertThat(reported).containsExactly("broker-a:4", "trijet-a:4;trijet-b:4");
         assertThat(wasRefusing).isEqualTo(pauses);
+        assertThat(writtenReadQueues).containsOnly("9");
         assertThat(here).isEqualTo(Permission.READ_WRITE);
         assertThat(there).isEqualTo(Permission.READ);
         assertThat(values.isOn()).isFalse();

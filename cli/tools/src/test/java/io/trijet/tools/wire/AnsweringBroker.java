@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.wire;
 
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Limits;
@@ -8,6 +9,7 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.BrokerAddresses;
 import io.trijet.protocol.body.ClusterInfo;
+import io.trijet.protocol.edit.client.AdminDialect;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -27,6 +29,7 @@ public final class AnsweringBroker implements AutoCloseable {
     private final ServerSocket door;
     private final Function<Frame, Response> answers;
     private final AtomicInteger leaderless = new AtomicInteger();
+    private volatile boolean isOnlyController;
     private volatile List<String> brokerNames = List.of("broker-a");
 
     public AnsweringBroker(Function<Frame, Response> answers) throws IOException {
@@ -46,6 +49,11 @@ public final class AnsweringBroker implements AutoCloseable {
     /// From now on it leads all these broker names.
     public void lead(List<String> names) {
         brokerNames = List.copyOf(names);
+    }
+
+    /// Advertises edit requests from now on, and reports a leader for the first broker name only.
+    public void leadOnlyTheController() {
+        isOnlyController = true;
     }
 
     /// So many of the next answers about the cluster name no leader.
@@ -85,9 +93,14 @@ public final class AnsweringBroker implements AutoCloseable {
         if (request.code() != RequestCode.GET_BROKER_CLUSTER_INFO) return answers.apply(request);
         long id = leaderless.getAndDecrement() > 0 ? 1 : 0;
         var own = brokerNames.stream()
-                .map(name -> new BrokerAddresses("trijet", name, new TreeMap<>(Map.of(id, address()))))
+                .map(name -> new BrokerAddresses(
+                        "trijet",
+                        name,
+                        new TreeMap<>(
+                                Map.of(isOnlyController && !name.equals(brokerNames.getFirst()) ? 1 : id, address()))))
                 .toList();
-        return Response.ok(new ClusterInfo(own).encode());
+        var fields = isOnlyController ? Fields.of(AdminDialect.EDITS_FIELD, "true") : Fields.NONE;
+        return Response.ok(fields, new ClusterInfo(own).encode());
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.trijet.protocol.body.KvTable;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.QueueCounts;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.client.AdminDialect;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
@@ -153,7 +154,8 @@ public final class NameServer implements Feature {
         if (isIncomplete(exchange)) return;
         var brokers = new ArrayList<>(routes.brokers(request.ofNodes()));
         brokers.addAll(foreign.addresses());
-        exchange.answer(Response.ok(new ClusterInfo(brokers, foreign.names()).encode()));
+        var fields = Fields.of(AdminDialect.EDITS_FIELD, "true");
+        exchange.answer(Response.ok(fields, new ClusterInfo(brokers, foreign.names()).encode()));
     }
 
     private void topicsOfCluster(CatalogRequest.TopicNamesOfCluster request, Exchange exchange) {

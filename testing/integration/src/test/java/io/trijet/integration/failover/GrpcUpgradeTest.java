@@ -7,6 +7,7 @@ import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.earlier.EarlierBuild;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.integration.client.GrpcClients;
+import io.trijet.integration.cluster.AdminSession;
 import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.GrpcTraffic;
@@ -46,6 +47,16 @@ final class GrpcUpgradeTest {
         }
     }
 
+    private static AdminSession.Commands releasedCommands(String commit, TestCluster cluster) throws Exception {
+        var launcher = EarlierBuild.of(SourceTree.root(), commit).directory().resolve("trijet");
+        return arguments -> {
+            var line = new ArrayList<>(List.of(arguments));
+            line.addFirst(launcher.toString());
+            line.addAll(List.of("--namesrv", cluster.namesrv()));
+            return Programs.run(line);
+        };
+    }
+
     /// That release defaults to one event loop, and can corrupt responses with several.
     @Test
     void from_level_3_clients_do_not_notice_it_and_a_receipt_handle_outlives_it() throws Exception {
@@ -70,6 +81,7 @@ final class GrpcUpgradeTest {
         var setup = TestCluster.raft().startedBy(command).with(GrpcTraffic.SETTINGS);
         try (var cluster = (onServers ? setup.onServers() : setup).start();
                 var clients = new GrpcClients(cluster.plan().grpcEndpoints(), true)) {
+            new AdminSession(cluster, cluster::trijetHere, "on-released").run(directory);
             cluster.createTopic("held", 1);
             GrpcClients.awaitFirstSends(cluster.plan().grpcEndpoints(), "held");
             var consumer = clients.simpleConsumer("holders", "held", FilterExpression.SUB_ALL);
@@ -97,6 +109,7 @@ final class GrpcUpgradeTest {
                                 .path("featureLevel")
                                 .asInt())
                         .isEqualTo(level);
+                new AdminSession(cluster, cluster::trijetHere, "on-unfinished").run(directory);
                 during(
                         load,
                         () -> assertThat(cluster.trijetHere("upgrade", "--finish"))
@@ -109,6 +122,8 @@ final class GrpcUpgradeTest {
             consumer.changeInvisibleDuration(held.getFirst(), Duration.ofHours(1));
             consumer.ack(held.getFirst());
             if (load.isPresent()) load.get().requireSound();
+            // The commands of level 3 lack some of the session's options.
+            if (level > 3) new AdminSession(cluster, releasedCommands(commit, cluster), "by-released").run(directory);
         }
     }
 }

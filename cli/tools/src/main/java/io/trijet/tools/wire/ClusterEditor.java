@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.wire;
+
+import io.trijet.environment.Address;
+import io.trijet.protocol.EditRequest;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.EditRejection;
+import io.trijet.protocol.edit.EditResult;
+import io.trijet.protocol.edit.ExpectedState;
+import io.trijet.protocol.edit.Preview;
+import io.trijet.protocol.edit.client.AdminDialect;
+import io.trijet.protocol.edit.client.EditClient;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Gatherers;
+
+/// The path by which commands change topics, consumer groups, users, policies and quotas: an `EditClient` that
+/// blocks, and throws a `Failure` for anything but success.
+public record ClusterEditor(ClusterAdmin cluster) {
+    /// The size of a batch with deletions, each of which runs on every broker name.
+    private static final int MAX_DELETIONS = 8;
+
+    private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+
+    public Preview preview(Edit edit) throws Failure {
+        var edits = List.of(edit);
+        var client = new EditClient(BlockingTransport.to(cluster));
+        return (Preview) require(new EditRequest.PreviewEdits(edits), client.preview(edits));
+    }
+
+    /// Applies an edit to whatever state its resource has.
+    public void apply(Edit edit) throws Failure {
+        apply(List.of(edit), ExpectedState.ANY);
+    }
+
+    /// Applies any number of edits, in batches. After a failure, the earlier batches stay applied.
+    public void apply(List<? extends Edit> edits, ExpectedState expected) throws Failure {
+        for (var batch : batches(edits)) {
+            // A deletion that missed a broker name would leave its messages and offsets behind.
+            if (hasDeletion(batch)) cluster.leaders();
+            send(BlockingTransport.to(cluster), batch, expected);
+            for (var edit : batch) if (edit instanceof Edit.DeleteTopic topic) deleteRoute(topic.name());
+        }
+    }
+
+    /// Applies any number of edits unconditionally, and retries each batch while leaders change.
+    public void applyWithRetries(List<? extends Edit> edits) throws Failure, InterruptedException {
+        for (var batch : batches(edits)) {
+            long deadlineNanos = System.nanoTime() + RETRY_TIMEOUT.toNanos();
+            while (!tryApply(batch, deadlineNanos)) Thread.sleep(RETRY_INTERVAL);
+        }
+    }
+
+    private boolean tryApply(List<Edit> batch, long deadlineNanos) throws Failure {
+        try {
+            apply(batch, ExpectedState.ANY);
+            return true;
+        } catch (Failure e) {
+            boolean isTransient = e.code() == ExitCode.UNREACHABLE || e.code() == ExitCode.TRY_AGAIN;
+            if (!isTransient || System.nanoTime() - deadlineNanos > 0) throw e;
+            return false;
+        }
+    }
+
+    /// Applies an edit to one broker of any version, whichever other brokers its name servers know.
+    public void applyOn(String broker, Address address, Edit edit) throws Failure {
+        var transport =
+                new BlockingTransport(cluster, AdminDialect.VERSION_4, List.of(broker), Map.of(broker, address));
+        send(transport, List.of(edit), ExpectedState.ANY);
+    }
+
+    private static List<List<Edit>> batches(List<? extends Edit> edits) {
+        int size = hasDeletion(edits) ? MAX_DELETIONS : EditRequest.MAX_EDITS;
+        return List.<Edit>copyOf(edits).stream()
+                .gather(Gatherers.windowFixed(size))
+                .toList();
+    }
+
+    private static boolean hasDeletion(List<? extends Edit> edits) {
+        return edits.stream().anyMatch(Edit.Delete.class::isInstance);
+    }
+
+    private static void send(BlockingTransport transport, List<Edit> edits, ExpectedState expected) throws Failure {
+        var _ = require(new EditRequest.ApplyEdits(edits, expected), new EditClient(transport).apply(edits, expected));
+    }
+
+    /// Removes the topic from the routes, except for brokers of other clusters that are registered here.
+    private void deleteRoute(String topic) throws Failure {
+        var fields = Fields.of("topic", topic, "trijetOwnBrokers", "true");
+        cluster.requests()
+                .success(cluster.nameServers(), RequestCode.DELETE_TOPIC_IN_NAMESRV, fields, Response.NO_BODY);
+    }
+
+    /// Returns the result of a completed operation, or throws its failure.
+    private static EditResult require(EditRequest request, CompletableFuture<EditResult> operation) throws Failure {
+        if (operation.isCompletedExceptionally() && operation.exceptionNow() instanceof Failure failure) throw failure;
+        var result = operation.join();
+        if (!(result instanceof EditResult.Failed failed)) return result;
+        if (failed instanceof EditRejection.Conflict) throw new ConflictFailure(failed.remark());
+        throw Requests.failure(
+                request.code(),
+                Response.reject(failed.code(), failed.remark()),
+                hint(request.edits().getFirst(), failed));
+    }
+
+    private static String hint(Edit edit, EditResult.Failed failed) {
+        return switch (failed) {
+            case EditRejection.Denied _ -> Requests.CREDENTIALS_HINT;
+            case EditRejection.NotFound _, EditRejection.AlreadyExists _ ->
+                edit instanceof Edit.OfAccess ? Requests.USERS_HINT : "";
+            case EditRejection _ -> "";
+            case EditResult.Unknown _ -> "a change may have been made; it is safe to run the command again";
+        };
+    }
+}
