@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /// Owned by the first shard's lane.
 final class ExpectedBrokers {
     static final String FILE = "foreign-brokers";
-    /// Brokers register every 30 s.
+    /// How long to wait for the expected brokers, which register every 30 s.
     static final long PATIENCE_NANOS = 35_000_000_000L;
 
     private static final Logger LOG = LoggerFactory.getLogger(ExpectedBrokers.class);
@@ -28,7 +28,7 @@ final class ExpectedBrokers {
     private long sinceNanos;
     private boolean isAwaiting;
 
-    /// One name a line.
+    /// Loads the names from `FILE`, which has one name per line, and starts waiting for them.
     ExpectedBrokers(Disk data, Clock clock) throws IOException {
         this.data = data;
         this.clock = clock;
@@ -39,14 +39,14 @@ final class ExpectedBrokers {
         await();
     }
 
-    /// From now on all of them have to register again.
+    /// Starts waiting for all expected brokers to register again.
     void await() {
         sinceNanos = clock.nanos();
         isAwaiting = true;
     }
 
-    /// Whether routes can be served with these brokers registered. A broker that does not return in time is
-    /// forgotten.
+    /// Returns whether routes can be served, because all expected brokers have registered or the wait has timed
+    /// out. Forgets brokers that missed the timeout.
     boolean areBack(Set<String> registered) {
         if (!isAwaiting) return true;
         boolean isOver = clock.nanos() - sinceNanos >= PATIENCE_NANOS;
@@ -56,7 +56,7 @@ final class ExpectedBrokers {
         return true;
     }
 
-    /// Beyond `maxCount` names, forgets those that are no longer registered.
+    /// Adds a broker name. If there are then more than `maxCount`, drops those that are no longer registered.
     void add(String name, Set<String> registered, int maxCount) {
         if (!names.add(name)) return;
         if (names.size() > maxCount) names.retainAll(registered);
@@ -67,7 +67,8 @@ final class ExpectedBrokers {
         if (names.remove(name)) write();
     }
 
-    /// Without it a node that is started again waits for nobody, or in vain.
+    /// Saves the names. A failure is only logged: after a restart, the node would wait for too few or too many
+    /// brokers.
     private void write() {
         var text = String.join("\n", names);
         try {

@@ -19,10 +19,11 @@ import java.util.function.Predicate;
 ///
 /// Owned by the first shard's lane.
 final class ForeignBroker {
-    /// Heap bytes without the characters of names and addresses; a process includes its broker name.
+    /// The estimated heap sizes of a topic and a process, excluding the text of topic names and addresses. A
+    /// process's size includes its broker name.
     private static final int TOPIC_BYTES = 104, PROCESS_BYTES = 1024;
 
-    /// One process, and until when it is alive if nothing more comes of it.
+    /// A registered master or slave process. It expires at `aliveUntilNanos` unless it contacts this node again.
     record BrokerProcess(
             String address,
             String haAddress,
@@ -52,13 +53,14 @@ final class ForeignBroker {
         return new BrokerAddresses(cluster, name, addresses);
     }
 
-    /// Whether this process says which topics there are: the master, or the first of the slaves that may act for it.
+    /// Returns whether the registering process defines the topic list: it is the master, or the lowest-numbered
+    /// slave and may act as master.
     boolean isDecisive(RegisterBroker request) {
         long id = request.replica().id();
         return id == 0 || (request.mayActForMaster() && processes.firstKey() == id);
     }
 
-    /// How many of these are new.
+    /// Returns how many of the reported topics are not known yet.
     long countNew(List<TopicConfig> reported) {
         return reported.stream()
                 .filter(topic -> !topics.containsKey(topic.name()))
@@ -80,7 +82,7 @@ final class ForeignBroker {
         if (topics.remove(topic) != null) topicBytes -= bytes(topic);
     }
 
-    /// The estimated heap of its processes and topics.
+    /// Returns the estimated heap size of this broker name's processes and topics.
     long bytes() {
         return topicBytes
                 + processes.values().stream()
@@ -88,7 +90,7 @@ final class ForeignBroker {
                         .sum();
     }
 
-    /// By how much a registration raises `bytes`, at most.
+    /// Returns an upper bound on how much a registration increases `bytes`.
     long addedBytes(RegisterBroker request) {
         long added = bytes(request.replica().address(), request.haAddress());
         var before = processes.get(request.replica().id());

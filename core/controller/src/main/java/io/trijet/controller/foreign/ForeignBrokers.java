@@ -52,19 +52,19 @@ public final class ForeignBrokers {
         memory = environment.memory().open(MemoryShare.CLIENTS);
     }
 
-    /// Whether all expected brokers are registered; until then no routes are served.
+    /// Returns whether the wait for the expected brokers is over. Until then, no routes are served.
     public boolean areComplete() {
         boolean isOn = config.settings().nameServer().foreignBrokers();
         return !isOn || expected.areBack(brokers.keySet());
     }
 
-    /// Clients and brokers are shut out, or let in again: the brokers have to register once more.
+    /// Restarts the wait for brokers to register. Called when the node stops or resumes accepting connections.
     public void lapse() {
         expected.await();
     }
 
-    /// Returns the rejection of the registration; empty on success. What the broker reported earlier and omits now
-    /// is kept.
+    /// Registers a broker process. Returns the error response, or empty on success. Topics that the broker reported
+    /// earlier and now omits are kept.
     Optional<Response> register(RegisterBroker request, Connection connection) {
         var replica = request.replica();
         var fault = fault(request);
@@ -130,7 +130,7 @@ public final class ForeignBrokers {
         return Optional.empty();
     }
 
-    /// Of the process that takes the place of another: not if that is of a later term.
+    /// Returns an error if the request would replace a process at another address that has a newer state version.
     private static Optional<String> successorFault(RegisterBroker request, BrokerProcess before) {
         boolean isEarlier =
                 before.version().stateVersion() > request.topics().version().stateVersion();
@@ -169,12 +169,13 @@ public final class ForeignBrokers {
                 .sum();
     }
 
-    /// The master of a broker name, for its slaves.
+    /// Returns the master of a broker name, whose addresses its slaves need.
     Optional<BrokerProcess> master(String broker) {
         return Optional.ofNullable(brokers.get(broker)).map(known -> known.processes.get(0L));
     }
 
-    /// Which topics this process registered last; empty if it is not registered. It is alive.
+    /// Returns the data version that the process last registered, or empty if it is not registered. Also counts as
+    /// a heartbeat.
     Optional<DataVersion> version(Replica replica) {
         touch(replica.broker(), replica.address());
         return Optional.ofNullable(brokers.get(replica.broker())).stream()
@@ -184,7 +185,7 @@ public final class ForeignBrokers {
                 .findFirst();
     }
 
-    /// A sign of life.
+    /// Records a heartbeat of the process at this address, which postpones its expiry.
     void touch(String broker, String address) {
         var known = brokers.get(broker);
         if (known == null) return;
@@ -209,7 +210,8 @@ public final class ForeignBrokers {
         return lose(process -> now - process.aliveUntilNanos() >= 0);
     }
 
-    /// The same with those whose connection is closed.
+    /// Removes the processes that registered over a closed connection, and returns the broker names that have lost
+    /// one.
     List<String> closed(Connection connection) {
         return lose(process -> process.connection().equals(connection));
     }
@@ -258,7 +260,7 @@ public final class ForeignBrokers {
         return brokers.values().stream().map(ForeignBroker::addresses).toList();
     }
 
-    /// Of the brokers that have these queues.
+    /// Returns the addresses of the brokers that host these queues.
     public List<BrokerAddresses> addresses(List<QueueCounts> queues) {
         return queues.stream()
                 .flatMap(counts -> Optional.ofNullable(brokers.get(counts.brokerName())).stream())
@@ -266,20 +268,20 @@ public final class ForeignBrokers {
                 .toList();
     }
 
-    /// The topic's queues on each broker name that has it.
+    /// Returns the topic's queues on each broker name that has it.
     public List<QueueCounts> queues(String topic) {
         return brokers.values().stream()
                 .flatMap(broker -> Optional.ofNullable(broker.topics.get(topic)).stream())
                 .toList();
     }
 
-    /// How many topics the broker name has; 0 for one that is not known.
+    /// Returns the number of topics on a broker name, or 0 if the name is unknown.
     public int topicCount(String broker) {
         var known = brokers.get(broker);
         return known == null ? 0 : known.topics.size();
     }
 
-    /// Without a cluster: of all.
+    /// Returns the topics of a cluster, or of all clusters if `cluster` is empty.
     public SortedSet<String> topics(Optional<String> cluster) {
         var topics = new TreeSet<String>();
         for (var broker : brokers.values())
@@ -287,7 +289,7 @@ public final class ForeignBrokers {
         return topics;
     }
 
-    /// Names of clusters and brokers: each has a topic of its own with its name.
+    /// Returns the system topics: RocketMQ has one named after each cluster and each broker.
     public SortedSet<String> systemTopics() {
         var names = new TreeSet<>(brokers.keySet());
         for (var broker : brokers.values()) names.add(broker.cluster);

@@ -101,7 +101,7 @@ public final class ForeignRegistration implements Feature {
         });
     }
 
-    /// What a slave has to know to follow.
+    /// Returns the response fields with the master's addresses, which a slave needs to replicate.
     private Fields master(Replica replica) {
         var master = brokers.master(replica.broker());
         if (replica.id() == 0 || master.isEmpty()) return Fields.NONE;
@@ -112,7 +112,7 @@ public final class ForeignRegistration implements Feature {
                 master.get().haAddress());
     }
 
-    /// Brokers mark the topics in it as ordered.
+    /// Encodes the table of ordered topics for the response. Brokers mark the listed topics as ordered.
     private MemorySegment orderedTopics() {
         var ordered = machine.state().keyValues(Names.ORDERED_TOPICS_NAMESPACE);
         return ordered.isEmpty() ? Response.NO_BODY : new KvTable(ordered).encode();

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /// placement and even replica counts take precedence (`NodeList.exchanged`). After a step both disks are clearly
 /// emptier than the fuller one was, so balancing terminates and no replica moves back and forth.
 final class BalanceRule {
-    /// Disks whose used shares differ by no more are even.
+    /// The largest difference in used fraction at which two disks count as balanced.
     private static final double EVEN = 0.10;
 
     private static final double MIN_GAIN = 0.02;
@@ -26,10 +26,11 @@ final class BalanceRule {
     private final DiskUsage usage;
     private final SortedMap<NodeId, Double> shares = new TreeMap<>();
 
-    /// `before` and `after` are the used share of the fuller of the two disks.
+    /// A move or swap of replicas between two nodes. `before` and `after` are the used fraction of the fuller disk.
     private record Step(NodeId from, NodeId to, List<Integer> shards, double before, double after) {}
 
-    /// Nothing moves unless every voter has reported: one that is silent may need the others' room.
+    /// Creates the rule. No replica moves unless every voter has reported its disk, because a silent node's
+    /// replicas may need the other nodes' free space.
     BalanceRule(NodeList list, DiskUsage usage) {
         this.list = list;
         this.usage = usage;
@@ -43,7 +44,7 @@ final class BalanceRule {
         return all.getMax() - all.getMin() > EVEN;
     }
 
-    /// The list after the step that helps the fullest disk most; empty if there is none.
+    /// Returns the node list after the step that relieves the fullest disk most, or empty if no step helps.
     Optional<NodeList> next() {
         var steps = new ArrayList<Step>();
         for (var from : shares.keySet())

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterJoining {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterJoining.class);
     private static final long AGAIN_NANOS = Duration.ofMillis(500).toNanos();
-    /// So often each member is asked before it is said that none answers.
+    /// The number of unanswered join requests per member before this node reports that no member responds.
     private static final int PATIENCE = 4;
 
     private static final int LONGEST = 2_000;
@@ -38,8 +38,8 @@ public final class ClusterJoining {
     private boolean isOver;
     private volatile String waitsFor = "";
 
-    /// `members` are the others, at least one; `own` is the address at which they reach this node, and empty if it
-    /// waits for an operator.
+    /// Creates the join procedure. `members` lists the other nodes, and must not be empty. `own` is the address at
+    /// which they reach this node, or empty if it waits for an operator to add it.
     public ClusterJoining(List<NodeId> members, Optional<Address> own, Environment environment, Lane lane) {
         this.members = List.copyOf(members);
         this.environment = environment;
@@ -47,19 +47,20 @@ public final class ClusterJoining {
         this.own = own;
     }
 
-    /// On the lane.
+    /// Starts sending periodic disk reports and join requests. Must be called on the lane.
     public void start() {
         environment.network().onReceive(Network.JOINING, lane, this::received);
         ask();
     }
 
-    /// On the lane.
+    /// Stops sending reports and requests. Must be called on the lane.
     public void stop() {
         isOver = true;
         waitsFor = "";
     }
 
-    /// A human-readable reason why this node is not in the cluster yet; empty once it was notified that it is.
+    /// Returns a human-readable reason why this node has not joined yet; empty once a member has confirmed the
+    /// join.
     public Optional<String> waitsFor() {
         var why = waitsFor;
         return why.isEmpty() ? Optional.empty() : Optional.of(why);

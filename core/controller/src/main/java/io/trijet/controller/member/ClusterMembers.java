@@ -58,7 +58,8 @@ public final class ClusterMembers implements Feature {
         }
     }
 
-    /// Proposes a list for a caller that retries after any failure. `failure` receives empty once `next` is safe.
+    /// Proposes a node list, for callers that retry after any failure. `failure` receives the error, or empty once
+    /// `next` is committed.
     void change(NodeList next, Consumer<Optional<String>> failure) {
         propose(next, outcome -> failure.accept(outcome.failureMessage()));
     }
@@ -119,7 +120,7 @@ public final class ClusterMembers implements Feature {
         if (!isProposed) whenKnown.accept(rejected("the leader is transferring leadership: try again"));
     }
 
-    /// The data directories that may vote in the first shard now, by the numbers of their nodes.
+    /// Returns the directory ids of the first shard's current voters, keyed by node number.
     SortedMap<Integer, String> founders() {
         var founders = new TreeMap<Integer, String>();
         var voters = parts.replication().view().voters();
@@ -138,7 +139,8 @@ public final class ClusterMembers implements Feature {
                 : Optional.of(parts.leadership().rejection());
     }
 
-    /// Why the cluster could not, or should not, come to these nodes, as far as this node knows. Changes nothing.
+    /// Validates a change to the node list `next` against this node's view, without applying it. Returns the reason
+    /// for rejecting it, or empty.
     public Optional<String> objection(NodeList next) {
         var config = context.config();
         if (!config.electsLeaders())

@@ -20,7 +20,7 @@ public final class DiskBalance implements Feature {
     private final BooleanSupplier leads;
     private long unevenSinceNanos;
 
-    /// `isFulfilled`: every shard has the voters that the list wants.
+    /// Creates the balancer. `isFulfilled` tests whether every shard has the voters that a node list assigns to it.
     public DiskBalance(
             ShardContext context,
             ClusterMembers members,

@@ -15,7 +15,7 @@ import java.lang.foreign.MemorySegment;
 /// Nothing is sent before the first membership change: until then no replica moves, and members may run a version that
 /// does not support the channel.
 public final class DiskExchange implements Feature {
-    /// No shard can have this name.
+    /// The network channel for disk reports. Its name cannot clash with a shard's.
     private static final String CHANNEL = "cluster disks";
 
     private final ShardContext context;

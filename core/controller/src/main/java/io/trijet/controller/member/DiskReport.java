@@ -16,7 +16,7 @@ import java.util.Optional;
 ///  ├ total ┼ used ┼ 8 for each shard ─┤
 /// ```
 record DiskReport(long totalBytes, long usedBytes, List<Long> shardBytes) {
-    /// Sums of all values of a cluster stay within a `long`.
+    /// The largest reportable size, chosen so that sums over a whole cluster fit in a `long`.
     private static final long MAX_BYTES = 1L << 56;
 
     private static final int FIXED = 2;
@@ -26,7 +26,8 @@ record DiskReport(long totalBytes, long usedBytes, List<Long> shardBytes) {
         shardBytes = List.copyOf(shardBytes);
     }
 
-    /// From what the file system says. Some network file systems claim exbibytes, others nothing.
+    /// Creates a report from the file system's figures, clamped because some network file systems report exbibytes
+    /// or zero.
     static DiskReport of(long totalBytes, long usableBytes, List<Long> shardBytes) {
         long total = totalBytes <= 0 ? MAX_BYTES : Math.min(totalBytes, MAX_BYTES);
         return new DiskReport(total, Math.clamp(totalBytes - usableBytes, 0, total), shardBytes);
@@ -40,7 +41,7 @@ record DiskReport(long totalBytes, long usedBytes, List<Long> shardBytes) {
                 && shardBytes.stream().allMatch(bytes -> bytes >= 0 && bytes <= MAX_BYTES);
     }
 
-    /// 0 for a shard that the node does not have yet.
+    /// Returns the size of the node's replica of a shard, or 0 if the node does not have the shard yet.
     long bytesOf(int shard) {
         return shard < shardBytes.size() ? shardBytes.get(shard) : 0;
     }
@@ -54,7 +55,7 @@ record DiskReport(long totalBytes, long usedBytes, List<Long> shardBytes) {
         return bytes;
     }
 
-    /// Empty if the bytes are no report.
+    /// Decodes a report; returns empty if it is malformed.
     static Optional<DiskReport> decode(MemorySegment bytes) {
         long count = bytes.byteSize() / Long.BYTES;
         boolean isWhole = bytes.byteSize() % Long.BYTES == 0;

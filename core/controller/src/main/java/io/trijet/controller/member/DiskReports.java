@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 /// The latest disk report of each node, and the size of this node's replica of each shard. One instance per node;
 /// thread-safe.
 public final class DiskReports {
-    /// Reports come every second.
+    /// The age at which a report expires. Nodes send one every second.
     private static final long VALID_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final NodeConfig config;
@@ -32,7 +32,7 @@ public final class DiskReports {
         ownBytes = new AtomicLongArray(NodeConfig.MAX_SHARDS);
     }
 
-    /// This node stores so much of the shard with this number.
+    /// Records the size of this node's replica of a shard.
     public void stores(int shard, long bytes) {
         ownBytes.set(shard, bytes);
     }
@@ -45,12 +45,12 @@ public final class DiskReports {
 
     void report(NodeId node, DiskReport report) {
         long now = clock.nanos();
-        // Nodes that are no members come and go.
+        // Evict expired reports when a new node appears, because non-members come and go.
         if (heard.put(node, new Received(report, now)) == null)
             heard.values().removeIf(last -> now - last.atNanos() >= VALID_NANOS);
     }
 
-    /// Of the nodes that have reported lately.
+    /// Returns the disk usage of the nodes whose reports have not expired.
     DiskUsage usage() {
         long now = clock.nanos();
         var reports = new TreeMap<NodeId, DiskReport>();
@@ -60,8 +60,8 @@ public final class DiskReports {
         return new DiskUsage(reports, config.settings().retention().earlyPercent());
     }
 
-    /// A human-readable reason why the node's disk is too small for the replicas it has yet to receive; empty if it
-    /// is not. A node that was added before it was started could not be rejected for this.
+    /// Returns a human-readable explanation if the node's disk is too small for the replicas it has yet to receive.
+    /// This can happen to a node that was added before it started, when its disk could not be checked.
     public Optional<String> lackOfRoom(NodeId node) {
         return usage().lackOfRoom(config.nodes().list(), node);
     }

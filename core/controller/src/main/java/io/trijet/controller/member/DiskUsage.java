@@ -14,12 +14,13 @@ import java.util.stream.IntStream;
 /// No replica may fill a disk beyond `maxPercent`, where retention starts to delete messages early. A node without a
 /// report passes every check.
 record DiskUsage(SortedMap<NodeId, DiskReport> reports, int maxPercent) {
-    /// Replicas differ by a little at any time. What a node lacks counts from this share of its disk on.
+    /// The fraction of a disk below which data still to be copied is ignored, because replicas always differ
+    /// slightly.
     private static final double NEGLIGIBLE = 0.01;
 
     private static final double MIB = 1 << 20, GIB = 1 << 30;
 
-    /// The numbers of all shards.
+    /// Returns the numbers of all shards.
     IntStream shards() {
         return IntStream.range(
                 0,
@@ -29,7 +30,7 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int maxPercent) {
                         .orElse(0));
     }
 
-    /// Size of a full replica.
+    /// Returns the size of a complete replica of the shard: the largest that any node reports.
     long bytesOf(int shard) {
         return reports.values().stream()
                 .mapToLong(report -> report.bytesOf(shard))
@@ -37,7 +38,7 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int maxPercent) {
                 .orElse(0);
     }
 
-    /// The used fraction of the node's disk once it holds exactly the replicas that the list assigns to it.
+    /// Returns the used fraction of the node's disk once it holds exactly the replicas that the list assigns to it.
     double share(NodeList list, NodeId node) {
         var report = Objects.requireNonNull(reports.get(node));
         long given = shards().filter(shard -> !list.keeps(shard, node))
@@ -52,7 +53,7 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int maxPercent) {
                 .sum();
     }
 
-    /// Why a node has no space for a replica that `next` assigns to it; empty if all nodes have space.
+    /// Returns an error if a node lacks space for a replica that `next` assigns to it; otherwise empty.
     Optional<String> objection(NodeList before, NodeList next) {
         return next.present().stream()
                 .map(NodeList.Listed::node)
@@ -62,7 +63,8 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int maxPercent) {
                 .findFirst();
     }
 
-    /// What the node is to give up does not count: it is deleted only when others have it.
+    /// Returns an error if the node lacks space for the replicas it has yet to copy. Outgoing replicas do not count
+    /// as free space, because they are deleted only after other nodes have copied them.
     Optional<String> lackOfRoom(NodeList list, NodeId node) {
         var report = reports.get(node);
         if (report == null) return Optional.empty();

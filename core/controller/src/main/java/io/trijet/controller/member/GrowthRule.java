@@ -14,13 +14,14 @@ import java.util.stream.Stream;
 public final class GrowthRule {
     private static final int DEFAULT_REPLICATION_FACTOR = 3;
     private static final Pattern LETTERED = Pattern.compile("(.*[-_])[a-z]");
-    /// What is left of the first name, so that a suffix fits.
+    /// The maximum length of a generated name's prefix, which leaves room for a suffix.
     private static final int MAX_STEM_CHARS = NodeConfig.MAX_SHARD_CHARS - 10;
 
     private GrowthRule() {}
 
-    /// The default replication factor for this number of voters: a cluster that grows beyond three nodes stays at
-    /// three replicas. One that already has more was meant to tolerate more failures.
+    /// Returns the default replication factor for this number of voters. A cluster that grows beyond three nodes
+    /// stays at three replicas. One that already has more keeps its setting, since it was meant to tolerate more
+    /// failures.
     public static int replicationFactor(NodeList before, int voters) {
         int replicationFactor = before.placement().replicationFactor();
         boolean outgrows =
@@ -28,8 +29,9 @@ public final class GrowthRule {
         return replicationFactor == 0 && outgrows ? DEFAULT_REPLICATION_FACTOR : replicationFactor;
     }
 
-    /// The shards to add to `present`, with names that are not in `taken`. Besides the first shard, which every
-    /// node replicates, there should be one per node: then each node leads one, and the replicas divide evenly.
+    /// Returns the names of the shards to add to `present`, avoiding those in `taken`. Besides the first shard,
+    /// which every node replicates, there should be one per node: then each node leads one, and the replicas divide
+    /// evenly.
     static List<String> shards(NodeList list, List<String> present, Set<String> taken) {
         int voters = list.with(Role.VOTER).size();
         int replicationFactor = list.placement().replicationFactor();
@@ -41,7 +43,8 @@ public final class GrowthRule {
                 .toList();
     }
 
-    /// After `broker-a` come `broker-b` to `broker-z`, then numbers; after `orders` comes `orders-b`.
+    /// Generates shard names in the style of `first`. `broker-a` yields `broker-b` to `broker-z`, then numbers;
+    /// `orders` yields `orders-b` and so on.
     private static Stream<String> namesLike(String first) {
         var lettered = LETTERED.matcher(first);
         var whole = lettered.matches() ? lettered.group(1) : first + "-";

@@ -12,11 +12,12 @@ import java.util.regex.Pattern;
 /// can reach it.
 ///
 /// ```
-///  UTF-8:  total bytes, used bytes [, host:port]   with a blank between
+///  UTF-8:  total bytes, used bytes [, host:port]   separated by spaces
 /// ```
 record JoinMessage(DiskReport disk, Optional<Address> address) {
     private static final int LONGEST = 400;
-    /// The address becomes part of the node list, whose text uses spaces and commas as separators.
+    /// The message's syntax. The address must not contain spaces or commas, which are separators in the node list's
+    /// text.
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18})(?: ([A-Za-z0-9_.:\\[\\]-]+))?");
 
     MemorySegment encode() {
@@ -25,7 +26,7 @@ record JoinMessage(DiskReport disk, Optional<Address> address) {
         return HeapBytes.of(text);
     }
 
-    /// Empty if the bytes are no such message.
+    /// Decodes a message; returns empty if it is malformed.
     static Optional<JoinMessage> decode(MemorySegment bytes) {
         if (bytes.byteSize() > LONGEST) return Optional.empty();
         var parts = TEXT.matcher(HeapBytes.text(bytes));

@@ -28,10 +28,10 @@ import org.slf4j.LoggerFactory;
 /// sent again, and a duplicate finds the node already listed.
 public final class JoinRequests {
     private static final Logger LOG = LoggerFactory.getLogger(JoinRequests.class);
-    /// Longer than a node takes to ask every member.
+    /// How long a join request is remembered; longer than a node takes to try every member.
     private static final long REMEMBERED_NANOS = Duration.ofSeconds(20).toNanos();
 
-    /// The name becomes part of the node list, whose text uses spaces and commas as separators.
+    /// The valid node names. They exclude spaces and commas, which are separators in the node list's text.
     private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_.-]{1,127}");
 
     private static final int MAX_ASKING = NodeConfig.MAX_MEMBERS;
@@ -44,19 +44,19 @@ public final class JoinRequests {
     private final Environment environment;
     private final Map<NodeId, Request> asking = new TreeMap<>();
     private SortedMap<NodeId, String> rejections = new TreeMap<>();
-    /// What the cluster said to the last list; empty if it took it.
+    /// The reason why the last proposed node list was rejected; empty if it was accepted.
     private String rejected = "";
     private boolean isChanging;
 
     private record Request(Address address, long atNanos) {}
 
-    /// The nodes of the cluster, as an operator sees and changes them. Any thread.
+    /// Reads and changes the cluster's node list, as an operator would. Thread-safe.
     public interface Cluster {
-        /// The list that the next one follows.
+        /// Returns the current node list, on which the next change must be based.
         NodeList nodes();
 
-        /// `rejection` is called on any thread with the reason for a rejection, or with empty once `next` is
-        /// safe.
+        /// Proposes a node list. `rejection` is called on any thread with the reason for a rejection, or with empty
+        /// once `next` is committed.
         void change(NodeList next, Consumer<Optional<String>> rejection);
     }
 
@@ -114,7 +114,8 @@ public final class JoinRequests {
                 }));
     }
 
-    /// Empty for a node that is listed.
+    /// Returns the response to a join request: the reason to wait, or an empty string if the node is already
+    /// listed.
     private String answer(NodeId node) {
         if (cluster.nodes().isPresent(node)) return "";
         var own = rejections.getOrDefault(node, rejected);

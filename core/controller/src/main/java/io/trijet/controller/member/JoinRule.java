@@ -19,11 +19,12 @@ import java.util.TreeSet;
 final class JoinRule {
     private JoinRule() {}
 
-    /// `next` includes the admitted nodes; empty if there are none. `rejections` gives the reasons for the others.
+    /// The result of the rule. `next` is the node list with the admitted nodes, or empty if none is admitted.
+    /// `rejections` gives the reasons for the others.
     record Decision(Optional<NodeList> next, SortedMap<NodeId, String> rejections) {}
 
-    /// `asking`: the nodes with the addresses at which members reach them. Those that are listed are passed over.
-    /// The cluster has so many `shards`.
+    /// Decides on the nodes in `asking`, which maps each to the address at which members reach it. Nodes that are
+    /// already listed are skipped. `shards` is the number of shards in the cluster.
     static Decision of(NodeList before, SortedMap<NodeId, Address> asking, int shards) {
         var rejections = new TreeMap<NodeId, String>();
         var coming = new TreeMap<>(asking);

@@ -24,14 +24,14 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The cluster's nodes, and which of them are to vote in every shard, as far as this node knows that to be safe.
-/// Components that communicate with other nodes are notified when nodes join or leave.
+/// This node's view of the committed node list: the cluster's nodes, and the intended voters of every shard. Components
+/// that communicate with other nodes are notified when nodes join or leave.
 ///
 /// Readable from any thread; updated on the first shard's lane.
 public final class KnownNodes {
     private static final Logger LOG = LoggerFactory.getLogger(KnownNodes.class);
 
-    /// Time for the last messages to leave before the process ends.
+    /// The delay before a restart, which lets the last messages be sent.
     private static final long RESTART_DELAY_NANOS = Duration.ofMillis(100).toNanos();
 
     private final NodeConfig config;
@@ -40,11 +40,11 @@ public final class KnownNodes {
     private final Map<Integer, VotersView> voters = new ConcurrentHashMap<>();
     private final Set<Integer> recovering = ConcurrentHashMap.newKeySet();
     private volatile Set<NodeId> formedWith = Set.of();
-    /// The one that removed this node, if any did.
+    /// The node list that removed this node, if any.
     private volatile Optional<NodeList> leftBy = Optional.empty();
-    /// The last one that was written.
+    /// The node list last written to disk.
     private volatile NodeList stored = NodeList.AS_FORMED;
-    /// Why this process can follow the cluster no more; empty if it can.
+    /// The reason why this process can no longer follow the cluster; normally empty.
     private volatile String trouble = "";
 
     public KnownNodes(NodeConfig config, Environment environment) {
@@ -52,7 +52,7 @@ public final class KnownNodes {
         this.environment = environment;
     }
 
-    /// The nodes that are to vote in the shard with this number; none if they never changed.
+    /// Returns the intended voters of a shard. The set is empty if the membership has never changed.
     public WantedVoters of(int shard) {
         return new WantedVoters() {
             @Override
@@ -67,7 +67,8 @@ public final class KnownNodes {
         };
     }
 
-    /// How the shard with this number stands. Without a leader its safe voters may not be the last word. On its lane.
+    /// Records a shard's voters and recovery state. The voters count as unknown while there is no leader, because
+    /// an uncommitted change may be pending. Called on that shard's lane.
     public void report(int shard, ReplicationView now) {
         if (now.leader().isPresent()) voters.put(shard, now.voters());
         else voters.remove(shard);
@@ -75,7 +76,7 @@ public final class KnownNodes {
         else recovering.add(shard);
     }
 
-    /// The intended voters of a shard that were left out of its forced recovery and do not vote again yet.
+    /// Returns the intended voters that were left out of a shard's forced recovery and do not vote again yet.
     public Set<NodeId> givenUp() {
         var found = new TreeSet<NodeId>();
         for (int shard : recovering) {
@@ -87,7 +88,8 @@ public final class KnownNodes {
         return found;
     }
 
-    /// True if every shard that clients know has a leader, and no other voters than the list wants.
+    /// Returns whether every shard that is visible to clients has a leader and exactly the voters that the list
+    /// assigns.
     public boolean isFulfilled(NodeList list) {
         if (config.added().areMissed()) return false;
         return IntStream.range(0, config.shards().size())
@@ -95,12 +97,13 @@ public final class KnownNodes {
                 .allMatch(shard -> new VotersView(list.votersOf(shard), Set.of()).equals(voters.get(shard)));
     }
 
-    /// Who voted when the cluster was formed; none if that is not known.
+    /// Returns the cluster's initial members, or an empty set if they are unknown.
     public Set<NodeId> formedWith() {
         return formedWith;
     }
 
-    /// Before the node starts: with those in its data directory. Then the network knows them, too.
+    /// Initialises from the node list in the data directory, and registers its nodes with the network. Must be
+    /// called before the node starts.
     public void begin(Collection<NodeId> initialMembers) {
         formedWith = Set.copyOf(initialMembers);
         var list = config.nodes().list();
@@ -108,27 +111,29 @@ public final class KnownNodes {
         connect(NodeList.AS_FORMED, list);
     }
 
-    /// `listener` is called on the first shard's lane when nodes join or leave. Call this before the node starts.
+    /// Adds a listener that runs on the first shard's lane when nodes join or leave. Must be called before the node
+    /// starts.
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }
 
-    /// For people; empty while this node belongs to the cluster.
+    /// Returns a human-readable reason why this node can no longer follow the cluster; normally empty.
     public Optional<String> trouble() {
         return trouble.isEmpty() ? Optional.empty() : Optional.of(trouble);
     }
 
-    /// True once this node has learned that exactly this list removed it. It receives nothing after that.
+    /// Returns true once this node has learned that exactly this list removed it. It receives nothing after that.
     public boolean hasLeftBy(NodeList list) {
         return leftBy.equals(Optional.of(list));
     }
 
-    /// True if the next start will know that the cluster has this shard.
+    /// Returns whether the node list on disk contains this added shard, so that it is known after a restart.
     public boolean isStored(String shard) {
         return stored.added().stream().anyMatch(added -> added.name().equals(shard));
     }
 
-    /// Often the same.
+    /// Applies a committed node list if it is newer than the current one. Often called repeatedly with the same
+    /// list.
     public void report(NodeList list) {
         var before = config.nodes().list();
         if (list.number() <= before.number() || !trouble.isEmpty()) return;
@@ -149,12 +154,13 @@ public final class KnownNodes {
         }
         config.nodes().become(list);
         LOG.info("nodes=\"{}\" node={}", list, config.self());
-        // Who is connected finds that all else knows it already.
+        // Notify the listeners first, so that all components know a node before it connects.
         listeners.forEach(Runnable::run);
         connect(before, list);
     }
 
-    /// Passes the list on first: the next process will not know the nodes that only the abandoned list has.
+    /// Restarts the process after a forced recovery has replaced its node list. Sends the new list to all known
+    /// members first, because the next process will not know the nodes that are only in the abandoned list.
     private void restartWith(NodeList list) {
         reject("a forced recovery has replaced this node's list of nodes: restarting");
         for (var member : config.memberIds())
@@ -165,8 +171,8 @@ public final class KnownNodes {
         });
     }
 
-    /// The next start is rejected too. This node must not contact any member of the cluster, nor a node that was
-    /// removed with it and asks to rejoin.
+    /// Handles this node's removal: saves the list, so that a restart is rejected too, and disconnects from all
+    /// nodes. This node must not contact any member, nor a node that was removed with it and asks to rejoin.
     private void leave(NodeList list) {
         leftBy = Optional.of(list);
         remember(list);
@@ -181,7 +187,7 @@ public final class KnownNodes {
         LOG.warn("node={} why=\"{}\"", config.self(), why);
     }
 
-    /// False if this process gave a member another number, which nobody can change while it runs.
+    /// Returns whether the list numbers the members as this process does. Numbers cannot change while it runs.
     private boolean goesOnFrom(NodeList list) {
         var numbered = config.nodes().numbered();
         for (int number = 0; number < numbered.size(); number++) {
@@ -194,7 +200,7 @@ public final class KnownNodes {
         return true;
     }
 
-    /// Otherwise the next start would begin with an older list and receive this one again.
+    /// Saves the list to disk. If that fails, the node restarts with an older list and receives this one again.
     private void remember(NodeList list) {
         try {
             StoredNodes.write(environment.disk(), list);
@@ -204,7 +210,8 @@ public final class KnownNodes {
         }
     }
 
-    /// By number, because one that left may come again under its old name.
+    /// Admits added nodes to the network, and disconnects removed ones. Compares nodes by number, because a removed
+    /// node may rejoin under its old name.
     private void connect(NodeList before, NodeList now) {
         var network = environment.network();
         for (int number = 0; number < now.nodes().size(); number++) {

@@ -28,10 +28,11 @@ import java.util.stream.Stream;
 /// The first shard's leader records each node's limit as a key value, so that it also applies while the node is down.
 /// A node of an earlier version drops the reports and sends none: it is taken to have this node's limit.
 public final class MemoryExchange implements Feature {
-    /// No shard can have this name.
+    /// The network channel for memory reports. Its name cannot clash with a shard's.
     private static final String CHANNEL = "cluster memory";
 
-    /// An older report may be that of a process that has ended, or of a former leader.
+    /// The age at which a report becomes stale: it may then come from a process that has ended, or from a former
+    /// leader.
     private static final long FRESH_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// How much replicated state a node can hold, and the size of that of each shard that it leads, by shard number.
+/// A node's memory limit for replicated state, and the state size of each shard that it leads, by shard number.
 ///
 /// ```
 ///  0       8
@@ -24,7 +24,7 @@ record MemoryReport(long limitBytes, SortedMap<Integer, Long> ledBytes) {
         return MemorySegment.ofArray(out.array());
     }
 
-    /// Empty if the bytes are not a report.
+    /// Decodes a report; returns empty if it is malformed.
     static Optional<MemoryReport> decode(MemorySegment message) {
         if (message.byteSize() % SHARD_BYTES != Long.BYTES) return Optional.empty();
         var in = message.asByteBuffer();

@@ -37,7 +37,7 @@ public final class NewShards implements Feature {
     private final KnownLeaders leaders;
     private final StateMachine machine;
     private final BooleanSupplier leads;
-    /// Those that only consumers know.
+    /// The shards that are open to consumers but not yet to producers.
     private List<String> waiting = List.of();
 
     private long waitingSinceNanos;
@@ -64,7 +64,7 @@ public final class NewShards implements Feature {
         if (list.added().isEmpty()) return;
         var readable = list.shards(Stage.READABLE);
         long now = context.clock().nanos();
-        // The wait begins anew with each further one.
+        // Restart the wait whenever the set of readable shards changes.
         if (!readable.equals(waiting) || !leads.getAsBoolean()) waitingSinceNanos = now;
         waiting = readable;
         if (isAsked || !leads.getAsBoolean()) return;
@@ -88,7 +88,7 @@ public final class NewShards implements Feature {
         }
     }
 
-    /// Every node that is there has it.
+    /// Returns whether every live node has opened the shard.
     private boolean isEverywhere(String shard) {
         int number = context.config().shardNumber(shard);
         if (number < 0) return false;
@@ -100,8 +100,8 @@ public final class NewShards implements Feature {
         return true;
     }
 
-    /// They get what every other broker name has, but for topics whose order matters: their keys stay in the queues
-    /// that they have.
+    /// Gives the new shards the topics and groups that all existing shards have. FIFO topics are skipped, so that
+    /// their keys stay in their current queues.
     private void copyMetadata(List<String> coming) {
         var shards = context.config().shards();
         var catalog = machine.state().catalog();
@@ -119,7 +119,8 @@ public final class NewShards implements Feature {
         machine.propose(change, AppendListener.NOBODY);
     }
 
-    /// The config for the log; empty if it stays.
+    /// Returns the configuration to write, or empty if it is unchanged. It covers the new shards only if `mayBe` is
+    /// set and all other shards have it.
     private <C extends NamedConfig<C>> Optional<C> with(List<String> coming, SortedMap<String, C> each, boolean mayBe) {
         var shards = context.config().shards();
         var next = new TreeMap<>(each);

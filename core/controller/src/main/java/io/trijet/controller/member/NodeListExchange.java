@@ -15,7 +15,7 @@ import java.lang.foreign.MemorySegment;
 ///
 /// A node that was down during the change may not know the current leader, and could not learn of it from any log.
 public final class NodeListExchange implements Feature {
-    /// No shard can have this name.
+    /// The network channel for node lists. Its name cannot clash with a shard's.
     private static final String CHANNEL = "cluster nodes";
 
     private final ShardContext context;
@@ -48,8 +48,8 @@ public final class NodeListExchange implements Feature {
         network.send(member, CHANNEL, HeapBytes.of(list.toString()), MemorySegment.NULL);
     }
 
-    /// True if the list contradicts this node's without being from a later generation. The numbers of two such lists
-    /// do not say which side the operator will keep.
+    /// Returns whether the list conflicts with this node's list of the same generation. The numbers of two such
+    /// lists do not determine which side the operator will keep.
     private boolean isRival(NodeList list) {
         var own = context.config().nodes().list();
         return list.generation() == own.generation() && !list.continues(own);

@@ -17,13 +17,13 @@ import java.util.Set;
 
 /// Decides whether one node list of a cluster is a valid successor of another. Pure.
 public final class NodeListRule {
-    /// Each member of a shard has them twice in a file of one page.
+    /// The maximum total length of all node names. Each replica stores the names twice in a one-page file.
     private static final int MAX_NAME_CHARS = 1_700;
 
     private NodeListRule() {}
 
-    /// Why not, with what to do; empty if it may. `configured`: the nodes by number if `before` is that of a
-    /// cluster which nobody changed.
+    /// Returns the reason, with a remedy, why `next` may not follow `before`; empty if it may. `configured` lists
+    /// the nodes by number, and is used if the membership has never changed.
     static Optional<String> objection(NodeList before, List<NodeId> configured, NodeList next) {
         if (next.number() != before.number() + 1)
             return Optional.of("the node list was changed concurrently: check it, and try again");
@@ -44,7 +44,8 @@ public final class NodeListRule {
                 .or(() -> founders(next));
     }
 
-    /// Who founds a shard stays until it has a leader, which lets others in.
+    /// Rejects the removal of a node that is bootstrapping a shard. It must stay until the shard has a leader,
+    /// which can admit other voters.
     private static Optional<String> founders(NodeList next) {
         for (var shard : next.added()) {
             if (shard.stage() != AddedShard.Stage.COMING) continue;
@@ -56,7 +57,8 @@ public final class NodeListRule {
         return Optional.empty();
     }
 
-    /// Those that the cluster has stay, with their founders: nodes may have voted in them.
+    /// Rejects a change that removes a shard, moves it to an earlier stage or alters its founders, because nodes
+    /// may already have voted in it.
     private static Optional<String> shards(List<AddedShard> before, List<AddedShard> next) {
         for (int i = 0; i < before.size(); i++) {
             var was = before.get(i);
@@ -69,7 +71,7 @@ public final class NodeListRule {
         return Optional.empty();
     }
 
-    /// Why the cluster cannot get the shards that are new in the list. `present`: those that it has.
+    /// Validates the shards that `next` adds to those `present`. Returns the error, or empty.
     static Optional<String> newShards(NodeList before, NodeList next, List<String> present) {
         var names = new HashSet<>(present);
         for (var shard : before.added()) names.add(shard.name());
@@ -93,7 +95,8 @@ public final class NodeListRule {
         return Optional.empty();
     }
 
-    /// Why the nodes that are gone in `next` may not leave yet, by how each of the shards stands.
+    /// Returns the reason why the nodes that `next` removes may not leave yet, given each shard's state; empty if
+    /// they may.
     public static Optional<String> stillNeeded(NodeList before, NodeList next, List<ReplicationView> shards) {
         return shards.stream()
                 .flatMap(shard ->
@@ -103,7 +106,7 @@ public final class NodeListRule {
                 .findFirst();
     }
 
-    /// Why a node may not leave yet: it is one of the shard's voters.
+    /// Returns an error if a node that `next` removes is still one of the shard's voters.
     static Optional<String> stillVoting(NodeList next, String shard, VotersView voters) {
         return next.gone().stream()
                 .filter(node -> voters.now().contains(node) || voters.next().contains(node))
@@ -112,8 +115,8 @@ public final class NodeListRule {
                         node + " is still a voter in " + shard + ": wait until it has stopped voting, and try again");
     }
 
-    /// Why nobody may leave now: a shard without a leader may be amid a change of its voters that is not safe yet,
-    /// and need a node that its safe voters do not name.
+    /// Returns an error if a node would leave while the shard has no leader. The shard may have an uncommitted
+    /// voter change, and need a node that is not among its committed voters.
     static Optional<String> withoutLeader(NodeList before, NodeList next, ReplicationView shard) {
         var present = before.present().stream().map(Listed::node).toList();
         boolean isAnyLeaving = next.present().stream()
@@ -127,8 +130,9 @@ public final class NodeListRule {
                 : Optional.empty();
     }
 
-    /// Why an operator's change should wait for nodes that are `down`: it could not end without them, or a shard
-    /// would stand fewer failures than it does now while one of them votes. `before` names its nodes.
+    /// Returns an error if an operator's change depends on a node that is `down`: the change could not complete
+    /// without it, or a shard in which it votes would tolerate fewer failures than now. `before` must list its
+    /// nodes explicitly.
     public static Optional<String> needsDown(NodeList before, NodeList next, List<String> shards, Set<NodeId> down) {
         for (int shard = 0; shard < shards.size(); shard++) {
             var was = before.votersOf(shard);
@@ -142,7 +146,7 @@ public final class NodeListRule {
         return Optional.empty();
     }
 
-    /// Live voters beyond the majority.
+    /// Returns the number of live voters in excess of a majority.
     private static long spare(Set<NodeId> voters, Set<NodeId> down) {
         return voters.stream().filter(node -> !down.contains(node)).count() - (voters.size() / 2 + 1);
     }
@@ -167,7 +171,7 @@ public final class NodeListRule {
         return Optional.empty();
     }
 
-    /// Why the messages cannot be kept where the list says.
+    /// Validates the list's replication factor and replica placement. Returns the error, or empty.
     static Optional<String> replicationFactor(NodeList next, int shards) {
         int replicationFactor = next.placement().replicationFactor();
         if (replicationFactor != 0 && (replicationFactor < 3 || replicationFactor % 2 == 0))

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 
 /// Completes node removals that the operator did not wait for. Owned by the first shard's lane; its leader decides.
 public final class NodeRemovals implements Feature {
-    /// Gives clients time to learn the new routes. A command that is still running waits up to 120 s for that and
-    /// then completes the removal itself: it may be connected to a departing node, which receives nothing
-    /// afterwards.
+    /// The delay before a removal is completed, which lets clients learn the new routes. An operator's command that
+    /// is still running waits up to 120 s and then completes the removal itself; it must go first, because it may
+    /// be connected to a departing node, which receives nothing afterwards.
     private static final long GRACE_NANOS = Duration.ofSeconds(150).toNanos();
 
     private final ShardContext context;
@@ -23,7 +23,7 @@ public final class NodeRemovals implements Feature {
     private final BooleanSupplier leads;
     private long dueNanos;
 
-    /// `isFulfilled`: every shard has the voters that the list wants.
+    /// Creates the feature. `isFulfilled` tests whether every shard has the voters that a node list assigns to it.
     public NodeRemovals(
             ShardContext context, ClusterMembers members, Predicate<NodeList> isFulfilled, BooleanSupplier leads) {
         this.context = context;

@@ -15,8 +15,9 @@ import java.util.function.ToLongFunction;
 final class RepairRule {
     private RepairRule() {}
 
-    /// The next list of nodes; empty if they may stay as they are. `silentNanos`: for how long a node has been away, 0
-    /// for one that is there. A node whose return is not `isAllowed` stays away, and holds up no other's repair.
+    /// Returns the node list that readmits a returned node or replaces a failed one, or empty if no change is due.
+    /// `silentNanos` gives how long a node has been unreachable, or 0 if it is alive. A node whose return fails
+    /// `isAllowed` stays away, and does not block other repairs.
     static Optional<NodeList> next(
             NodeList list, ToLongFunction<NodeId> silentNanos, long afterNanos, Predicate<NodeList> isAllowed) {
         return list.with(Role.AWAY).stream()
@@ -27,7 +28,8 @@ final class RepairRule {
                 .or(() -> repaired(list, silentNanos, afterNanos));
     }
 
-    /// The next list if a node `isLost` by an operator's word: that needs no wait, and several may be.
+    /// Returns the node list that replaces a voter that an operator has declared lost, if any. This needs no
+    /// waiting period, and applies even if several nodes are lost.
     static Optional<NodeList> withoutLost(NodeList list, Predicate<NodeId> isLost) {
         var voters = list.with(Role.VOTER);
         int copies = list.placement().replicationFactor();

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /// first shard's lane; its leader decides.
 public final class ReplicaRepair implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepair.class);
-    /// A lack of room may last for days.
+    /// The minimum interval between warnings, because a shortage of disk space may last for days.
     private static final long QUIET_NANOS = Duration.ofMinutes(5).toNanos();
 
     private final ShardContext context;
@@ -30,7 +30,7 @@ public final class ReplicaRepair implements Feature {
     private boolean isAsked;
     private long quietUntilNanos;
 
-    /// `givenUp`: the nodes without which an operator has recovered a shard.
+    /// Creates the feature. `givenUp` supplies the nodes that an operator left out of a shard's forced recovery.
     public ReplicaRepair(
             ShardContext context,
             ClusterMembers members,

@@ -21,7 +21,8 @@ public final class ShardGrowth implements Feature {
     private final BooleanSupplier mayDecide;
     private long dueSinceNanos;
 
-    /// `mayDecide`: this node leads, and every shard has the voters that the list wants.
+    /// Creates the feature. `mayDecide` returns whether this node is the leader and every shard has its assigned
+    /// voters.
     public ShardGrowth(
             ShardContext context,
             ClusterMembers members,

@@ -27,7 +27,8 @@ public final class ZoneListing implements Feature {
     private boolean isAsked;
     private long notBeforeNanos;
 
-    /// `mayChange`: this node leads, and no other change of the nodes is under way.
+    /// Creates the feature. `mayChange` returns whether this node is the leader and no other membership change is
+    /// in progress.
     public ZoneListing(ShardContext context, ClusterMembers members, NodeSite site, BooleanSupplier mayChange) {
         this.context = context;
         this.members = members;

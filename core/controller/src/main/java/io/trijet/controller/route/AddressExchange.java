@@ -25,12 +25,13 @@ import java.util.TreeSet;
 /// responds; this is repeated when this node gains a shard. A member of an earlier version does not listen on this
 /// channel and never responds: after a few attempts it is assumed to have one address for all shards.
 public final class AddressExchange implements Feature {
-    /// No shard can have this name.
+    /// The network channel for address messages. Its name cannot clash with a shard's.
     static final String CHANNEL = "client addresses";
 
     private static final long AGAIN_NANOS = 500_000_000L;
     private static final int MAX_REQUESTS = 10;
-    /// A member that starts, or learns that the upgrade is finished, reports its gRPC port within this time.
+    /// The time allowed for a member to report its gRPC port after it starts or learns that the upgrade is
+    /// finished.
     private static final long PORT_NANOS = 10_000_000_000L;
 
     private final ShardContext context;
@@ -38,11 +39,11 @@ public final class AddressExchange implements Feature {
     private final GrpcAddresses grpc;
     private final FeatureLevel level;
     private final Network network;
-    /// How often a member was asked since it was connected and has not answered.
+    /// The number of unanswered requests to each member since it connected.
     private final Map<NodeId, Integer> asked = new HashMap<>();
     private final Set<NodeId> connected = new TreeSet<>();
 
-    /// Since when a member reports no gRPC port.
+    /// The time since which each member has reported no gRPC port.
     private final Map<NodeId, Long> portlessNanos = new TreeMap<>();
     /// The gRPC address in this node's messages.
     private Optional<Address> advertised = Optional.empty();
@@ -66,7 +67,8 @@ public final class AddressExchange implements Feature {
         connected.forEach(this::askAnew);
     }
 
-    /// The port opens after the node has started, and members of earlier versions could not read its address.
+    /// Advertises this node's gRPC address once the port is open, which happens after startup, and the upgrade is
+    /// finished. Members of earlier versions cannot parse the address.
     @Override
     public void everySecond() {
         forgetClosedPorts();
@@ -76,7 +78,8 @@ public final class AddressExchange implements Feature {
         connected.forEach(this::askAnew);
     }
 
-    /// Not at once: clients open new connections whenever the addresses in a route change.
+    /// Removes the gRPC addresses of members that have reported none for `PORT_NANOS`. The delay avoids churn:
+    /// clients open new connections whenever a route's addresses change.
     private void forgetClosedPorts() {
         long now = context.clock().nanos();
         if (level.current() < FeatureLevel.SESSIONS) portlessNanos.replaceAll((_, _) -> now);
@@ -87,7 +90,7 @@ public final class AddressExchange implements Feature {
 
     private void askAnew(NodeId member) {
         boolean isAsked = asked.put(member, 0) != null;
-        // The response to a request that is under way ends the repetition.
+        // Send now, because the response to a request in flight would stop the retries.
         if (isAsked) send(member, true);
         else ask(member);
     }
@@ -131,7 +134,7 @@ public final class AddressExchange implements Feature {
             if (news.get().isRequest()) send(from, false);
         }
 
-        /// It may be another process than before, and of another version.
+        /// Exchanges addresses again, because the member may have restarted, possibly with another version.
         @Override
         public void connected(NodeId member) {
             addresses.connected(member);

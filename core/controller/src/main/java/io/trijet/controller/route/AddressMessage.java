@@ -28,7 +28,7 @@ record AddressMessage(boolean isRequest, List<Address> addresses, Optional<Addre
         return HeapBytes.of(text.toString());
     }
 
-    /// Empty for bytes that say nothing of the kind.
+    /// Decodes a message; returns empty if it is malformed.
     static Optional<AddressMessage> decode(MemorySegment message) {
         if (message.byteSize() > LONGEST) return Optional.empty();
         var words = HeapBytes.text(message).split(" ", -1);

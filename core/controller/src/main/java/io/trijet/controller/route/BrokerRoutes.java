@@ -42,7 +42,8 @@ final class BrokerRoutes {
         this.foreign = foreign;
     }
 
-    /// `ofNodes`: with the addresses of the nodes, also if there is a public one.
+    /// Returns the addresses of all broker names. If `ofNodes` is set, returns the nodes' own addresses even if
+    /// there is a public address.
     List<BrokerAddresses> brokers(boolean ofNodes) {
         return brokers(config.shards(), ofNodes ? this::nodeAddresses : this::addresses);
     }
@@ -57,9 +58,9 @@ final class BrokerRoutes {
         return brokers;
     }
 
-    /// Of a topic as each broker name that has it has it, and as `elsewhere` brokers of other clusters have it.
-    /// `closed` are the broker names that nobody is to write to, besides those that only consumers know yet;
-    /// `order` is what an operator said of the order of queues.
+    /// Builds a topic's route from its configuration on each broker name (`onEach`) and its queues in other
+    /// clusters (`elsewhere`). Broker names that are `closed`, or not yet open to producers, are read-only. `order`
+    /// is the operator's `orderTopicConf`, if any.
     TopicRoute of(
             SequencedMap<String, TopicConfig> onEach,
             List<QueueCounts> elsewhere,
@@ -79,7 +80,8 @@ final class BrokerRoutes {
         return new TopicRoute(brokers, queues, order.filter(conf -> OrderedQueues.fits(conf, queues)));
     }
 
-    /// The same for a FIFO topic with the queues `own`. Producers keep all of them while a broker name has no leader.
+    /// Builds the route of a FIFO topic whose queues in this cluster are `own`. Producers keep all queues even
+    /// while a broker name has no leader.
     TopicRoute ofFifo(List<QueueCounts> own, List<QueueCounts> elsewhere, Set<String> closed, Optional<String> order) {
         var queues = new ArrayList<>(own);
         for (var counts : elsewhere)
@@ -92,7 +94,7 @@ final class BrokerRoutes {
         return new TopicRoute(brokers, queues, ordered);
     }
 
-    /// When all that can be known of every shard's leader is known. Empty: now.
+    /// Returns the time at which the leadership of all shards counts as settled; empty means now.
     OptionalLong settledNanos(long holdNanos) {
         var settled = OptionalLong.empty();
         if (config.publicAddress().isPresent()) return settled;

@@ -24,7 +24,7 @@ import java.util.Set;
 /// Owned by the first shard's lane. Stored in the key-value table, so that it applies on every node until it is
 /// reverted; in RocketMQ each name server keeps it in memory.
 final class ClosedBrokers {
-    /// The namespace of key values that clients do not change.
+    /// The key-value namespace of the closed broker names. Clients cannot write to it directly.
     static final String NAMESPACE = BrokerState.CLOSED_BROKERS;
 
     private final StateMachine machine;
@@ -50,7 +50,7 @@ final class ClosedBrokers {
         return machine.state().keyValues(NAMESPACE).keySet();
     }
 
-    /// Never the last one: nobody could send any more.
+    /// Closes a broker name to producers. Rejects closing the last open one, which would stop all sends.
     void wipe(CatalogRequest.WipeWritePermission request, Exchange exchange) {
         var broker = request.brokerName();
         var brokers = config.shards();

@@ -46,16 +46,17 @@ import java.util.Set;
 /// Handles name server requests from this node's own view (RocketMQ: `namesrv.processor.DefaultRequestProcessor`).
 /// Owned by the first shard's lane.
 public final class NameServer implements Feature {
-    /// Of a namespace, and of a key.
+    /// The maximum length of a key or a namespace in the key-value table.
     static final int MAX_KEY_CHARS = 255;
     static final int MAX_VALUE_CHARS = 4096;
-    /// Namespaces of key values that clients cannot write to, and what does.
+    /// The key-value namespaces that clients cannot write to, each with a description of its owner for the error
+    /// message.
     private static final Map<String, String> RESERVED_NAMESPACES = Map.of(
             ClosedBrokers.NAMESPACE, "wipeWritePerm and addWritePerm", FifoQueues.NAMESPACE, "the cluster itself");
 
-    /// Leaders of all broker names, as this node knows them and as others say, and their addresses for clients.
-    /// Requests wait in `parked` until these are known. `foreign` are other clusters' brokers, which stand in the
-    /// routes beside this one's.
+    /// The sources from which routes are built: the leaders as known locally and as reported by other members,
+    /// their client addresses, and the brokers of other clusters (`foreign`). `parked` limits the requests that
+    /// wait for a leader.
     public record Leaders(
             ShardLeaders leads,
             KnownLeaders known,
@@ -132,8 +133,8 @@ public final class NameServer implements Feature {
         exchange.answer(new Result.Routed(route, original));
     }
 
-    /// True while this node does not know all brokers: a client keeps the route that it has, and asks another name
-    /// server.
+    /// Abandons the request and returns true if this node does not know all brokers yet. The client then keeps its
+    /// current route, and tries another name server.
     private boolean isIncomplete(Exchange exchange) {
         boolean isOutdated = context.config().added().areMissed();
         if (isOutdated) exchange.abandon("this node has not opened all broker names yet");
@@ -142,8 +143,8 @@ public final class NameServer implements Feature {
         return isOutdated || !foreign.areComplete();
     }
 
-    /// A consumer queries its group's retry topic just before the heartbeat that creates it, and queries again only
-    /// half a minute later, so the route is returned as it will be.
+    /// Returns the configuration that a retry topic will have once it is created. A consumer queries the route just
+    /// before the heartbeat that creates the topic, and would not query again for half a minute.
     private SequencedMap<String, TopicConfig> retryTopicToBe(String name) {
         var topics = new LinkedHashMap<String, TopicConfig>();
         for (var broker : context.config().shards()) topics.put(broker, TopicConfig.of(name, 1, Permission.READ_WRITE));
@@ -203,7 +204,7 @@ public final class NameServer implements Feature {
         changes.make(change, exchange, Response.ok());
     }
 
-    /// True if only the name server itself writes there: then the exchange is answered.
+    /// Rejects the request and returns true if the namespace is reserved for the name server.
     private static boolean isReserved(String namespace, Exchange exchange) {
         var owner = RESERVED_NAMESPACES.get(namespace);
         if (owner != null)

@@ -18,8 +18,9 @@ import java.util.stream.Collectors;
 final class OrderedQueues {
     private OrderedQueues() {}
 
-    /// The writable queues in the order in which producers sort them, if a broker name among them has no leader.
-    /// Producers would leave that one out, and a queue selector would hash every key over fewer queues.
+    /// Returns an explicit list of the writable queues, in producers' sort order, if any of their broker names has
+    /// no leader. Producers would otherwise drop that broker name, and a queue selector would hash every key over
+    /// fewer queues.
     static Optional<String> whileLeaderless(List<QueueCounts> queues, List<BrokerAddresses> brokers) {
         var writable = QueueSet.of(queues);
         boolean areLed = brokers.stream()
@@ -32,7 +33,7 @@ final class OrderedQueues {
         return Optional.of(text).filter(conf -> fits(conf, queues));
     }
 
-    /// Whether each of them can be written to: a topic may have changed since they were set.
+    /// Returns whether every queue listed in `text` is writable. The topic may have changed since the list was set.
     static boolean fits(String text, List<QueueCounts> queues) {
         for (var part : text.split(";", -1)) {
             int colon = part.indexOf(':');

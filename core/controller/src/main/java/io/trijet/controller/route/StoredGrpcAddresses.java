@@ -41,8 +41,8 @@ public record StoredGrpcAddresses(
                 .ifPresent(own -> put(self, own));
     }
 
-    /// Earlier versions let clients store any text here, and end when they read one that is no address. A live node
-    /// writes its own again.
+    /// Records a node's stored address, or deletes the entry if it is malformed; a live node then writes it again.
+    /// Earlier versions let clients store any text here, and crash when they read an invalid address.
     private void read(String node, String text) {
         try {
             addresses.report(new NodeId(node), Address.parse(text));
@@ -51,7 +51,7 @@ public record StoredGrpcAddresses(
         }
     }
 
-    /// Has an effect on the leader only.
+    /// Proposes deleting a node's entry. Has no effect unless this node is the leader.
     private void delete(String node) {
         machine.propose(new StateChange.KeyValueDeleted(NAMESPACE, node), AppendListener.NOBODY);
     }

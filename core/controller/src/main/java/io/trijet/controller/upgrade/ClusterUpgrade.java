@@ -46,7 +46,8 @@ public final class ClusterUpgrade implements Feature {
                 }));
     }
 
-    /// The cluster was formed with a level that its log does not have yet.
+    /// Writes the feature level with which the cluster was formed, if this node has become leader and the log lacks
+    /// it.
     @Override
     public void leadership(Leadership leadership) {
         if (!(leadership instanceof Leadership.Leading)) return;
