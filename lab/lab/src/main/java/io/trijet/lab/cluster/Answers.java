@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class Answers {
     private Answers() {}
 
-    /// `leads` is false while a restarted master waits for its slaves to confirm its term; `next` says so.
-    /// `started` are the nodes that this call started: in mode raft as many as can elect a master among
-    /// themselves.
+    /// The response of `startMaster`. `leads` is false while a restarted master waits for its slaves to confirm its
+    /// term, which `next` then explains. `started` lists the nodes that this call started: in mode raft, enough to
+    /// elect a master.
     public record MasterStarted(
             String master,
             String mode,
@@ -35,13 +35,15 @@ public final class Answers {
 
     public record MasterStopped(String stopped, Supervisor.How how, long pid, String next) {}
 
-    /// `elapsedMillis`: as the lab saw it, question and answer included.
+    /// The response of a leadership transfer. `elapsedMillis` is measured by the lab, and includes the request's
+    /// round trip.
     public record Transferred(
             @JsonProperty("group") String brokerName, String from, String leader, long term, long elapsedMillis) {}
 
     public record Progress(@JsonProperty("groups") List<ShardProgress> shards) {}
 
-    /// `leader` is null while nobody leads; positions are bytes of the log.
+    /// The replication progress of one shard. `leader` is null if there is none; positions are byte addresses in
+    /// the log.
     public record ShardProgress(
             @JsonProperty("group") String brokerName,
             String mode,
@@ -63,7 +65,7 @@ public final class Answers {
         }
     }
 
-    /// `lastFailover` is null while there was none.
+    /// The response of `leaderStatus`. `lastFailover` is null until the first failover.
     public record Status(
             @JsonProperty("groups") List<ShardStatus> shards,
             boolean automaticFailover,
@@ -115,7 +117,7 @@ public final class Answers {
         }
     }
 
-    /// `role` is empty and `state` says why when the node itself cannot be asked.
+    /// The status of one replica. If the node cannot be queried, `role` is empty and `state` gives the reason.
     public record ReplicaStatus(String node, String role, String state) {
         private static ReplicaStatus of(NodeView node, String brokerName) {
             var own = node.shard(brokerName);

@@ -53,7 +53,7 @@ public final class Challenge {
     private final EventLog eventLog;
     private final Function<ClusterMode, ClusterShape> forming;
 
-    /// `forming` supplies the settings of a new cluster for a given mode.
+    /// Creates the session. `forming` supplies the shape of a new cluster for a given mode.
     public Challenge(
             Supervisor supervisor,
             ClusterObserver observer,
@@ -69,8 +69,8 @@ public final class Challenge {
         this.forming = forming;
     }
 
-    /// Starts the master of a cluster, forming the cluster first if there is none. A no-op if one leads
-    /// already. Where the nodes elect their master one alone cannot: then as many start as are needed.
+    /// Starts the master, creating the cluster first if there is none. Does nothing if there is already a leader.
+    /// In a mode with elections, starts enough nodes for a majority.
     public MasterStarted startMaster(Optional<ClusterMode> wanted) throws ClusterException, InterruptedException {
         var plan = supervisor.plan();
         if (plan.isEmpty()) plan = Optional.of(supervisor.form(forming.apply(wanted.orElse(ClusterMode.RAFT))));
@@ -96,7 +96,7 @@ public final class Challenge {
         return List.of(master);
     }
 
-    /// The first, if it does not run, and others in their order up to a majority.
+    /// Returns the stopped nodes to start for a majority: `first` if it is stopped, then the others in plan order.
     private List<NodePlan> neededToElect(ClusterView view, NodePlan first) {
         var stopped = supervisor.states().stream()
                 .filter(state -> !state.isRunning())
@@ -143,15 +143,14 @@ public final class Challenge {
                         + wanted.get().word() + " --fresh (which discards this cluster's data)");
     }
 
-    /// Starts slaves that are not running, as many as asked.
+    /// Starts up to `max` slaves that are not running.
     public SlavesStarted startSlave(int max) throws ClusterException, InterruptedException {
         var view = observer.requireStarted();
         if (view.mode() == ClusterMode.SINGLE) {
             throw LabProblem.conflict("mode single has no slaves", "start a cluster with ./trijet up");
         }
         var leader = ClusterObserver.leader(view);
-        // While nobody leads and nobody is elected, the former master is not a slave: starting it is
-        // startMaster.
+        // Without a leader or elections, the former master is not a slave: `startMaster` starts it.
         var former = view.mode().electsLeaders() ? Optional.<String>empty() : observer.lastLeader();
         var master = leader.map(NodePlan::name).or(() -> former);
         var missing = supervisor.states().stream()
@@ -194,7 +193,8 @@ public final class Challenge {
         T ask() throws IOException, NodeApiClient.Rejected, InterruptedException;
     }
 
-    /// Passes a node's rejection on with the node's own message.
+    /// Runs a request against a node and returns the response. Converts a rejection to a `LabProblem` with the
+    /// node's own message.
     private static <T> T answer(NodePlan node, Query<T> query) throws InterruptedException {
         try {
             return query.ask();
@@ -213,13 +213,13 @@ public final class Challenge {
                 .toList());
     }
 
-    /// Who leads, and how long it took whenever that changed. Where the nodes elect, an election that is going
-    /// on is awaited: the answer is what it came to.
+    /// Returns the current leaders and the duration of each leader change. First waits for any election in
+    /// progress.
     public Status leaderStatus() throws InterruptedException {
         return Status.of(observer.awaitElected(), failovers);
     }
 
-    /// The failure: the master is killed, paused or asked to leave, and stays away until it is started.
+    /// Kills, pauses or gracefully stops the master. It stays down until it is explicitly started.
     public MasterStopped stopMaster(Supervisor.How how) throws ClusterException, InterruptedException {
         var view = observer.requireStarted();
         var master = ClusterObserver.leader(view)
@@ -232,7 +232,7 @@ public final class Challenge {
         return new MasterStopped(master.name(), how, pid, Status.howToSwitch(observer.look()));
     }
 
-    /// Makes a node the master.
+    /// Promotes a node to master.
     public LabPromotion promote(String node, String brokerName, boolean acceptDataLoss) throws InterruptedException {
         var view = observer.requireStarted();
         var target = supervisor.node(node);
@@ -254,7 +254,8 @@ public final class Challenge {
         return new LabPromotion(node, brokerName, Optional.of(answer));
     }
 
-    /// Hands a shard's lead to another node, as only mode raft can. A no-op if it leads already.
+    /// Transfers a shard's leadership to another node (mode raft only). Does nothing if that node is already the
+    /// leader.
     public Transferred transfer(String to, Optional<String> brokerName) throws InterruptedException {
         var view = observer.requireStarted();
         var target = supervisor.node(to);

@@ -46,7 +46,7 @@ public final class ClusterGrowth {
     private final LabHistory memory;
     private final AtomicBoolean isGrowing = new AtomicBoolean();
 
-    /// `mayFail`: how many of the voters, whichever they are.
+    /// The result of adding nodes. `mayFail` is the number of voter failures that the cluster now tolerates.
     public record Grown(List<String> added, List<String> voters, int mayFail) {}
 
     public ClusterGrowth(Supervisor supervisor, NodeProcesses processes, PeerAddresses ways, LabHistory memory) {
@@ -56,7 +56,8 @@ public final class ClusterGrowth {
         this.memory = memory;
     }
 
-    /// Asks for nodes that a lab before this one had prepared, if no cluster has taken them in yet.
+    /// Repeats the join request for nodes that a previous lab process prepared, but that have not joined the
+    /// cluster yet.
     public void resume() {
         var last = supervisor.plan().filter(plan -> plan.mode().electsLeaders()).stream()
                 .flatMap(plan -> plan.nodes().reversed().stream())
@@ -66,8 +67,8 @@ public final class ClusterGrowth {
         var _ = asking(last.reversed());
     }
 
-    /// Returns when the new nodes have all messages, vote for every broker name and let clients in. Who stops
-    /// waiting stops nothing.
+    /// Adds nodes, and waits until they have caught up, vote for every broker name and accept clients. Interrupting
+    /// the wait does not cancel the change.
     public Grown add(int count, Work.Progress progress) throws ClusterException, InterruptedException {
         if (!isGrowing.compareAndSet(false, true))
             throw LabProblem.conflict(
@@ -86,7 +87,7 @@ public final class ClusterGrowth {
         }
     }
 
-    // ---- The processes, with the supervisor's lock
+    // ---- Node processes (under the supervisor's lock)
 
     private List<NodePlan> begin(int count) throws ClusterException, InterruptedException {
         supervisor.requireMoving();
@@ -102,7 +103,7 @@ public final class ClusterGrowth {
         }
     }
 
-    /// How many nodes there are.
+    /// Checks that `count` nodes can be added, and returns the current number of nodes.
     private int requireRoom(int count) {
         var plan = supervisor
                 .plan()
@@ -125,8 +126,8 @@ public final class ClusterGrowth {
         return size;
     }
 
-    /// The cluster keeps its first nodes. False if it has taken the others in after all, for what they have may
-    /// count.
+    /// Rolls the cluster back to its first `size` nodes. If the other nodes have joined after all, keeps them and
+    /// returns false, because a quorum may depend on their data.
     private boolean giveUp(int size) throws ClusterException, InterruptedException {
         return supervisor.whileHolding(() -> {
             var others = supervisor.states().stream().skip(size).toList();
@@ -140,9 +141,9 @@ public final class ClusterGrowth {
         });
     }
 
-    // ---- The cluster
+    // ---- Cluster membership
 
-    /// Runs on its own thread, so that the caller can stop waiting.
+    /// Sends the join request on a separate thread, so that the caller can stop waiting.
     private FutureTask<Boolean> asking(List<NodePlan> coming) {
         var task = new FutureTask<>(() -> {
             try {
@@ -166,7 +167,7 @@ public final class ClusterGrowth {
         }
     }
 
-    /// Retries until a member responds, however long there is no leader. The request is idempotent. A rejection
+    /// Sends the idempotent join request until a member responds, however long there is no leader. A rejection
     /// counts only when it is repeated: the first may just be a timeout of a leader that admitted the nodes anyway.
     private void ask(List<NodePlan> coming) throws ClusterException, InterruptedException, NodeApiClient.Rejected {
         int rejections = 0;
@@ -204,7 +205,7 @@ public final class ClusterGrowth {
         }
     }
 
-    /// Empty if the node does not know them now.
+    /// Queries a member for the cluster's voters; empty if the request fails.
     private Optional<ClusterVoters> voters(NodePlan member) throws InterruptedException {
         try {
             return Optional.of(
@@ -214,7 +215,7 @@ public final class ClusterGrowth {
         }
     }
 
-    /// Returns all that vote then.
+    /// Waits until the new nodes are voters in every shard, and returns all voters.
     private List<String> awaitVotes(List<String> coming, Work.Progress progress)
             throws ClusterException, InterruptedException {
         var percent = new AtomicInteger();

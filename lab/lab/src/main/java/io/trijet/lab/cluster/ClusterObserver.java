@@ -25,7 +25,7 @@ public final class ClusterObserver {
     private static final Duration STANDSTILL = Duration.ofSeconds(30);
     private static final Duration SETTLES_WITHIN = Duration.ofSeconds(5);
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(1_500);
-    /// Of two looks a second none may wait for long.
+    /// The response timeout for background polls, which run twice a second.
     private static final Duration WATCHED_WITHIN = Duration.ofMillis(400);
     private static final Duration POLL = Duration.ofMillis(50);
 
@@ -44,30 +44,30 @@ public final class ClusterObserver {
         return failovers;
     }
 
-    /// Asks the nodes.
+    /// Returns the client for the nodes' HTTP API.
     NodeApiClient http() {
         return http;
     }
 
-    /// Who led the first shard last, as far as anybody looked.
+    /// Returns the last observed leader of the first shard.
     Optional<String> lastLeader() {
         return lastLeader;
     }
 
-    /// Somebody made this node the leader.
+    /// Records that the node was promoted to leader.
     void promoted(String node) {
         lastLeader = Optional.of(node);
     }
 
-    // ---- What is there now
+    // ---- Current state
 
-    /// How the cluster stands, of which a node must have been started, though it may be dead by now.
+    /// Returns the cluster's current state. Throws if no node was ever started.
     public ClusterView requireStarted() throws InterruptedException {
         if (!supervisor.hasStarted()) throw nothingRuns();
         return look();
     }
 
-    /// The nodes that run, at least one.
+    /// Returns the running nodes. Throws if there are none.
     public List<NodePlan> requireRunning() {
         supervisor.requireMoving();
         var running = supervisor.running();
@@ -79,7 +79,8 @@ public final class ClusterObserver {
         return LabProblem.conflict("no node is running", START_ONE);
     }
 
-    /// Looks so that no change of a leader goes unseen, also while nobody asks. Empty if there is no cluster.
+    /// Polls the cluster; empty if there is none. Called periodically, so that leader changes are recorded even
+    /// without requests.
     public Optional<ClusterView> observe() throws InterruptedException {
         var plan = supervisor.plan();
         return plan.isEmpty() ? Optional.empty() : Optional.of(look(plan.get(), WATCHED_WITHIN));
@@ -104,14 +105,15 @@ public final class ClusterObserver {
         return view;
     }
 
-    /// Who leads the first shard.
+    /// Returns the leader of the first shard.
     static Optional<NodePlan> leader(ClusterView view) {
         return view.leader(view.plan().firstBrokerName()).map(NodeView::plan);
     }
 
-    // ---- Waiting, never for ever
+    // ---- Waiting for a state
 
-    /// Waits until somebody leads, and names it. Nodes that elect take as long as they need while they move.
+    /// Waits for a leader and returns it. In a mode with elections, keeps waiting as long as the nodes make
+    /// progress.
     public NodePlan awaitLeader(Patience patience) throws ClusterException, InterruptedException {
         var plan = look().plan();
         if (plan.mode().electsLeaders()) supervisor.starts(patience).until(plan.nodes(), this::isUp);
@@ -122,7 +124,8 @@ public final class ClusterObserver {
                                 + " in a mode without elections, promote a running node (promote?node=NODE)"));
     }
 
-    /// After a start, before which nobody led. Settles once there is a leader: who led meanwhile is no switch.
+    /// Waits for the first leader after a start, and then for the cluster to settle. Leader changes during that
+    /// time are not recorded as failovers.
     Optional<NodePlan> firstLeaderWithin(Duration patience) throws InterruptedException {
         var leader = leaderWithin(patience);
         if (leader.isPresent()) {
@@ -136,20 +139,20 @@ public final class ClusterObserver {
         return Polling.ask(patience, POLL, () -> leader(look()), Optional::isPresent);
     }
 
-    /// Until all running nodes say the same of who leads and the leader has its replicas: what is sent next finds a
-    /// cluster at rest.
+    /// Waits until all running nodes agree on the leaders and each leader has its replicas, so that the next sends
+    /// find a stable cluster.
     void awaitSettled() throws InterruptedException {
         Polling.until(SETTLES_WITHIN, POLL, () -> look().isSettled());
     }
 
-    /// A cluster that has just started rejects all requests until it has a leader. A cluster that is stopped on
-    /// purpose is not waited for.
+    /// Waits until a starting cluster has a leader, because it rejects all requests until then. Does not wait for a
+    /// cluster that was stopped on purpose.
     void awaitStart() throws InterruptedException {
         var patience = new Patience(Optional.of(STANDSTILL), _ -> {});
         supervisor.starts(patience).until(supervisor.running(), this::isUp);
     }
 
-    /// Where the nodes elect, an election that is going on is awaited: the answer is what it came to.
+    /// Returns the cluster's state, after waiting up to five seconds for any election in progress.
     ClusterView awaitElected() throws InterruptedException {
         return Polling.ask(SETTLES_WITHIN, POLL, this::requireStarted, view -> !isElecting(view));
     }

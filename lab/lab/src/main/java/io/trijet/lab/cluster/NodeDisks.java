@@ -15,7 +15,8 @@ import java.util.List;
 
 /// Modifies the data directories of supervised nodes. The node is stopped during the change and cannot be started.
 public record NodeDisks(Supervisor supervisor, ClusterDirectory directory, NodeCommand command) {
-    /// Kills a node, deletes what it has, and starts it with an empty disk that nobody knows.
+    /// Kills a node, erases its data, and restarts it with a newly formatted directory that the other nodes do not
+    /// know.
     public void wipe(NodePlan node) throws ClusterException, InterruptedException {
         supervisor.requireMoving();
         if (supervisor.plan().orElseThrow().nodes().size() == 1) {
@@ -32,8 +33,8 @@ public record NodeDisks(Supervisor supervisor, ClusterDirectory directory, NodeC
         supervisor.start(List.of(node));
     }
 
-    /// Does something to what lies on the disk of a node, while it is stopped and nobody can start it. Whatever comes
-    /// of that, it runs afterwards if it did before, unless its data is on its way.
+    /// Stops a node, and runs `work` on its files while it cannot be started. A node that was running is restarted
+    /// even if `work` fails, unless its data was left in the middle of a move.
     public void whileStopped(NodePlan node, Call<?, ClusterException> work)
             throws ClusterException, InterruptedException {
         boolean wasRunning = supervisor.whileHolding(() -> {
@@ -53,7 +54,8 @@ public record NodeDisks(Supervisor supervisor, ClusterDirectory directory, NodeC
         if (wasRunning) supervisor.starts(Patience.usual()).untilServing(List.of(node));
     }
 
-    /// A node that ran without its data would promise what it has promised otherwise.
+    /// Throws if the node's data is being moved. A node started without its data could contradict its earlier votes
+    /// and acknowledgements.
     static void requireInPlace(NodePlan node) throws ClusterException {
         if (!isInPlace(node))
             throw new ClusterException(
@@ -61,7 +63,7 @@ public record NodeDisks(Supervisor supervisor, ClusterDirectory directory, NodeC
                     "heal the fault if it is active, or restart the lab, which restores the data");
     }
 
-    /// Also false if this cannot be determined.
+    /// Returns whether the node's data is at its normal path; false if that cannot be determined.
     private static boolean isInPlace(NodePlan node) {
         try {
             return SmallVolume.of(node).isInPlace();

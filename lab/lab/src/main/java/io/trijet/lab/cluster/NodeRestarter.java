@@ -22,30 +22,30 @@ final class NodeRestarter {
     private final Successor successor;
     private final Map<String, Integer> quickDeaths = new ConcurrentHashMap<>();
 
-    /// Starts the node again, unless somebody has done so or wants it to rest.
+    /// Restarts a crashed node, unless it was already restarted or should stay stopped.
     interface Successor {
         void startAgain(NodeProcess ended) throws ClusterException, InterruptedException;
     }
 
-    /// Without `restarts`, a crash is only reported.
+    /// Creates a restarter. If `restarts` is false, it only reports crashes.
     NodeRestarter(LabHistory memory, boolean restarts, Successor successor) {
         this.memory = memory;
         this.restarts = restarts;
         this.successor = successor;
     }
 
-    /// It was started just now.
+    /// Starts monitoring a process that was just launched.
     void watch(NodeProcess process) {
         long startedNanos = System.nanoTime();
         Thread.ofVirtual().name("watch-" + process.plan().name()).start(() -> watch(process, startedNanos));
     }
 
-    /// Somebody starts it by hand: its former deaths do not count.
+    /// Resets the node's crash count, for example when it is started manually.
     void forget(NodePlan node) {
         quickDeaths.remove(node.name());
     }
 
-    /// One that was killed by others, such as the watchdog, is soon started again.
+    /// Returns whether the process was killed by an outside signal, such as the watchdog's, and will be restarted.
     boolean mayReplace(NodeProcess ended) {
         return restarts
                 && ended.state() == NodeProcess.State.CRASHED

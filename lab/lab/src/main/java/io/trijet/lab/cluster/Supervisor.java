@@ -54,7 +54,7 @@ public final class Supervisor {
         GRACEFUL
     }
 
-    /// With `restarts` a node that dies by itself is started again.
+    /// Creates a supervisor. If `restarts` is set, it restarts nodes that crash.
     public Supervisor(
             ClusterDirectory directory, PortPlan ports, NodeProcesses processes, LabHistory memory, boolean restarts) {
         this.directory = directory;
@@ -64,17 +64,17 @@ public final class Supervisor {
         this.restarter = new NodeRestarter(memory, restarts, this::startAgain);
     }
 
-    /// The cluster this directory holds, started or not.
+    /// Returns the plan of the directory's cluster, whether or not it is running; empty if there is no cluster.
     public Optional<ClusterPlan> plan() {
         return plan;
     }
 
-    /// Why all nodes are stopped on purpose, a clause; empty while they are not.
+    /// Returns the reason why all nodes are deliberately stopped, as a clause; empty if they are not.
     public Optional<String> standStill() {
         return standStill;
     }
 
-    /// While a reason is set, no node can be started.
+    /// Sets or clears the reason for keeping all nodes stopped. While it is set, no node can be started.
     public void standStill(Optional<String> because) {
         standStill = because;
         memory.failovers().standStill(because.isPresent());
@@ -89,7 +89,7 @@ public final class Supervisor {
         });
     }
 
-    /// A node by its name.
+    /// Returns the node with the given name. Throws `LabProblem` if there is none.
     public NodePlan node(String name) {
         var known =
                 plan.orElseThrow(() -> LabProblem.conflict("there is no cluster yet", "start one with ./trijet up"));
@@ -98,7 +98,7 @@ public final class Supervisor {
                         "node", name, known.nodes().stream().map(NodePlan::name).toList()));
     }
 
-    /// Takes up the cluster that lies in the directory, if there is one. Starts nothing.
+    /// Loads the directory's existing cluster, if any, without starting its nodes.
     public void adopt() throws ClusterException, InterruptedException {
         var identity = directory.identity();
         if (identity.isPresent()) {
@@ -106,7 +106,7 @@ public final class Supervisor {
         }
     }
 
-    /// Decides what the cluster is, and makes its directories. Starts nothing.
+    /// Sets the cluster's shape and prepares its directories, without starting any node.
     public ClusterPlan form(ClusterShape shape) throws ClusterException, InterruptedException {
         return whileHolding(() -> {
             var wanted = ClusterPlan.of(shape, directory.path(), ports);
@@ -118,8 +118,8 @@ public final class Supervisor {
         });
     }
 
-    /// The cluster has so many nodes from now on. Those that are new are prepared, and the data of those that are
-    /// too many is deleted; none of both runs. With the lock.
+    /// Changes the number of nodes: formats added nodes, and deletes the data of removed ones. Neither may be
+    /// running. The caller must hold the lock.
     ClusterPlan resize(int nodes) throws ClusterException, InterruptedException {
         var before = plan.orElseThrow();
         var shape = before.shape();
@@ -131,13 +131,13 @@ public final class Supervisor {
         return wanted;
     }
 
-    /// Starts these nodes at once and waits until each is ready. A paused one goes on, one that is drained
-    /// begins anew, and a running one is left alone.
+    /// Starts the nodes concurrently, and waits until each is ready. Resumes a paused node, restarts a drained one,
+    /// and skips one that is already running.
     public void start(List<NodePlan> nodes) throws ClusterException, InterruptedException {
         start(nodes, Patience.usual());
     }
 
-    /// The same with other patience.
+    /// Starts the nodes, and waits until each is ready under the given wait policy.
     public void start(List<NodePlan> nodes, Patience patience) throws ClusterException, InterruptedException {
         requireMoving();
         var started = whileHolding(() -> {
@@ -153,18 +153,19 @@ public final class Supervisor {
         if (isClosed) throw new ClusterException("the lab is shutting down", "start it again");
     }
 
-    /// To wait without the lock: a node that is killed meanwhile, as by the watchdog of a busy machine, is started
-    /// again by who watches it.
+    /// Returns a `StartWait` to be used without the lock, so that `NodeRestarter` can restart a node that is killed
+    /// meanwhile, for example by the watchdog on a busy machine.
     StartWait starts(Patience patience) {
         return processes.starts(restarter::mayReplace, patience);
     }
 
-    /// With the lock. False if it runs already.
+    /// Starts or resumes a node. Returns false if it is already running and not drained. The caller must hold the
+    /// lock.
     boolean begin(NodePlan node) throws ClusterException, InterruptedException {
         var known = processes.find(node);
         var state = known.map(NodeProcess::state).orElse(NodeProcess.State.STOPPED);
         if (state == NodeProcess.State.RUNNING) {
-            // As it says itself. One that does not answer is not known to be drained.
+            // Restart only a node that reports being drained; leave an unresponsive one alone.
             if (processes.replication(node).filter(ReplicationReport::drained).isEmpty()) return false;
             stop(node, How.GRACEFUL);
             FreePorts.awaitFree(node, LEAVES);
@@ -188,11 +189,11 @@ public final class Supervisor {
         memory.happened(Kind.STARTED, node, "was started.");
     }
 
-    /// Nobody here asked for its end.
+    /// Restarts a node whose process exited unexpectedly.
     private void startAgain(NodeProcess ended) throws ClusterException, InterruptedException {
         whileHolding(() -> {
             var node = ended.plan();
-            // Meanwhile somebody may have started it, or want everything to end.
+            // The node may have been started in the meantime, or the lab may be shutting down.
             if (isClosed || processes.get(node) != ended) return false;
             FreePorts.awaitFree(node, LEAVES);
             launch(node);
@@ -231,21 +232,21 @@ public final class Supervisor {
         });
     }
 
-    /// Lets a node leave and starts it again.
+    /// Stops a node gracefully and starts it again.
     public void restart(NodePlan node) throws ClusterException, InterruptedException {
         stop(node, How.GRACEFUL);
         FreePorts.awaitFree(node, LEAVES);
         start(List.of(node));
     }
 
-    /// All nodes of the plan, in its order.
+    /// Returns the process state of every node, in plan order.
     public List<NodeView> states() {
         return plan.map(ClusterPlan::nodes).orElse(List.of()).stream()
                 .map(this::state)
                 .toList();
     }
 
-    /// How its process stands, in words for people.
+    /// Returns the node's process state, with a human-readable description.
     public NodeView state(NodePlan node) {
         var process = processes.find(node);
         var words = switch (process.map(NodeProcess::state).orElse(NodeProcess.State.STOPPED)) {
@@ -258,17 +259,18 @@ public final class Supervisor {
         return new NodeView(node, words, pid, Optional.empty());
     }
 
-    /// True once any node was started, whatever became of it.
+    /// Returns whether any node was ever started, even if it has since exited.
     public boolean hasStarted() {
         return !processes.all().isEmpty();
     }
 
-    /// The nodes whose process runs and is not paused: those worth asking.
+    /// Returns the nodes whose process is alive and not paused.
     public List<NodePlan> running() {
         return states().stream().filter(NodeView::isRunning).map(NodeView::plan).toList();
     }
 
-    /// Lets all nodes leave, together, and kills what does not. Nothing starts any more.
+    /// Shuts all nodes down concurrently, and kills those that do not exit in time. No node can be started
+    /// afterwards.
     public void stopAll() throws InterruptedException {
         lock.lockInterruptibly();
         try {

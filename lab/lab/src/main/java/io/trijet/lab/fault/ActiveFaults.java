@@ -29,12 +29,12 @@ public final class ActiveFaults implements AutoCloseable {
     private final List<Active> known = new CopyOnWriteArrayList<>();
     private long count;
 
-    /// Breaks whole nodes and their disks.
+    /// Injects process and disk faults into nodes.
     public interface Nodes {
-        /// A `LabProblem` if it is not known.
+        /// Throws `LabProblem` if there is no node with this name.
         void requireNode(String name);
 
-        /// What the machine lacks, if such a fault cannot be done here.
+        /// Returns the prerequisite that this machine lacks for the fault; empty if the fault is available.
         Optional<String> whyNot(LabFaultKind kind);
 
         Effect inject(FaultRequest request) throws ClusterException, InterruptedException;
@@ -42,13 +42,13 @@ public final class ActiveFaults implements AutoCloseable {
 
     /// Effect of a fault on a node: whether it lasts, and how it is undone.
     public record Effect(BooleanSupplier lasts, Work<ClusterException> healing) {
-        /// For what is done between nodes.
+        /// The effect of a network fault, which changes nothing on the node itself.
         private static final Effect NONE = new Effect(() -> true, () -> {});
     }
 
     private record Active(Fault fault, FaultRequest wish, Effect effect) {}
 
-    /// A kind that can be chosen, or why it cannot.
+    /// A kind of fault as offered to callers. If it is not `available`, `why` gives the reason.
     public record Choice(
             String kind,
             String title,
@@ -56,7 +56,7 @@ public final class ActiveFaults implements AutoCloseable {
             boolean available,
             @Nullable String why) {}
 
-    /// Without relays what is between members cannot be broken.
+    /// Creates an empty set of faults. Without `relays`, network faults are unavailable.
     public ActiveFaults(Optional<Relays> relays, Nodes nodes, LabHistory memory) {
         this.relays = relays;
         this.nodes = nodes;
@@ -80,8 +80,8 @@ public final class ActiveFaults implements AutoCloseable {
                 : Optional.of("the nodes are connected directly because this lab was started with --no-faults");
     }
 
-    /// A node that is running again, for whatever reason, is no longer paused or killed; a node that exited no
-    /// longer has a slow disk. The caller that detects this reports it.
+    /// Returns the active faults, after removing and reporting those that ended without being healed. A pause or
+    /// kill ends when the node runs again, and a slow disk when the node exits.
     public List<Fault> active() {
         for (var one : known) if (!one.effect().lasts().getAsBoolean()) forget(one);
         return known.stream().map(Active::fault).toList();
@@ -105,16 +105,16 @@ public final class ActiveFaults implements AutoCloseable {
         var fault = fault(request);
         requireDisk(request);
         var effect = kind.place() == LabFaultKind.Place.NETWORK ? Effect.NONE : nodes.inject(request);
-        // First: what it leads to is seen by others at once.
+        // Record the fault first, because other threads see its consequences immediately.
         memory.broken(fault);
-        // Wiping is over when it is done.
+        // A wipe is a one-time action, and does not stay active.
         if (kind == LabFaultKind.WIPE) return fault;
         known.add(new Active(fault, request, effect));
         setRelays();
         return fault;
     }
 
-    /// A disk is slow or full once, and one that is full is not taken away.
+    /// Rejects a disk fault that is already active on the node, and a wipe while the node's disk is full.
     private void requireDisk(FaultRequest request) {
         if (request.kind().place() != LabFaultKind.Place.DISK) return;
         var once = request.kind() == LabFaultKind.WIPE ? LabFaultKind.FULL_DISK : request.kind();
@@ -151,13 +151,13 @@ public final class ActiveFaults implements AutoCloseable {
         relays.ifPresent(all -> all.set(links()));
     }
 
-    /// What all active faults together do to the bytes from one member to another.
+    /// Returns the combined effect of all active faults on the traffic between members.
     Relays.Settings links() {
         return Relays.Settings.worst(
                 known.stream().<Relays.Settings>map(one -> one.wish()::on).toList());
     }
 
-    /// Heals one. A `LabProblem` if it is not there.
+    /// Heals the fault with the given id. Throws `LabProblem` if it is not active.
     public synchronized int heal(String id) throws ClusterException, InterruptedException {
         active();
         for (var one : known) {
@@ -176,14 +176,14 @@ public final class ActiveFaults implements AutoCloseable {
         return all.size();
     }
 
-    /// One that cannot be healed stays in the list.
+    /// Heals a fault. It stays active if healing fails.
     private void heal(Active one) throws ClusterException, InterruptedException {
         one.effect().healing().run();
         forget(one);
         setRelays();
     }
 
-    /// Nothing is passed on any more.
+    /// Closes the relays, which stop forwarding traffic.
     @Override
     public void close() throws IOException {
         if (relays.isPresent()) relays.get().close();

@@ -48,7 +48,7 @@ public record FaultRequest(LabFaultKind kind, String node, Optional<String> peer
                 kind + " takes no '" + name + "'", "it takes " + taken.collect(Collectors.joining(", ")));
     }
 
-    /// The numbers that its kind takes, each in its range.
+    /// Returns the numeric parameters that apply to this kind of fault. Throws if one is out of range.
     Map<String, Object> numbers() {
         var numbers = new LinkedHashMap<String, Object>();
         if (kind.parameters().containsKey("millis")) numbers.put("millis", inRange("millis", millis, LONGEST_MILLIS));
@@ -61,8 +61,8 @@ public record FaultRequest(LabFaultKind kind, String node, Optional<String> peer
         throw LabProblem.badParameter(name + " is " + value, name + " must be a number from 1 to " + largest);
     }
 
-    /// What it does to the bytes from one member to another: all but isolation only concern what the node says, to a
-    /// peer or to all.
+    /// Returns the fault's effect on one direction between two members. Except for isolation, a fault affects only
+    /// the node's outgoing traffic, to one peer or to all.
     Setting on(Direction direction) {
         if (kind == LabFaultKind.ISOLATE) return Settings.isolating(node).of(direction);
         boolean says =

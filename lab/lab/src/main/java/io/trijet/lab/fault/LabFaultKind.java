@@ -99,7 +99,7 @@ enum LabFaultKind {
         return title;
     }
 
-    /// What it takes: each name, and what it is.
+    /// Returns the name and description of each parameter that this kind of fault takes.
     Map<String, String> parameters() {
         var taken = new TreeMap<>(Map.of("node", node));
         for (var other : List.of(peer, number)) if (other != Parameter.NONE) taken.put(other.field, other.meaning);
@@ -113,7 +113,7 @@ enum LabFaultKind {
                 "kind '" + word + "' is unknown", "kind must be one of " + String.join(", ", words));
     }
 
-    /// As it stands in the JSON.
+    /// Returns the name used in JSON.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -28,7 +28,7 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
     private static final Path NOWHERE = Path.of("/dev/null");
     private static final Duration HOLD_WITHIN = Duration.ofSeconds(10);
 
-    /// Brings back what a lab that is gone has left on small disks. No node may run.
+    /// Restores any node data that a lab left on `SmallVolume`s. No node may be running.
     public static void restoreAll(Path directory) throws ClusterException, InterruptedException {
         var beside = directory.resolve("conf");
         try {
@@ -80,7 +80,7 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
         return new Effect(() -> !supervisor.state(node).isRunning(), () -> supervisor.start(List.of(node)));
     }
 
-    /// Each fsync takes longer.
+    /// Delays every fsync of the node by `millis`.
     private Effect slow(NodePlan node, int millis) throws ClusterException, InterruptedException {
         var state = supervisor.state(node);
         if (!state.isRunning())
@@ -95,7 +95,7 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
         throw new ClusterException("strace did not attach to node " + node.name(), "look at " + log);
     }
 
-    /// Not a byte is left. The node is stopped while its data moves.
+    /// Moves the node's data to a small volume, and fills that completely. The node is stopped during the move.
     private Effect fill(NodePlan node) throws ClusterException, InterruptedException {
         var volume = SmallVolume.of(node);
         try {
@@ -112,7 +112,7 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
         return new Effect(() -> true, () -> empty(node, volume));
     }
 
-    /// There is room at once; then the node is stopped while its data moves back.
+    /// Frees the volume's space immediately, then moves the data back. The node is stopped during the move.
     private void empty(NodePlan node, SmallVolume volume) throws ClusterException, InterruptedException {
         if (!volume.isLeft()) return;
         change(node, volume::empty).run();

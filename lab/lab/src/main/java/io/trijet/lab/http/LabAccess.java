@@ -30,9 +30,9 @@ public final class LabAccess {
     private final boolean hasToken;
     private final Users users;
 
-    /// The cluster's users. Asked on the thread of the request.
+    /// Authorizes the cluster's users. Called on the request's thread.
     public interface Users {
-        /// Why this user may not do this, or empty.
+        /// Returns the reason why the user may not perform the action; empty if it is allowed.
         Optional<String> rejection(Credentials given, Action action);
     }
 
@@ -45,7 +45,8 @@ public final class LabAccess {
         this.users = users;
     }
 
-    /// One request. `isLocal`: from this machine; `authorization` is that header, empty where not sent.
+    /// A request to authorize. `isLocal` is true if it came from this machine. `authorization` is its
+    /// `Authorization` header, or empty.
     public record Call(boolean isLocal, RequestSource source, String path, boolean isChange, String authorization) {
         private boolean opensDashboard() {
             return source.isNavigation() && (path.equals("/") || path.startsWith("/assets/"));
@@ -64,8 +65,8 @@ public final class LabAccess {
                 .map(why -> denied(why, call.isChange()));
     }
 
-    /// A user without read permission is asked for another login (401); a user with only read permission is denied
-    /// (403).
+    /// Returns the rejection for a user without permission: 401 for a read, which prompts for another login, and
+    /// 403 for a change.
     private static Rejection denied(String why, boolean isChange) {
         return new Rejection(
                 isChange ? 403 : 401,

@@ -34,7 +34,8 @@ public final class LabProblem extends RuntimeException {
         return new LabProblem(400, detail, hint);
     }
 
-    /// What is not known is not passed over: it may be a misspelt limit. `known` are those that there are.
+    /// Returns a 400 error for an unknown parameter or field, listing the `known` ones. Such a name is never
+    /// ignored, because it may be a misspelt limit.
     public static LabProblem unknown(String what, String name, Collection<String> known) {
         return badParameter(
                 "unknown " + what + " '" + name + "'",
@@ -44,12 +45,12 @@ public final class LabProblem extends RuntimeException {
                                 + String.join(", ", known.stream().sorted().toList()));
     }
 
-    /// There is none of this name, only those that are `known`.
+    /// Returns a 404 error for a name that does not exist, listing the `known` names.
     public static LabProblem missing(String what, String name, Collection<String> known) {
         return new LabProblem(404, "unknown " + what + " '" + name + "'", what + "s are " + String.join(", ", known));
     }
 
-    /// Right request, wrong moment.
+    /// Returns a 409 error: the request is valid, but not in the current state.
     public static LabProblem conflict(String detail, String hint) {
         return new LabProblem(409, detail, hint);
     }
@@ -73,7 +74,8 @@ public final class LabProblem extends RuntimeException {
         };
     }
 
-    /// The serialized form. `type` distinguishes it from other lines, and is omitted if empty.
+    /// Returns the error's JSON body. `type` distinguishes it from other lines of a stream, and is omitted if
+    /// empty.
     ProblemDetails page(String type) {
         return new ProblemDetails(type, Status.create(status).reasonPhrase(), status, detail(), hint, "");
     }

@@ -18,8 +18,8 @@ public final class LabRoutes {
     private final HttpRouting.Builder routing;
     private final List<Route> all = new ArrayList<>();
 
-    /// Answers one request: with a value, which is written as JSON, or with a `Reply`. It may fail in all the ways the
-    /// lab can.
+    /// Handles one request, and returns either a `Reply` or a value to write as JSON. Any exception becomes an
+    /// error response.
     public interface Action {
         Object answer(ServerRequest request) throws Exception;
     }
@@ -30,13 +30,14 @@ public final class LabRoutes {
         this.routing = routing;
     }
 
-    /// Also answers HEAD; the connection leaves the body out.
+    /// Registers a GET route. It also serves HEAD, for which the connection omits the body.
     public void get(String path, Action action) {
         add(Method.GET, path, action, false);
         routing.route(Method.HEAD, path, handler(action));
     }
 
-    /// A GET that changes something, or whose answer takes long: HEAD says that it is there, and does nothing.
+    /// Registers a GET route that has side effects or is long-running. A HEAD request for it succeeds without
+    /// running the action.
     public void getToRun(String path, boolean isChange, Action action) {
         add(Method.GET, path, action, isChange);
         routing.route(Method.HEAD, path, (_, response) -> response.send());
@@ -59,7 +60,7 @@ public final class LabRoutes {
         all.add(new Route(method.text(), path, PathMatchers.create(path), isChange));
     }
 
-    /// Whether such a request changes something. One that nothing answers does not.
+    /// Returns whether the request matches a mutating route; false if no route matches.
     boolean isChange(Method method, UriPath path) {
         return all.stream()
                 .anyMatch(route -> route.isChange()
@@ -67,7 +68,7 @@ public final class LabRoutes {
                         && route.matcher().match(path).accepted());
     }
 
-    /// By which methods this path can be asked for; none if it is not there.
+    /// Returns the HTTP methods that the path accepts; empty for an unknown path.
     List<String> methods(UriPath path) {
         return all.stream()
                 .filter(route -> route.matcher().match(path).accepted())
@@ -76,14 +77,15 @@ public final class LabRoutes {
                 .toList();
     }
 
-    /// What is below a path, as `METHOD base/path/one|two`: paths that differ only at their end share a line.
+    /// Lists the routes under a path, as `METHOD base/path/one|two`. Paths that differ only in their last segment
+    /// share a line.
     public List<String> summary(String below, String base) {
         var lines = new LinkedHashMap<String, List<String>>();
         for (var route : all) {
             if (!route.path().startsWith(below + "/")) continue;
             int end = route.path().lastIndexOf('/') + 1;
             var last = route.path().substring(end);
-            // A name to be filled in is no word to choose.
+            // A path that ends in a parameter gets its own line.
             var start = last.startsWith("{") ? route.path() : route.path().substring(0, end);
             lines.computeIfAbsent(String.format("%-6s %s%s", route.method(), base, start), _ -> new ArrayList<>())
                     .add(last.startsWith("{") ? "" : last);

@@ -25,7 +25,7 @@ public final class LabServer implements AutoCloseable {
     private final WebServer server;
     private final HttpConnections connections;
 
-    /// Registers its endpoints.
+    /// A set of endpoints that registers its routes with the server.
     public interface Endpoints {
         void register(LabRoutes routes);
     }
@@ -73,7 +73,7 @@ public final class LabServer implements AutoCloseable {
                 "--listen must be an address of this machine, and the port must be free");
     }
 
-    /// Nothing is there, or it is asked for by another method.
+    /// Rejects a request that matches no route: 404 for an unknown path, 405 for an unsupported method.
     private static void reject(LabRoutes routes, String url, ServerRequest request, ServerResponse response) {
         var method = request.prologue().method().text();
         var path = request.path().path();
@@ -97,7 +97,7 @@ public final class LabServer implements AutoCloseable {
         problem(response, new LabProblem(rejection.status(), rejection.why(), rejection.hint()));
     }
 
-    /// Answers with what the action says, or with what is wrong with it, as JSON that ends with a newline.
+    /// Runs the action, and responds with its result or error. JSON bodies end with a newline.
     static void answer(ServerRequest request, ServerResponse response, LabRoutes.Action action) {
         try {
             var answer = action.answer(request);
@@ -105,7 +105,7 @@ public final class LabServer implements AutoCloseable {
             else Reply.send(response, 200, "application/json", AnswerJson.text(answer) + "\n");
         } catch (ServerConnectionException e) {
             LOG.debug("client disconnected before the response reason={}", e.getMessage());
-        } catch (Exception e) { // Whatever it is, somebody waits for an answer.
+        } catch (Exception e) { // The client needs a response to any failure.
             if (e instanceof InterruptedException) Thread.currentThread().interrupt();
             problem(response, LabProblem.of(e));
         }

@@ -21,7 +21,7 @@ public final class LineStream {
     private @Nullable OutputStream out;
     private boolean isUnread;
 
-    /// Says the lines.
+    /// Produces the lines of a streaming response.
     public interface Source {
         void run(LineStream lines) throws Exception;
     }
@@ -30,8 +30,8 @@ public final class LineStream {
         this.response = response;
     }
 
-    /// The answer begins with the first line: until then it can still be another. What fails later is the last
-    /// line.
+    /// Streams the source's lines as the response. A failure before the first line is thrown, so that it can become
+    /// an error response; a later failure is written as the last line.
     public static void answer(ServerResponse response, Source source) throws Exception {
         var lines = new LineStream(response);
         try {
@@ -46,7 +46,7 @@ public final class LineStream {
         }
     }
 
-    /// One line, without its end.
+    /// Writes one line of JSON, adding the newline.
     public void line(String json) throws IOException {
         var stream = out;
         if (stream == null) {
@@ -58,8 +58,8 @@ public final class LineStream {
         write(stream, json + "\n");
     }
 
-    /// Says nothing that a reader of JSON sees, and fails if nobody reads any more. Does nothing before the first
-    /// line.
+    /// Writes a space, which JSON parsers ignore, and throws if the client has disconnected. Does nothing before
+    /// the first line.
     public void beat() throws IOException {
         if (out != null) write(out, " ");
     }

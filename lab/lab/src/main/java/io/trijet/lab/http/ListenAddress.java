@@ -20,7 +20,7 @@ public record ListenAddress(String host, Optional<String> token) {
     private static final Set<String> EVERYWHERE = Set.of("0.0.0.0", "::", "[::]");
     public static final ListenAddress LOCAL = new ListenAddress(NodePlan.HOST, Optional.empty());
 
-    /// The host and port at which a browser on this machine reaches it.
+    /// Returns the host and port at which a browser on this machine reaches the lab.
     String authority(int port) {
         if (EVERYWHERE.contains(host) || host.equals(NodePlan.HOST)) return "localhost:" + port;
         boolean isBareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
@@ -31,7 +31,8 @@ public record ListenAddress(String host, Optional<String> token) {
         return "http://" + authority(port);
     }
 
-    /// As asked for on the command line. `hasUsers`: the lab's cluster has users, who log in.
+    /// Validates the command-line options and returns the address. `hasUsers` is true if callers can log in as
+    /// users of the lab's cluster.
     public static ListenAddress of(String host, Optional<Path> tokenFile, boolean hasUsers) throws ClusterException {
         if (tokenFile.isEmpty() && !hasUsers && !isLoopback(host)) {
             throw new ClusterException(

@@ -16,7 +16,8 @@ import tools.jackson.databind.node.IntNode;
 /// The parameters of one request: its query parameters, or the fields of its JSON body. An invalid parameter is
 /// rejected with a description of the valid values.
 public record Parameters(JsonNode given, boolean areQuery) {
-    /// `known` are those that it may have: what is misspelt would otherwise be done as if it were not there.
+    /// Parses the query string. Rejects names that are not in `known`, so that a misspelt parameter is not silently
+    /// ignored.
     public static Parameters ofQuery(ServerRequest request, Collection<String> known) {
         var given = AnswerJson.MAPPER.createObjectNode();
         for (var name : request.query().names()) {
@@ -26,17 +27,17 @@ public record Parameters(JsonNode given, boolean areQuery) {
         return new Parameters(given, true);
     }
 
-    /// The same of the body.
+    /// Parses the JSON body, and rejects fields that are not in `known`.
     public static Parameters ofBody(ServerRequest request, String... known) {
         return unchecked(request).requireOnly(List.of(known));
     }
 
-    /// The body, whose fields are still to be checked.
+    /// Parses the JSON body without checking its field names.
     public static Parameters unchecked(ServerRequest request) {
         return parse(request.content().hasEntity() ? request.content().as(String.class) : "");
     }
 
-    /// Nothing is an object without fields.
+    /// Parses a JSON object. Blank text counts as an empty object.
     public static Parameters parse(String text) {
         if (text.isBlank()) return new Parameters(AnswerJson.MAPPER.createObjectNode(), false);
         try {
@@ -61,13 +62,13 @@ public record Parameters(JsonNode given, boolean areQuery) {
         return this;
     }
 
-    /// A field that has fields itself; without it there are none.
+    /// Returns the nested object in the named field, or an empty object if the field is absent.
     public Parameters object(String name) {
         var value = given.path(name);
         return value.isMissingNode() ? parse("") : new Parameters(requireObject("field '" + name + "'", value), false);
     }
 
-    /// Null says the same as nothing.
+    /// Returns whether the parameter is present and not null.
     public boolean has(String name) {
         return given.hasNonNull(name);
     }
@@ -76,7 +77,7 @@ public record Parameters(JsonNode given, boolean areQuery) {
         return Optional.of(given.path(name)).filter(JsonNode::isString).map(JsonNode::asString);
     }
 
-    /// It must be there; `example` is what it could be.
+    /// Returns a required string parameter. If it is missing, the error suggests `example`.
     public String text(String name, String example) {
         return text(name)
                 .orElseThrow(() -> areQuery
@@ -118,7 +119,7 @@ public record Parameters(JsonNode given, boolean areQuery) {
         throw wrong(name, " is not a list", name + " must be a list of words");
     }
 
-    /// One of the constants of an enum, by its name in lower case.
+    /// Returns the enum constant that the parameter names in lower case, or the default if the parameter is absent.
     public <E extends Enum<E>> E constant(String name, E unlessGiven) {
         var constants = new LinkedHashMap<String, E>();
         for (var constant : unlessGiven.getDeclaringClass().getEnumConstants())
@@ -129,7 +130,8 @@ public record Parameters(JsonNode given, boolean areQuery) {
         throw wrong(name, " is unknown", name + " must be one of " + String.join(", ", constants.keySet()));
     }
 
-    /// All values of a query are text.
+    /// Returns the parameter's value. Query values are text, so they are converted to a Boolean or an integer where
+    /// possible.
     private JsonNode value(String name) {
         var value = given.path(name);
         if (!areQuery || value.isMissingNode()) return value;

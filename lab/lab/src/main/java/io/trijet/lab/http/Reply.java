@@ -9,21 +9,21 @@ import java.nio.charset.StandardCharsets;
 
 /// A response that writes itself, as opposed to a value that is written as JSON with status 200.
 public interface Reply {
-    /// What is thrown before the first byte is answered like any other failure.
+    /// Writes the response. An exception thrown before the first byte becomes a normal error response.
     void write(ServerResponse response) throws Exception;
 
-    /// Begun, and not at its end yet.
+    /// Returns a 202 reply for an operation that has started but not finished.
     static Reply accepted(Object value) {
         return response -> send(response, 202, "application/json", AnswerJson.text(value) + "\n");
     }
 
-    /// For people at a terminal. Lines that end with a newline.
+    /// Returns a plain-text reply for a terminal. Each line should end with a newline.
     static Reply text(String text) {
         return response -> send(response, 200, "text/plain; charset=utf-8", text);
     }
 
-    /// A page for a browser that needs nothing else: no script, no picture, its style in itself. Nothing runs,
-    /// whatever is in it.
+    /// Returns a self-contained HTML page. Its content security policy allows inline styles, but no scripts or
+    /// images.
     static Reply html(String text) {
         return response -> {
             response.header(
@@ -33,7 +33,7 @@ public interface Reply {
         };
     }
 
-    /// Nobody keeps it.
+    /// Sends a complete response, with caching disabled.
     static void send(ServerResponse response, int status, String type, String text) {
         response.status(Status.create(status));
         response.header(HeaderNames.CONTENT_TYPE, type);

@@ -6,14 +6,15 @@ import java.util.Optional;
 
 /// How long a caller waits for its operation to finish (`?wait=`). Pure.
 public final class Waiting {
-    /// Longer than anything takes.
+    /// An effectively unlimited wait: longer than any operation takes.
     public static final Duration TO_THE_END = Duration.ofHours(24);
 
     private static final int LONGEST_SECONDS = 3_600;
 
     private Waiting() {}
 
-    /// Seconds, `false` for not at all, `true` or nothing for to the end.
+    /// Parses the `wait` parameter: a number of seconds, `false` for no wait, or `true` (the default) to wait until
+    /// the operation finishes.
     public static Duration parse(Optional<String> word) {
         if (word.isEmpty() || word.get().equals("true")) return TO_THE_END;
         if (word.get().equals("false")) return Duration.ZERO;

@@ -6,12 +6,13 @@ import java.util.List;
 
 /// The options of `trijet bench --compare`. `modes` are mode names as the command accepts them.
 public record ComparisonOptions(List<String> modes, int messages, int size, boolean crash) {
-    /// In words for a person.
+    /// Returns a human-readable description of the comparison.
     public String describe() {
         return "measuring " + String.join(", ", modes);
     }
 
-    /// `reporting`: whether there is to be a page for people, and where.
+    /// Returns the command-line arguments. `reporting` holds the options that say whether and where to write the
+    /// HTML report.
     public List<String> arguments(String... reporting) {
         var arguments = new ArrayList<String>(List.of("bench", "--compare"));
         arguments.addAll(List.of(reporting));

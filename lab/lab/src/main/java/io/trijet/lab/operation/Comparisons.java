@@ -15,25 +15,25 @@ public record Comparisons(Path directory) {
     /// Last line that the command printed, and the time when it ended, in milliseconds since 1970.
     public record Kept(long endedMillis, JsonNode result) {}
 
-    /// Where its report is written, for people to read.
+    /// Returns the path of the HTML report.
     public Path report() {
         return directory.resolve("comparison.html");
     }
 
-    /// Who is killed meanwhile leaves the one before.
+    /// Saves a result atomically: a crash during the write leaves the previous result intact.
     public void keep(Kept comparison) throws IOException {
         var beside = file().resolveSibling(file().getFileName() + ".new");
         Files.writeString(beside, AnswerJson.text(comparison));
         Files.move(beside, file(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /// Empty if there was none yet.
+    /// Returns the last saved result; empty if no comparison has run.
     public Optional<Kept> last() throws IOException {
         if (!Files.exists(file())) return Optional.empty();
         return Optional.of(AnswerJson.MAPPER.readValue(Files.readString(file()), Kept.class));
     }
 
-    /// For people to read. A `LabProblem` if there was none yet.
+    /// Returns the last HTML report. Throws `LabProblem` if no comparison has run.
     public String lastReport() throws IOException {
         if (Files.exists(report())) return Files.readString(report());
         throw new LabProblem(404, "no comparison has been run yet", "run one with POST /v1/bench, then retry");

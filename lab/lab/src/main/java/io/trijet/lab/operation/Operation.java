@@ -18,21 +18,21 @@ public record Operation(
         @Nullable Long endedMillis,
         @Nullable Object result,
         @Nullable Trouble problem) {
-    /// State in an operation's life.
+    /// The lifecycle state of an operation.
     public enum State {
         RUNNING,
         DONE,
         FAILED,
         CANCELLED;
 
-        /// As it stands in the JSON.
+        /// Returns the name used in JSON.
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /// Reason why the operation failed, like the body of a problem.
+    /// The reason why the operation failed, with the same fields as an error response.
     public record Trouble(int status, String detail, String hint) {}
 
     /// Work of an operation, on a thread of its own. Returns its result.
@@ -41,13 +41,14 @@ public record Operation(
 
         /// Lets the work report its progress and learn that it was cancelled.
         interface Progress {
-            /// How to ask, from time to time, how many percent are done.
+            /// Sets the function that is polled for the percentage completed.
             void measuredBy(IntSupplier percent);
 
-            /// What is done now, in words for a person.
+            /// Reports the current step as human-readable text.
             void report(String text);
 
-            /// How to end it early. Without, its thread is interrupted. Run at once if it is cancelled already.
+            /// Sets the action that cancels the work; the default interrupts its thread. Runs the action
+            /// immediately if the operation is already cancelled.
             void onCancel(Runnable how);
         }
     }

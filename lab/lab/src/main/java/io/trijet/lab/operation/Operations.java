@@ -26,7 +26,7 @@ public final class Operations {
     private final Map<String, Task> tasks = new LinkedHashMap<>();
     private long started;
 
-    /// One operation and its thread. All that changes is guarded by the task's monitor.
+    /// One operation and its thread. All mutable state is guarded by the task's monitor.
     private final class Task implements Work.Progress {
         final CountDownLatch ended = new CountDownLatch(1);
         final Thread thread;
@@ -54,7 +54,7 @@ public final class Operations {
             listener.accept(now());
             try {
                 end(work.run(this), Optional.empty());
-            } catch (Exception e) { // Whatever it is, somebody waits for it.
+            } catch (Exception e) { // Any failure must reach the waiting caller.
                 end(null, isCancelled() ? Optional.empty() : Optional.of(LabProblem.of(e)));
             } finally {
                 ended.countDown();
@@ -135,12 +135,12 @@ public final class Operations {
         }
     }
 
-    /// The listener receives every change of every operation.
+    /// Creates an empty registry. `listener` receives every change of every operation.
     public Operations(Consumer<Operation> listener) {
         this.listener = listener;
     }
 
-    /// Starts it. A `LabProblem` if too many run.
+    /// Starts an operation. Throws `LabProblem` if too many are running.
     public Operation start(String kind, String text, Work work) {
         var task = begin(kind, text, work);
         task.thread.start();
@@ -162,7 +162,7 @@ public final class Operations {
         return task;
     }
 
-    /// The oldest that ended.
+    /// Evicts the oldest finished operations to make room for a new one.
     private void forget() {
         var all = tasks.entrySet().iterator();
         while (tasks.size() >= KEPT && all.hasNext()) {
@@ -170,7 +170,7 @@ public final class Operations {
         }
     }
 
-    /// Asks all that run how far they are.
+    /// Polls the progress of all running operations.
     public void measure() {
         for (var task : copy()) task.measure();
     }
@@ -185,7 +185,7 @@ public final class Operations {
         return task;
     }
 
-    /// Those that run and those that are remembered, the oldest first.
+    /// Returns the running and the retained finished operations, oldest first.
     public List<Operation> all() {
         return copy().stream().map(Task::now).toList();
     }
@@ -194,14 +194,15 @@ public final class Operations {
         return List.copyOf(tasks.values());
     }
 
-    /// Asks it to end; one that has ended stays as it is.
+    /// Requests the operation's cancellation. Has no effect if it has finished.
     public Operation cancel(String id) {
         var task = task(id);
         task.cancel();
         return task.now();
     }
 
-    /// What it came to, or how it stands after `patience`. The problem it ended with is the caller's.
+    /// Waits until the operation finishes or the timeout expires, and returns its state. Throws the operation's
+    /// `LabProblem` if it failed.
     public Operation await(String id, Duration patience) throws InterruptedException {
         var task = task(id);
         boolean hasEnded = task.ended.await(patience.toMillis(), TimeUnit.MILLISECONDS);

@@ -23,7 +23,7 @@ public record StreamedOperation(Operations operations, String kind, String text,
     static final int MAX_WAITING = 1_024;
     private static final Duration BEAT = Duration.ofMillis(500);
 
-    /// Work whose lines are followed. Returns its result.
+    /// Work that passes its output lines to a listener, and returns its result.
     public interface Errand {
         Object run(Work.Progress progress, ToolRunner.Listener listener) throws Exception;
     }
@@ -34,7 +34,7 @@ public record StreamedOperation(Operations operations, String kind, String text,
     }
 
     private void run(LineStream reader) throws Exception {
-        // An empty one is the end.
+        // An empty element marks the end of the output.
         var lines = new LinkedBlockingQueue<Optional<String>>();
         var begun = operations.start(kind, text, progress -> {
             try {
@@ -54,7 +54,8 @@ public record StreamedOperation(Operations operations, String kind, String text,
             throw LabProblem.conflict("the operation was cancelled", "start it again");
     }
 
-    /// A client that does not read must not block the operation.
+    /// Queues an output line. Throws if the queue is full, because a client that does not read must not block the
+    /// operation.
     private static void put(BlockingQueue<Optional<String>> lines, String line) throws IOException {
         if (lines.size() >= MAX_WAITING)
             throw new IOException("the client is not reading the output: " + MAX_WAITING + " lines are queued");

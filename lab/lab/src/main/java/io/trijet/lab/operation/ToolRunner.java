@@ -36,12 +36,12 @@ public final class ToolRunner {
     private volatile Optional<Process> current = Optional.empty();
     private volatile boolean isCancelled;
 
-    /// The learner's nodes.
+    /// The nodes of the lab's own cluster.
     public interface Nodes {
-        /// Lets those that run leave; says which.
+        /// Stops all running nodes gracefully, and returns their names.
         List<String> stopAll() throws ClusterException, InterruptedException;
 
-        /// Starts these again.
+        /// Restarts the named nodes.
         void start(List<String> names) throws ClusterException, InterruptedException;
     }
 
@@ -50,7 +50,7 @@ public final class ToolRunner {
         void line(String json) throws IOException;
     }
 
-    /// `data`: below it the clusters' directories are made.
+    /// Creates a runner whose commands create their clusters' directories under `data`.
     public ToolRunner(NodeCommand command, Path data, Nodes nodes) {
         this.command = command;
         this.data = data;
@@ -121,7 +121,7 @@ public final class ToolRunner {
         }
     }
 
-    /// Also for somebody who was interrupted.
+    /// Restarts the stopped nodes, even if the current thread has been interrupted.
     private void startAgain(List<String> stopped) throws ClusterException, InterruptedException {
         boolean isInterrupted = Thread.interrupted();
         try {
@@ -131,7 +131,7 @@ public final class ToolRunner {
         }
     }
 
-    /// Ends the one that runs, if any: its caller gets a problem.
+    /// Terminates the running command, if any. Its caller gets a `LabProblem`.
     public void cancel() {
         if (!isRunning.get()) return;
         isCancelled = true;
@@ -150,7 +150,7 @@ public final class ToolRunner {
         listener.line(AnswerJson.text(line));
     }
 
-    /// Returns the line that has the result.
+    /// Runs the command, passes its progress lines to the listener, and returns its result line.
     private String send(List<String> arguments, Listener listener) throws IOException, InterruptedException {
         var process = new ProcessBuilder(command.program(HARNESS, withData(arguments)))
                 .redirectError(ProcessBuilder.Redirect.PIPE)
@@ -159,7 +159,7 @@ public final class ToolRunner {
         if (isCancelled) process.destroy();
         try (var output = process.inputReader();
                 var errors = process.errorReader()) {
-            // A thread of its own: it reads until the tool ends.
+            // Read standard error on a dedicated thread, because the read blocks until the tool exits.
             var said = CompletableFuture.supplyAsync(
                     () -> text(errors),
                     reading ->
@@ -180,7 +180,7 @@ public final class ToolRunner {
 
     private List<String> withData(List<String> arguments) {
         var all = new ArrayList<>(arguments);
-        // Ours stand still already, and another lab's are none of our business.
+        // `--beside-lab`: this lab's nodes are already stopped, and another lab's must be left alone.
         all.addAll(List.of("-o", "json", "--beside-lab"));
         all.addAll(List.of("--data", data.toAbsolutePath().toString()));
         return all;
@@ -194,7 +194,7 @@ public final class ToolRunner {
         }
     }
 
-    /// One that is not wanted any more cleans up after itself.
+    /// Terminates the process with SIGTERM, so that it can clean up. Kills it on timeout.
     private static void end(Process process) {
         process.destroy();
         try {
@@ -205,18 +205,18 @@ public final class ToolRunner {
         }
     }
 
-    /// Line of JSON that a command printed, interpreted for people. Pure.
+    /// Interprets the JSON lines that a command prints. Pure.
     static final class Line {
         static final String MAKES_ROOM = "make-room";
 
         private Line() {}
 
-        /// What it all came to: all that comes before says of which type it is.
+        /// Returns whether the line is the final result, the only line without a `type` field.
         static boolean isResult(String json) {
             return !AnswerJson.MAPPER.readTree(json).has("type");
         }
 
-        /// The current step: the mode being measured, or the variant of a bug being run. Empty if the line
+        /// Returns the current step: the mode being measured, or the variant of a bug being run. Empty if the line
         /// reports something else.
         public static Optional<String> step(String json) {
             var line = AnswerJson.MAPPER.readTree(json);
@@ -228,7 +228,7 @@ public final class ToolRunner {
         }
     }
 
-    /// Progress of a comparison, from the lines that it prints. Any thread.
+    /// Estimates the progress of a comparison from the lines that it prints. Thread-safe.
     static final class Gauge {
         private final int modes;
         private final boolean isCrashed;
@@ -258,7 +258,7 @@ public final class ToolRunner {
                     / Math.max(1, line.path("total").asDouble(1));
         }
 
-        /// Of one mode: what is counted in the speed pass, then in the crash pass if there is one.
+        /// Returns the completed fraction of one mode, which has a throughput pass and optionally a crash pass.
         private double share(String step, double ratio) {
             double part = isCrashed ? 0.5 : 1;
             return switch (step) {

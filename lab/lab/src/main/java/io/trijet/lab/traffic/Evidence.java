@@ -49,7 +49,7 @@ public final class Evidence implements AutoCloseable {
     private static final long MILLIS_PER_MESSAGE = 2;
     private static final Duration POLL = Duration.ofMillis(50);
     private static final int ALMOST_ALL_PERCENT = 99;
-    /// The client gives a message up after three tries of 3 s.
+    /// The timeout for sends in flight to complete. The client abandons a message after three attempts of 3 s.
     private static final long LAST_SENDS_END_WITHIN_SECONDS = 15;
 
     private final Path ledgerFile;
@@ -58,13 +58,14 @@ public final class Evidence implements AutoCloseable {
     private final Traffic traffic;
     private final ReentrantLock lock = new ReentrantLock(true);
     private volatile Optional<Ledger> ledger = Optional.empty();
-    /// Of the verdict that is being made, or was made last: how many messages are to be read from all replicas,
-    /// and how many were.
+    /// The number of messages to read from all replicas in the current or last verification. `wasRead` counts those
+    /// read so far.
     private volatile long toRead;
     private final LongAdder wasRead = new LongAdder();
 
-    /// `nameServers`: the name servers for continuous traffic; those of all nodes, as an application would use.
-    /// `trouble` receives the reason if the traffic stops by itself.
+    /// Creates an instance that records sends in `ledgerFile`. `nameServers` supplies the name servers for
+    /// continuous traffic: those of all nodes, as an application would use. `trouble` receives the reason if an
+    /// error stops the traffic.
     public Evidence(Path ledgerFile, NodeApiClient http, Supplier<String> nameServers, Consumer<String> trouble) {
         this.ledgerFile = ledgerFile;
         this.http = http;
@@ -79,14 +80,15 @@ public final class Evidence implements AutoCloseable {
         return traffic;
     }
 
-    /// How many sends the ledger holds: empty before anybody asked for it, for reading a long one takes a while.
+    /// Returns the number of sends in the ledger; empty if an existing ledger has not been opened yet. It is opened
+    /// lazily, because reading a long one is slow.
     public Optional<Long> acknowledged() {
         var opened = ledger;
         if (opened.isPresent()) return Optional.of(opened.get().count());
         return Files.exists(ledgerFile) ? Optional.empty() : Optional.of(0L);
     }
 
-    /// One run of the traffic.
+    /// Performs one run of the continuous traffic.
     private void sendOn(Supplier<String> nameServers, Sender.Order order, Consumer<Sender> begun)
             throws IOException, InterruptedException {
         lock.lockInterruptibly();
@@ -119,8 +121,8 @@ public final class Evidence implements AutoCloseable {
         }
     }
 
-    /// With a producer of its own, as an application that has just started: a producer that runs on would know
-    /// yesterday's master for up to 30 s after a switch.
+    /// Sends with a new producer, like an application that has just started. A reused producer could keep a stale
+    /// route for up to 30 s after a failover.
     private Sender.Outcome run(String namesrvs, Sender.Order order, Consumer<Sender> begun)
             throws ClusterException, IOException, InterruptedException {
         try (var sender = Sender.start(namesrvs, ledger(), meter)) {
@@ -145,7 +147,7 @@ public final class Evidence implements AutoCloseable {
         return ledger.get();
     }
 
-    /// Reads back every message of the lab's topic from every node that answers.
+    /// Reads the lab's topic back from every responding node, and compares it with the ledger.
     public Verification verify(ClusterView first, Call<ClusterView, RuntimeException> look)
             throws IOException, InterruptedException {
         take();
@@ -173,12 +175,14 @@ public final class Evidence implements AutoCloseable {
         }
     }
 
-    /// How much of the verdict's reading is done. What comes after it, comparing the logs, is the last hundredth.
+    /// Returns the verification's progress. Reading the messages counts for 99 %, and comparing the logs for the
+    /// rest.
     public int verifiedPercent() {
         return toRead == 0 ? 0 : (int) Math.min(ALMOST_ALL_PERCENT, wasRead.sum() * ALMOST_ALL_PERCENT / toRead);
     }
 
-    /// If each node held only some of the shards, no node could account for all messages.
+    /// Throws unless every node replicates every shard, because otherwise a node cannot be checked against all
+    /// messages.
     private static void requireAllKept(ClusterView view) {
         for (var brokerName : view.brokerNames())
             for (var account : view.accounts(brokerName))
@@ -189,7 +193,7 @@ public final class Evidence implements AutoCloseable {
                             "run 'trijet node copies all' first");
     }
 
-    /// Messages are read as a client reads them.
+    /// Throws if the node rejects clients, because verification reads messages as an ordinary client.
     private void requireLetIn(NodePlan node) throws IOException, InterruptedException {
         try {
             var shutBecause = AnswerJson.read(http.get(node, "/v1/node", LOOKS_WITHIN), NodeStatus.class)
@@ -209,8 +213,8 @@ public final class Evidence implements AutoCloseable {
                 .toList();
     }
 
-    /// Waits, not for ever, until every answering node knows to be safe what the leader knew to be safe at
-    /// first.
+    /// Waits, with a timeout, until every responding node's safe end reaches the one that the leader had in
+    /// `first`.
     private static ClusterView awaitCaughtUp(ClusterView first, Call<ClusterView, RuntimeException> look)
             throws InterruptedException {
         if (areLevel(first, first)) return first;
@@ -221,7 +225,8 @@ public final class Evidence implements AutoCloseable {
         return first.brokerNames().stream().allMatch(brokerName -> areLevel(first, view, brokerName));
     }
 
-    /// While nobody leads, nobody can catch up: then only what all have is compared.
+    /// Returns whether the shard's replicas have reached the leader's safe end in `first`. True if there was no
+    /// leader: no replica can catch up then, and only their common range is compared.
     private static boolean areLevel(ClusterView first, ClusterView view, String brokerName) {
         if (first.leader(brokerName).isEmpty()) return true;
         long target = first.account(brokerName).map(ShardReport::safeEnd).orElse(0L);
@@ -263,7 +268,7 @@ public final class Evidence implements AutoCloseable {
         return tally.result();
     }
 
-    /// The traffic makes room; it goes on after `give`.
+    /// Pauses the continuous traffic and acquires the lock. `give` undoes both.
     private void take() throws InterruptedException {
         boolean mustEnd = traffic.pause();
         boolean isTaken = false;
@@ -291,13 +296,14 @@ public final class Evidence implements AutoCloseable {
         ledger = Optional.empty();
     }
 
-    /// Reads what a replica has above its safe end while nobody leads: in its log, and served to no consumer.
+    /// Reads the messages that a leaderless replica holds above its safe end, which it does not serve to consumers.
     ///
-    /// Decoded with RocketMQ's own message decoder, like everything that is read back.
+    /// They are decoded with RocketMQ's own message decoder, like everything that is read back.
     record UnservedRead(NodeApiClient http, String brokerName, String topic) {
         private static final Duration WITHIN = Duration.ofSeconds(10);
 
-        /// Nothing at all if the node has found a leader meanwhile.
+        /// Passes the node's unserved messages to `reader`. There are none if the node has found a leader in the
+        /// meantime.
         void read(NodePlan node, ReadBack.Reader reader) throws IOException, InterruptedException {
             long from = 0;
             while (true) {

@@ -26,7 +26,7 @@ import java.util.zip.CRC32C;
 /// ledger does not list. A torn last line is truncated when the ledger is opened. One writer at a time; `count` may be
 /// called on any thread.
 public final class Ledger implements AutoCloseable {
-    /// A verdict holds all entries in memory, about 300 bytes each.
+    /// The maximum number of entries. Verification holds them all in memory, at about 300 bytes each.
     public static final long MAXIMUM_ENTRIES = 3_000_000;
     private static final int FIELDS = 8;
 
@@ -40,7 +40,7 @@ public final class Ledger implements AutoCloseable {
         this.count = count;
     }
 
-    /// A line that is not the last one is not what was written: the ledger proves nothing any more.
+    /// Thrown if a line other than the last is corrupt, which makes the ledger unusable for verification.
     public static final class DamagedException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -87,7 +87,7 @@ public final class Ledger implements AutoCloseable {
         return new Whole(bytes, lines);
     }
 
-    /// How many sends the cluster has acknowledged, as far as this disk knows.
+    /// Returns the number of acknowledged sends recorded on disk.
     public long count() {
         return count;
     }
@@ -105,7 +105,7 @@ public final class Ledger implements AutoCloseable {
         count = counted;
     }
 
-    /// All entries, in the order they were acknowledged.
+    /// Returns all entries in the order in which they were acknowledged.
     public List<Acknowledged> entries() throws IOException {
         var entries = new ArrayList<Acknowledged>((int) count);
         var queues = new HashMap<QueueName, QueueName>();
@@ -137,7 +137,7 @@ public final class Ledger implements AutoCloseable {
         return crcStart > 0 && line.substring(crcStart).equals(crc(line.substring(0, crcStart - 1)));
     }
 
-    /// Entries share what they have in common: there are many, and few queues.
+    /// Parses one line. Interns its queue name in `queues`, because many entries share few queues.
     private static Acknowledged parse(String line, Map<QueueName, QueueName> queues) throws DamagedException {
         var fields = line.split("\t", -1);
         if (fields.length != FIELDS || !isWhole(line)) throw new DamagedException("corrupt ledger line: " + line);

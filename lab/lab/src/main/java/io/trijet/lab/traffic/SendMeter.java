@@ -18,9 +18,9 @@ import org.HdrHistogram.Recorder;
 
 /// Statistics of the lab's own sends, as its producers measured them. Thread-safe.
 public final class SendMeter {
-    /// An acknowledgement that comes this long after the one before it, of the same shard, ends a pause.
+    /// The shortest gap between two acknowledgements from one shard that counts as a pause.
     static final long PAUSE_MILLIS = 20;
-    /// Of each shard as many ends of pauses are remembered.
+    /// The number of pauses retained per shard.
     static final int PAUSES_KEPT = 64;
 
     private static final int SIGNIFICANT_DIGITS = 2;
@@ -30,7 +30,7 @@ public final class SendMeter {
     private final AtomicLong failedSinceLook = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private final AtomicLong unknown = new AtomicLong();
-    /// Its monitor guards everything below, too.
+    /// The acknowledgement times by broker name. This map's monitor also guards all the fields below.
     private final Map<String, Rhythm> rhythms = new HashMap<>();
 
     private List<Outage> outages = new ArrayList<>();
@@ -39,12 +39,13 @@ public final class SendMeter {
     private long lastMillis;
     private long outageMillis = OUTAGE_MILLIS;
 
-    /// While somebody sends, a time without any acknowledgement is an outage from this length on, and from a few
-    /// intervals of a slow pace.
+    /// The shortest time without an acknowledgement that counts as an outage while a sender is active. At a low
+    /// rate, the threshold is a few send intervals instead.
     static final long OUTAGE_MILLIS = 500;
     private static final int INTERVALS_PER_OUTAGE = 3;
 
-    /// One look: `failed` are all that were not acknowledged, `outages` those that ended.
+    /// The statistics of one sampling interval. `failed` counts all unacknowledged sends, and `outages` lists those
+    /// that ended in the interval.
     public record Look(
             long acknowledged,
             long failed,
@@ -55,8 +56,8 @@ public final class SendMeter {
     /// A time in which nothing was acknowledged.
     public record Outage(long endMillis, long durationMillis) {}
 
-    /// Pause in which nothing was acknowledged for one broker name, until `endMillis`;
-    /// somebody sent since `sendingSinceMillis`.
+    /// A period without acknowledgements from one broker name, which ended at `endMillis`. A sender had been active
+    /// since `sendingSinceMillis`.
     private record Pause(long sendingSinceMillis, long endMillis) {}
 
     /// Times of one broker name's acknowledgements, and the pauses between them.
@@ -73,7 +74,7 @@ public final class SendMeter {
         }
     }
 
-    /// Somebody begins to send, with this time between two messages.
+    /// Records that a sender has started, with `interval` between its messages.
     void begun(Duration interval, long atMillis) {
         synchronized (rhythms) {
             if (senders++ == 0) sendingSinceMillis = atMillis;
@@ -82,7 +83,7 @@ public final class SendMeter {
         }
     }
 
-    /// The sender that began has finished.
+    /// Records that a sender has finished.
     void ended() {
         synchronized (rhythms) {
             senders--;
@@ -99,13 +100,13 @@ public final class SendMeter {
         }
     }
 
-    /// Nobody answered, or it is surely nowhere, or stored and not safe.
+    /// Records a send that got no response, was rejected, or was stored but not committed.
     void notAcknowledged(AckStatus outcome) {
         (outcome == AckStatus.UNKNOWN ? unknown : failed).incrementAndGet();
         failedSinceLook.incrementAndGet();
     }
 
-    /// What came of the sends since the last look. One caller.
+    /// Returns the statistics since the previous call. There must be only one caller.
     public Look look() {
         var taken = micros.getIntervalHistogram();
         return new Look(
@@ -116,7 +117,8 @@ public final class SendMeter {
                 takeOutages());
     }
 
-    /// Between two looks there are few: each takes half a second.
+    /// Returns and clears the recorded outages. The list stays short, because each outage lasts at least half a
+    /// second.
     private List<Outage> takeOutages() {
         synchronized (rhythms) {
             var taken = List.copyOf(outages);
@@ -130,7 +132,7 @@ public final class SendMeter {
         return Optional.of(taken.getValueAtPercentile(percent) / MICROS_PER_MILLI);
     }
 
-    /// Since the lab was started, like `unknownCount`.
+    /// Returns the number of failed sends since the lab started, excluding those in `unknownCount`.
     public long failedCount() {
         return failed.get();
     }
@@ -139,8 +141,8 @@ public final class SendMeter {
         return unknown.get();
     }
 
-    /// How long somebody who sent waited for the shard's first acknowledgement, from that moment on: time in
-    /// which nobody sent does not count. Empty if none came after a pause, or it is forgotten.
+    /// Returns how many milliseconds a sender waited after `fromMillis` for the shard's first acknowledgement,
+    /// excluding time without an active sender. Empty if no retained pause ended after that moment.
     public OptionalLong firstAcknowledgedAfter(String brokerName, long fromMillis) {
         synchronized (rhythms) {
             var rhythm = rhythms.get(brokerName);

@@ -39,7 +39,7 @@ public final class Sender implements AutoCloseable {
     static final int STREAMS = 16;
     private static final int QUEUES = 8;
     private static final int WAITING_FOR_LEDGER = 4_096;
-    /// A stream that waits for its next message looks this often whether there will be one.
+    /// The interval at which a stream that waits for its next send checks whether the run has ended.
     private static final long LOOKS_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Ledger ledger;
@@ -48,10 +48,10 @@ public final class Sender implements AutoCloseable {
     private volatile Optional<Run> current = Optional.empty();
     private volatile boolean isStopped;
 
-    /// Messages to send: how many, how long each, how many a second at most (0: one after the other,
-    /// without waiting), and for how long to try.
+    /// The parameters of a run: the number of messages, their size in bytes, the maximum rate per second (0 for no
+    /// limit), and the time limit.
     public record Order(int count, int size, int perSecond, Duration deadline) {
-        /// Between two messages.
+        /// Returns the time between two messages.
         Duration interval() {
             return perSecond == 0 ? Duration.ZERO : Duration.ofSeconds(1).dividedBy(perSecond);
         }
@@ -88,7 +88,8 @@ public final class Sender implements AutoCloseable {
         return new Sender(ledger, meter, producer);
     }
 
-    /// On all broker names: the client makes it on those that have a leader just now.
+    /// Creates the topic on all broker names. The client's automatic creation would cover only those that currently
+    /// have a leader.
     private static void createTopic(String namesrvAddresses) {
         try {
             Connections.admin(namesrvAddresses).createMissingTopic(TOPIC, QUEUES, Permission.READ_WRITE);
@@ -124,7 +125,7 @@ public final class Sender implements AutoCloseable {
             return outcomes.getOrDefault(outcome, 0L);
         }
 
-        /// True when another message is due; waits until it is.
+        /// Waits until the next message is due. Returns false if the run has ended.
         boolean takesAnother() throws InterruptedException {
             if (isOver() || taken.getAndIncrement() >= order.count()) return false;
             long due = dueNanos.updateAndGet(last -> order.nextNanos(last, System.nanoTime()));
@@ -141,13 +142,13 @@ public final class Sender implements AutoCloseable {
         }
     }
 
-    /// Whom to stop when somebody has enough. What is under way ends in its own time.
+    /// Stops sending, without waiting for or cancelling the sends in flight.
     public void stop() {
         isStopped = true;
         current.ifPresent(run -> run.isStopped.set(true));
     }
 
-    /// How many messages the current run has begun to send.
+    /// Returns the number of sends that the current run has started.
     public long begun() {
         return current.map(run -> Math.min(run.taken.get(), (long) run.order.count()))
                 .orElse(0L);
@@ -169,7 +170,7 @@ public final class Sender implements AutoCloseable {
             acknowledged = keepLedger(run, threads);
         } finally {
             run.isStopped.set(true);
-            // Nobody writes the ledger any more: what still comes in must not block the streams.
+            // The queue is no longer drained, so clear it: late acknowledgements must not block the streams.
             run.acknowledged.clear();
             meter.ended();
         }

@@ -27,7 +27,7 @@ public final class Traffic implements AutoCloseable {
     private int pauses;
     private boolean isClosed;
 
-    /// Requested traffic: messages a second, and the length of each. None at all: 0.
+    /// The requested traffic: messages per second (0 for none), and their size in bytes.
     public record Options(int perSecond, int size) {
         static final Options NONE = new Options(0, 0);
     }
@@ -45,14 +45,14 @@ public final class Traffic implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("traffic").unstarted(this::run);
     }
 
-    /// Does not send yet. `trouble` receives a message if the traffic has to stop by itself.
+    /// Starts the traffic thread, initially idle. `trouble` receives a message if an error stops the traffic.
     public static Traffic start(Sending sending, Consumer<String> trouble) {
         var traffic = new Traffic(sending, trouble);
         traffic.thread.start();
         return traffic;
     }
 
-    /// From now on.
+    /// Changes the rate and message size, ending the current run.
     public synchronized void set(Options wanted) {
         options = wanted;
         stopRun();
@@ -62,8 +62,9 @@ public final class Traffic implements AutoCloseable {
         return options;
     }
 
-    /// The ledger is to stand still until `resume`, as often as this was called. Returns at once: the run ends when
-    /// what it sent last is answered. True if there is such a run, or was one that somebody ended just before.
+    /// Suspends the traffic until a matching `resume`, so that the ledger stops changing; calls may nest. Does not
+    /// wait for the sends in flight. Returns true if a run has yet to finish, even one that was already asked to
+    /// stop.
     public synchronized boolean pause() {
         pauses++;
         stopRun();
@@ -88,7 +89,7 @@ public final class Traffic implements AutoCloseable {
         }
     }
 
-    /// Empty once it is closed.
+    /// Waits until traffic is requested and not paused, and returns its options; empty after `close`.
     private synchronized Optional<Options> awaitOptions() throws InterruptedException {
         while (!isClosed && (options.perSecond() == 0 || pauses > 0)) wait();
         isSending = !isClosed;
@@ -109,7 +110,8 @@ public final class Traffic implements AutoCloseable {
         }
     }
 
-    /// Between the decision to send and now somebody may have changed their mind.
+    /// Registers the run's sender. Stops it at once if the traffic was paused, changed or closed while the run was
+    /// starting.
     private synchronized void begun(Sender sender, Options wanted) {
         atWork = Optional.of(sender);
         if (isClosed || pauses > 0 || !options.equals(wanted)) sender.stop();
@@ -120,14 +122,14 @@ public final class Traffic implements AutoCloseable {
         isSending = false;
     }
 
-    /// What failed now fails again if it is tried at once.
+    /// Backs off after a failure, because an immediate retry would fail again.
     private synchronized void rest() throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RESTS_AFTER_FAILURE_MILLIS);
         while (!isClosed && deadline - System.nanoTime() > 0)
             TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
     }
 
-    /// Ends when what was sent last is answered.
+    /// Stops the traffic, and waits for the sends in flight to complete.
     @Override
     public void close() {
         synchronized (this) {

@@ -46,37 +46,37 @@ public record ClusterEvent(
         OUTAGE,
         SEND_FAILED;
 
-        /// As it stands in the JSON.
+        /// Returns the name used in JSON.
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
-    /// One that nobody has numbered yet. `where` is what it concerns; `durationMillis` is 0 for what took no time,
-    /// and `fault` empty for what is none.
+    /// An event that has no id yet. `where` is its node and shard. `durationMillis` is 0 for an instantaneous
+    /// event, and `fault` is empty unless the event concerns a fault.
     public record Draft(long atMillis, Kind kind, Part where, long durationMillis, String fault, String text) {
-        /// Of one node as a whole.
+        /// Creates an event about a whole node.
         public static Draft ofNode(long atMillis, Kind kind, String node, String text) {
             return new Draft(atMillis, kind, new Part("", node, 0), 0, "", text);
         }
 
-        /// Of one node in one shard.
+        /// Creates an event about one node's replica of a shard.
         public static Draft inShard(long atMillis, Kind kind, Part where, String text) {
             return new Draft(atMillis, kind, where, 0, "", text);
         }
 
-        /// Of a fault that was injected or healed.
+        /// Creates an event about a fault that was injected or healed.
         public static Draft ofFault(long atMillis, Kind kind, State.Fault fault, String text) {
             return new Draft(atMillis, kind, new Part("", fault.node(), 0), 0, fault.id(), text);
         }
 
-        /// Of the cluster.
+        /// Creates an event about the whole cluster.
         public static Draft ofAll(long atMillis, Kind kind, String text) {
             return new Draft(atMillis, kind, new Part("", "", 0), 0, "", text);
         }
 
-        /// It took so long, and ended at its time.
+        /// Returns a copy with the given duration. `atMillis` is then the event's end.
         public Draft lasting(long millis) {
             return new Draft(atMillis, kind, where, millis, fault, text);
         }
@@ -99,6 +99,6 @@ public record ClusterEvent(
         }
     }
 
-    /// A node's part in a shard; empty and 0 for what is not known or not meant.
+    /// The shard, node and term that an event concerns. A field is empty or 0 if it is unknown or does not apply.
     public record Part(@JsonProperty("group") String brokerName, String node, long term) {}
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// `isStarting`: a node was started while none was running, and some shard has not had a leader since.
 public record ClusterSnapshot(
         long atMillis, Optional<ClusterPlan> plan, List<Node> nodes, Map<String, Long> terms, boolean isStarting) {
-    /// A node whose process runs and that did not answer for longer is silent.
+    /// The time without a response after which a running node counts as unresponsive.
     public static final long SILENT_AFTER_MILLIS = 1_000;
 
     public ClusterSnapshot {
@@ -26,8 +26,9 @@ public record ClusterSnapshot(
         terms = Map.copyOf(terms);
     }
 
-    /// One node. `sinceMillis`: when its process came into this state. `account`: what it,
-    /// or a former process of it, said last, at `answeredMillis`; before it said anything both are empty.
+    /// The known state of one node. `sinceMillis` is when its process entered its current state. `account` is its
+    /// last replication report, possibly from an earlier process, received at `answeredMillis`; both are empty
+    /// until the first response.
     public record Node(
             NodeView seen, long sinceMillis, Optional<Long> answeredMillis, Optional<ReplicationReport> account) {
         public String name() {
@@ -38,12 +39,12 @@ public record ClusterSnapshot(
             return seen.plan();
         }
 
-        /// How old what it said is.
+        /// Returns the age of the node's last report.
         Optional<Long> ageMillis(long nowMillis) {
             return answeredMillis.map(at -> Math.max(0, nowMillis - at));
         }
 
-        /// What it says counts: it is this process that said it, and not long ago.
+        /// Returns whether the node's current process has responded recently, so that its report is up to date.
         boolean answers(long nowMillis) {
             return seen.isRunning()
                     && answeredMillis
@@ -51,33 +52,35 @@ public record ClusterSnapshot(
                             .isPresent();
         }
 
-        /// 0 while it answers; else since its last answer, or since it came into this state if it never did.
+        /// Returns 0 if the node is responding; otherwise the time since its last response or, if it never
+        /// responded, since its last state change.
         public long silentMillis(long nowMillis) {
             return answers(nowMillis) ? 0 : Math.max(0, nowMillis - answeredMillis.orElse(sinceMillis));
         }
 
-        /// As it said last: it leads nothing and counts for nothing until it is started again.
+        /// Returns whether the node last reported being drained. A drained node neither leads nor counts towards a
+        /// quorum until it is restarted.
         boolean isDrained() {
             return account.filter(ReplicationReport::drained).isPresent();
         }
 
-        /// Why it lets no clients in, as it said last; empty while it does.
+        /// Returns the node's last reported reason for rejecting clients; empty if it accepts them.
         Optional<String> shutBecause() {
             return account.flatMap(ReplicationReport::shutBecause).filter(why -> !why.isEmpty());
         }
 
-        /// What it said of the shard last.
+        /// Returns the node's last report on the shard.
         Optional<ShardReport> shard(String brokerName) {
             return account.flatMap(reported -> reported.shard(brokerName));
         }
     }
 
-    /// Before the first look.
+    /// Returns the empty snapshot used before the first poll.
     public static ClusterSnapshot nothing(long atMillis) {
         return new ClusterSnapshot(atMillis, Optional.empty(), List.of(), Map.of(), false);
     }
 
-    /// What is known after one more look.
+    /// Returns this snapshot updated with the result of another poll.
     public ClusterSnapshot next(ClusterView view) {
         var now = view.nodes().stream().map(node -> next(view.atMillis(), node)).toList();
         var heard = new HashMap<>(terms);
@@ -101,7 +104,8 @@ public record ClusterSnapshot(
                 .isPresent();
         long since = isSameState ? before.get().sinceMillis() : atMillis;
         if (seen.account().isPresent()) return new Node(seen, since, Optional.of(atMillis), seen.account());
-        // What a former process said is as old as it is: it stays what is known of the node's log.
+        // Keep the last report and its time, even from an earlier process: nothing newer is known about the node's
+        // log.
         return new Node(seen, since, before.flatMap(Node::answeredMillis), before.flatMap(Node::account));
     }
 
@@ -117,7 +121,7 @@ public record ClusterSnapshot(
         return answers(node) && node.isDrained();
     }
 
-    /// All shards, sorted; also while no node can be asked.
+    /// Returns all broker names, sorted, even if no node responds.
     public List<String> brokerNames() {
         var planned = plan.map(ClusterPlan::brokerNames).orElse(List.of()).stream();
         return Stream.concat(planned, terms.keySet().stream())

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /// An immutable view of what all nodes reported about their shards at one moment.
 public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes) {
-    /// One node: its process in the lab's words and, if it answered, its own account of its shards.
+    /// One node: its process state as text and, if it responded, its replication report.
     public record NodeView(NodePlan plan, String process, Optional<Long> pid, Optional<ReplicationReport> account) {
         public String name() {
             return plan.name();
@@ -37,7 +37,7 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
         return plan.mode();
     }
 
-    /// All shards, sorted; also while no node can be asked.
+    /// Returns all broker names, sorted, even if no node responds.
     public List<String> brokerNames() {
         var reported = reported().values().stream()
                 .flatMap(account -> account.shards().stream())
@@ -48,13 +48,13 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                 .toList();
     }
 
-    /// The shard of that name, which must be one.
+    /// Returns `name` if it is a known broker name; otherwise throws `LabProblem`.
     public String requireShard(String name) {
         if (brokerNames().contains(name)) return name;
         throw LabProblem.missing("group", name, brokerNames());
     }
 
-    /// The node that leads the shard: of those that say so of themselves, the one with the highest term.
+    /// Returns the shard's leader: of the nodes that claim leadership, the one with the highest term.
     public Optional<NodeView> leader(String brokerName) {
         return nodes.stream()
                 .filter(node ->
@@ -63,7 +63,8 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                         node -> node.shard(brokerName).orElseThrow().term()));
     }
 
-    /// The account to believe: the leader's, or, while nobody leads, that of the longest log.
+    /// Returns the most reliable report on the shard: the leader's or, without a leader, the one with the highest
+    /// safe end.
     public Optional<ShardReport> account(String brokerName) {
         return leader(brokerName)
                 .flatMap(node -> node.shard(brokerName))
@@ -72,7 +73,8 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                         .max(Comparator.comparingLong(ShardReport::safeEnd)));
     }
 
-    /// A row per replica, from who knows best: the leader knows all, a follower only itself.
+    /// Returns one row per replica, from the leader's report. Without a leader, each responding node supplies its
+    /// own row.
     public List<ReplicaReport> replicas(String brokerName) {
         if (leader(brokerName).isPresent())
             return account(brokerName).orElseThrow().replicas();
@@ -81,8 +83,8 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                 .toList();
     }
 
-    /// Every running node knows the same leader, and that leader waits for a replica if one is running. A client
-    /// then gets the same response from any node.
+    /// Returns whether every running node knows the same leader, and that leader waits for a replica if one is
+    /// running. A client then gets the same response from any node.
     private boolean isSettled(String brokerName) {
         var leader = leader(brokerName);
         if (leader.isEmpty()) return false;
@@ -96,7 +98,7 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                                 .isPresent());
     }
 
-    /// True if every shard is settled, and no node is still preparing for its clients.
+    /// Returns whether every shard is settled, and no node is still preparing to accept clients.
     public boolean isSettled() {
         return !isPreparing() && brokerNames().stream().allMatch(this::isSettled);
     }
@@ -106,12 +108,12 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                 .anyMatch(account -> account.unready().contains(ReplicationReport.PREPARING));
     }
 
-    /// Every shard has a leader.
+    /// Returns whether every shard has a leader.
     private boolean isLed() {
         return brokerNames().stream().allMatch(brokerName -> leader(brokerName).isPresent());
     }
 
-    /// Every shard's leader has opened its term: what it had is safe, and it acknowledges.
+    /// Returns whether every shard's leader has committed the log from before its term, and so acknowledges sends.
     public boolean isOpen() {
         return brokerNames().stream()
                 .allMatch(brokerName -> leader(brokerName)
@@ -122,20 +124,20 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                         .isPresent());
     }
 
-    /// Nobody leads some shard yet and will soon, without anybody's doing: the nodes that run elect, or the one
-    /// that led last, at first the first node, has just been started.
+    /// Returns whether some shard lacks a leader but will get one without intervention: either the running nodes
+    /// are electing one, or the last master (initially the first node) has just been started.
     public boolean isStarting(Optional<String> lastLeader) {
         if (mode().electsLeaders()) return hasMajority() && !(isLed() && isOpen());
         var master = lastLeader.orElse(plan.nodes().getFirst().name());
         return !isLed() && nodes.stream().anyMatch(node -> node.name().equals(master) && node.isRunning());
     }
 
-    /// Enough nodes run that they can elect.
+    /// Returns whether enough nodes are running to elect a leader.
     public boolean hasMajority() {
         return running() > plan.nodes().size() / 2;
     }
 
-    /// What the nodes that answer say of the shard.
+    /// Returns the responding nodes' reports on the shard.
     public List<SwitchTimes.Account> accounts(String brokerName) {
         return nodes.stream()
                 .flatMap(node ->
@@ -143,12 +145,12 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                 .toList();
     }
 
-    /// How many nodes have a process that is not paused.
+    /// Returns the number of nodes whose process is alive and not paused.
     public long running() {
         return nodes.stream().filter(NodeView::isRunning).count();
     }
 
-    /// The nodes that answered, and what they said.
+    /// Returns the replication report of each node that responded.
     public Map<NodePlan, ReplicationReport> reported() {
         var reported = new LinkedHashMap<NodePlan, ReplicationReport>();
         for (var node : nodes) node.account().ifPresent(answer -> reported.put(node.plan(), answer));

@@ -19,7 +19,7 @@ public final class EventLog {
     private final Consumer<ClusterEvent> listener;
     private long lastId;
 
-    /// Events after a number, oldest first; if `isWhole` is false some between are forgotten.
+    /// The events after a given id, oldest first. `isWhole` is false if some have already been dropped.
     public record After(List<ClusterEvent> happenings, long oldestId, long newestId, boolean isWhole) {}
 
     public EventLog(long startedMillis, Consumer<ClusterEvent> listener) {
@@ -34,7 +34,7 @@ public final class EventLog {
         listener.accept(happening);
     }
 
-    /// All after `id`; all that are kept for 0.
+    /// Returns the events after `id`, or all retained events if `id` is 0.
     public synchronized After after(long id) {
         long oldest = kept.isEmpty() ? lastId + 1 : kept.getFirst().id();
         boolean isWhole = id == 0 || id >= oldest - 1;

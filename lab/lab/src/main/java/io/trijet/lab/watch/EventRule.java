@@ -37,7 +37,7 @@ public final class EventRule {
         return drafts;
     }
 
-    /// It fell silent, or has its voice again, while its process ran.
+    /// Returns an event if a running node stopped or resumed responding between two polls.
     private static List<Draft> voice(
             ClusterSnapshot before, ClusterSnapshot.Node known, ClusterSnapshot now, ClusterSnapshot.Node node) {
         boolean isSameProcess =
@@ -75,7 +75,8 @@ public final class EventRule {
                         part.brokerName())));
     }
 
-    /// Only a leader can say who is in sync, so only what two leaders' accounts say is compared.
+    /// Returns events for replicas that came into or fell out of sync. Only a leader knows this, so a shard is
+    /// skipped unless it had a leader in both polls.
     private static List<Draft> replicas(ClusterSnapshot before, ClusterSnapshot now) {
         var drafts = new ArrayList<Draft>();
         var earlier = ShardRule.shards(before);

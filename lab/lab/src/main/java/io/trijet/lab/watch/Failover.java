@@ -25,7 +25,7 @@ public record Failover(
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> firstAcknowledgementMillis,
 
         Optional<Counted> ledger) {
-    /// Counts of a verification, for each change of a leader before it.
-    /// `unknown`: sends since the lab was started that nobody answered.
+    /// The counts of the first verification after a leader change. `unknown` is the number of sends without a
+    /// response since the lab started.
     public record Counted(long acknowledged, long lost, long duplicated, long unknown) {}
 }

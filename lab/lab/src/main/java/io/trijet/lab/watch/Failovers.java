@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 /// `/v1/replication`), timed by this machine's clock. Phases that no node reported are omitted, never estimated.
 /// Thread-safe.
 public final class Failovers {
-    /// More are forgotten, the oldest first.
+    /// The number of leader changes retained; the oldest are dropped first.
     public static final int KEPT = 100;
 
     private static final String NO_FAULT = "no fault known to the lab";
@@ -54,7 +54,7 @@ public final class Failovers {
             this.fault = fault;
         }
 
-        /// The nodes moved leadership to the preferred leader, without an outage.
+        /// Returns whether the nodes moved leadership to the preferred leader, without an outage.
         boolean isBalancing() {
             return fault.isEmpty() && !isHandover && why.isPresent();
         }
@@ -66,12 +66,13 @@ public final class Failovers {
         }
     }
 
-    /// The lab stopped the node, or noticed that it died.
+    /// Records a fault of a node, which the lab either caused or detected.
     public synchronized void fault(String node, String what, long atMillis) {
         if (!areStill) faults.put(node, new Fault(what, atMillis));
     }
 
-    /// All nodes are stopped on purpose, or start again after that: no change of a leader meanwhile is a switch.
+    /// Sets whether all nodes are deliberately stopped. Leader changes during or across such a stop are not
+    /// recorded.
     public synchronized void standStill(boolean areStill) {
         this.areStill = areStill;
         known.clear();
@@ -83,7 +84,7 @@ public final class Failovers {
         for (var entry : entries) entry.isHandover |= entry.brokerName.equals(brokerName) && entry.after.term() == term;
     }
 
-    /// What the nodes that answer say of a shard now.
+    /// Updates the history from the responding nodes' current reports on a shard.
     public synchronized void observe(String brokerName, List<SwitchTimes.Account> accounts) {
         Optional<Led> leader = Optional.empty();
         for (var account : accounts) {
@@ -109,7 +110,8 @@ public final class Failovers {
         entries.addLast(entry);
     }
 
-    /// One from before it led, or that it survived, is none of this change.
+    /// Returns the former leader's last fault. Ignores a fault from before its term, which cannot have caused this
+    /// change.
     private Optional<Fault> faultOf(Led before) {
         return Optional.ofNullable(faults.get(before.leader()))
                 .filter(fault -> fault.atMillis() >= before.sinceMillis());
@@ -120,7 +122,8 @@ public final class Failovers {
         return 0;
     }
 
-    /// Without a fault there is no saying when it began: what came before the election is none of it.
+    /// Fills in the entry's reason and phase times from the nodes' reports. Without a known fault the change has no
+    /// known start, so events before the election are ignored.
     private static void fill(Entry entry, List<SwitchTimes.Account> accounts) {
         for (var account : accounts) if (entry.why.isEmpty()) entry.why = why(entry, account);
         var wanted = new SwitchTimes.Switch(
@@ -128,7 +131,8 @@ public final class Failovers {
         entry.times = entry.times.and(wanted, accounts);
     }
 
-    /// Why the leader before gave its lead away, if it did and this is its account.
+    /// Returns the former leader's reason for transferring leadership; empty unless the report is that node's and
+    /// shows a transfer.
     private static Optional<String> why(Entry entry, SwitchTimes.Account account) {
         if (!account.node().equals(entry.before.leader())) return Optional.empty();
         for (var change : account.shard().changes())
@@ -136,13 +140,13 @@ public final class Failovers {
         return Optional.empty();
     }
 
-    /// The ledger was compared with what all live replicas hold: that also counts what each change before cost.
+    /// Attaches a verification's counts to every earlier leader change that has none yet.
     public synchronized void verified(Counted counted) {
         for (var entry : entries) if (entry.counted.isEmpty()) entry.counted = Optional.of(counted);
     }
 
-    /// The nodes came together for the first time, or again after all were away: who led meanwhile, without any
-    /// fault, is no switch that somebody would ask about.
+    /// Called when the cluster has settled after starting from a full stop. Discards the leader changes that no
+    /// fault or requested transfer caused, because they belong to the startup.
     public synchronized void settled() {
         entries.removeIf(entry -> entry.fault.isEmpty() && !entry.isHandover);
     }
@@ -162,8 +166,8 @@ public final class Failovers {
         }
     }
 
-    /// The last that somebody would ask about: when a node gets its shard back, what the switch before it cost
-    /// stays.
+    /// Returns the latest leader change other than a return to the preferred leader, which would hide the cost of
+    /// the preceding failover.
     public synchronized Optional<Failover> latest() {
         return entries.reversed().stream()
                 .filter(entry -> !entry.isBalancing())
@@ -171,7 +175,7 @@ public final class Failovers {
                 .map(Failovers::page);
     }
 
-    /// All, the latest first.
+    /// Returns all retained leader changes, newest first.
     public synchronized List<Failover> history() {
         return entries.reversed().stream().map(Failovers::page).toList();
     }

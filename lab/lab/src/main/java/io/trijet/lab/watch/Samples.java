@@ -29,7 +29,7 @@ public final class Samples {
         return Optional.ofNullable(samples.peekLast());
     }
 
-    /// How far everyone is, from what is known of the shards now.
+    /// Returns each shard's log positions and replica lags, by broker name.
     public static Map<String, Sample.ShardSample> shards(List<State.Shard> shards) {
         var all = new LinkedHashMap<String, Sample.ShardSample>();
         for (var shard : shards) {
@@ -43,8 +43,8 @@ public final class Samples {
         return all;
     }
 
-    /// One second for the charts: what the lab's own producer got, and how far everyone's log is. Latencies are
-    /// null when nothing was acknowledged, a lag while it is not known.
+    /// One second of chart data: the results of the lab's producer, and each shard's replication progress.
+    /// Latencies are null if nothing was acknowledged; unknown lags are omitted.
     public record Sample(
             long atMillis,
             long acknowledgedPerSecond,
@@ -52,7 +52,7 @@ public final class Samples {
             @Nullable Double p50Millis,
             @Nullable Double p99Millis,
             @JsonProperty("groups") Map<String, ShardSample> shards) {
-        /// Bytes by which each node's log is behind the leader's.
+        /// One shard's log positions. `lag` holds the bytes by which each node's log is behind the leader's.
         public record ShardSample(long end, long safeEnd, Map<String, Long> lag) {}
     }
 }

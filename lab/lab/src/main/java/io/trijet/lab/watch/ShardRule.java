@@ -40,7 +40,7 @@ public final class ShardRule {
                 replicas);
     }
 
-    /// While nobody leads: who knows the most to be safe, of those that ever said anything.
+    /// Returns the node whose last report has the highest safe end. Used when the shard has no leader.
     private static Optional<ClusterSnapshot.Node> longest(ClusterSnapshot snapshot, String brokerName) {
         return snapshot.nodes().stream()
                 .filter(node -> node.shard(brokerName).isPresent())
@@ -90,10 +90,10 @@ public final class ShardRule {
                 .max(Comparator.comparingLong(row -> row.end().orElse(0L)));
     }
 
-    /// The leader of a broker name in one snapshot.
+    /// Returns the leader of a broker name in one snapshot: the responding node that claims leadership in the
+    /// highest term ever seen.
     ///
-    /// Only a node that responds now and reports itself as leader in the highest term ever seen. Never an
-    /// unresponsive node, a deposed leader that has not noticed yet, or two nodes.
+    /// An unresponsive node or a deposed leader never qualifies, and the result is empty if two nodes do.
     static Optional<ClusterSnapshot.Node> leader(ClusterSnapshot snapshot, String brokerName) {
         long highest = snapshot.terms().getOrDefault(brokerName, 0L);
         var claiming = snapshot.nodes().stream()

@@ -30,7 +30,7 @@ public record State(
         STARTING,
         IDLE;
 
-        /// As it stands in the JSON.
+        /// Returns the name used in JSON.
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
@@ -40,7 +40,7 @@ public record State(
     /// Health of the cluster, in one sentence.
     public record Verdict(Level level, String text) {}
 
-    /// One broker name. `leader` is null unless a node that answers now leads in the highest known term.
+    /// The state of one broker name. `leader` is null unless a responding node leads in the highest known term.
     public record Shard(
             @JsonProperty("group") String brokerName,
             String mode,
@@ -55,14 +55,14 @@ public record State(
             return leader != null;
         }
 
-        /// How many of its replicas, the leader among them, are in sync.
+        /// Returns the number of in-sync replicas, including the leader.
         long inSync() {
             return replicas.stream().filter(Replica::inSync).count();
         }
     }
 
-    /// One replica. `role` is empty while the node does not answer, or claims what another has.
-    /// `ageMillis`: how old what the node said of itself is; null if it never said anything.
+    /// The state of one replica. `role` is empty if the node does not respond, or wrongly claims to be the leader.
+    /// `ageMillis` is the age of the node's last report, or null if it never responded.
     public record Replica(
             String node,
             String role,

@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class VerdictRule {
     private VerdictRule() {}
 
-    /// The last change of a leader: how long ago, and what it cost if that is known.
+    /// The last leader change: how long ago it was, and the length of its outage, if known.
     public record LastSwitch(Duration ago, Optional<Long> outageMillis) {}
 
     /// Facts that the nodes do not report. `standStill`: why the nodes are stopped on purpose.
@@ -24,7 +24,7 @@ public final class VerdictRule {
             Optional<LastSwitch> lastSwitch,
             Optional<String> standStill,
             Optional<Sample> sample) {
-        /// Somebody sends, and gets nothing but failures.
+        /// Returns whether the last sample has failed sends and no acknowledged ones.
         boolean areSendsInVain() {
             return sample.filter(last -> last.failedPerSecond() > 0 && last.acknowledgedPerSecond() == 0)
                     .isPresent();
@@ -59,7 +59,8 @@ public final class VerdictRule {
                         + besides.lastSwitch().map(VerdictRule::words).orElse("") + ".");
     }
 
-    /// Where nobody is elected, all that may be missing once every node answers is somebody who promotes one.
+    /// Returns whether the cluster is still starting. Without elections, startup is over once every node responds:
+    /// a missing leader then needs a promotion.
     private static boolean isStarting(ClusterSnapshot snapshot, List<State.Fault> faults) {
         boolean comesByItself = snapshot.plan().orElseThrow().mode().electsLeaders()
                 || !snapshot.nodes().stream().allMatch(snapshot::answers);
@@ -132,7 +133,7 @@ public final class VerdictRule {
         return troubles;
     }
 
-    /// Of the shard that has the fewest.
+    /// Formats the number of in-sync replicas of the shard that has the fewest.
     private static String inSync(ClusterSnapshot snapshot, List<Shard> shards) {
         long fewest = shards.stream().mapToLong(Shard::inSync).min().orElse(0);
         return fewest + " of " + snapshot.nodes().size() + " in sync";
