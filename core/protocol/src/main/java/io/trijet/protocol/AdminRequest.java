@@ -178,7 +178,8 @@ public sealed interface AdminRequest extends Request {
 
     record ViewMessage(long physicalOffset, Optional<String> topic)
             implements AdminRequest, OfMessage, OperatorRequest<List<StoredMessage>> {
-        /// Starts the remark for a missing message. It is part of the protocol, which has no response code for that.
+        /// The prefix of the remark for a missing message. It is part of the protocol, which has no response code
+        /// for that case.
         public static final String NO_MESSAGE = "there is no message at physical offset ";
 
         @Override
@@ -200,7 +201,7 @@ public sealed interface AdminRequest extends Request {
         }
     }
 
-    /// `isUniqueKey`: the key is a message id.
+    /// Searches a topic for messages by key. With `isUniqueKey`, the key is a message id.
     record QueryMessage(
             String topic,
             String key,
@@ -248,7 +249,7 @@ public sealed interface AdminRequest extends Request {
         }
     }
 
-    /// Without a topic: all topics of the group.
+    /// Requests a group's consumption statistics in `topics`, or in all of its topics if the list is empty.
     record DescribeConsumeStats(String group, List<String> topics)
             implements AdminRequest, OperatorRequest<ConsumeStats> {
         public DescribeConsumeStats {
@@ -263,7 +264,7 @@ public sealed interface AdminRequest extends Request {
         }
     }
 
-    /// Answered with the `Accounts` of a group, of a topic, or of a group in a topic.
+    /// Requests the `Accounts` of a group, of a topic, or of a group in a topic.
     record DescribeAccounts(Optional<String> group, Optional<String> topic)
             implements AdminRequest, OperatorRequest<Accounts> {
         @Override
@@ -275,20 +276,21 @@ public sealed interface AdminRequest extends Request {
         }
     }
 
-    /// The progress of all groups. `orderedOnly`: only in ordered topics.
+    /// Requests the consumption statistics of all groups; with `orderedOnly`, only for ordered topics.
     record DescribeAllConsumeStats(boolean orderedOnly) implements AdminRequest {}
 
-    /// How far a group is behind in a topic, as a time.
+    /// Requests a group's lag in a topic, measured in time.
     record DescribeConsumeTimes(String group, String topic) implements AdminRequest {}
 
     record SubscriptionOf(String group, String topic) implements AdminRequest {}
 
-    /// Positions of a queue's messages from an offset on. With a group, also its subscription to the
-    /// topic.
+    /// Requests the log positions of a queue's messages, starting at an offset. If a group is given, the response
+    /// includes its subscription to the topic.
     record DescribeQueue(String topic, int queueId, long firstOffset, int maxMessages, Optional<String> group)
             implements AdminRequest {}
 
-    /// Delete consume queues of expired messages and deleted topics. Trijet does that by itself.
+    /// Requests deletion of the consume queues of expired messages and deleted topics, which Trijet does
+    /// automatically.
     record CleanQueues() implements AdminRequest {}
 
     record ConsumerConnectionsOf(String group) implements AdminRequest {}
@@ -309,13 +311,13 @@ public sealed interface AdminRequest extends Request {
 
     record TopicsOfGroup(String group) implements AdminRequest {}
 
-    /// The broker asks the group's clients (221).
+    /// Requests the offsets of a group's consumers, which the broker fetches from the clients (request 221).
     record ConsumerStatusOf(String topic, String group, Optional<String> clientAddress) implements AdminRequest {}
 
-    /// The broker relays it to the client.
+    /// Requests a consumer's runtime state. The broker relays the request to the client.
     record ConsumerRunningInfo(String group, String clientId, boolean wantsStacks) implements AdminRequest {}
 
-    /// The broker relays it, with the message, to the client.
+    /// Requests that a client consume one message now. The broker relays the request with the message attached.
     record ConsumeDirectly(String group, Optional<String> clientId, Optional<String> messageId, Optional<String> topic)
             implements AdminRequest, OfMessage {
         @Override
@@ -335,7 +337,7 @@ public sealed interface AdminRequest extends Request {
         }
     }
 
-    /// Answered with a `DayTraffic`.
+    /// Requests the broker name's `DayTraffic` statistics.
     record DescribeDayTraffic() implements AdminRequest, OperatorRequest<DayTraffic> {
         @Override
         public WireForm<DayTraffic> wire() {
@@ -373,6 +375,6 @@ public sealed interface AdminRequest extends Request {
         }
     }
 
-    /// How far the group is safe (Raft: read index).
+    /// Requests the shard's safe end from its leader (Raft: read index).
     record ReadIndex() implements AdminRequest {}
 }

@@ -16,19 +16,21 @@ import java.util.TreeMap;
 /// days later that the topic's messages are deleted like any others (RocketMQ: `TopicAttributes`,
 /// `SubscriptionGroupAttributes`, `AttributeUtil`).
 public final class Attributes {
-    /// How many hours a topic's messages are kept; -1: as long as the node keeps its log.
+    /// The attribute for a topic's retention time in hours; -1 means the retention of the node's log.
     public static final String RESERVE_TIME = "reserve.time";
-    /// How much room a topic's messages may take on each broker name, with its unit (`reservedBytes`); -1: any.
+    /// The attribute for a topic's size limit per broker name, with a unit (see `reservedBytes`); -1 means
+    /// unlimited.
     public static final String RESERVE_SIZE = "reserve.size";
     /// The percentage of a group's pops that take the highest priority first.
     public static final String PRIORITY_FACTOR = "priority.factor";
 
-    /// The value of either reserve that says nothing.
+    /// The value that leaves `reserve.time` or `reserve.size` unset.
     public static final String NOT_RESERVED = "-1";
 
-    /// Up to a hundred years.
+    /// The pattern of a retention time: -1, or a number of hours up to about 100 years.
     private static final String HOURS = "-1|[1-9][0-9]{0,4}|[1-7][0-9]{5}|8[0-6][0-9]{4}";
-    /// A number alone could mean anything, and what is deleted by mistake does not come back.
+    /// The pattern of a size limit. The unit is mandatory, because a misread number would delete messages
+    /// irreversibly.
     private static final String SIZE = "[1-9][0-9]{0,5}[KMGT]iB";
 
     public static final Attributes OF_TOPIC = new Attributes(
@@ -54,9 +56,9 @@ public final class Attributes {
                     "use NORMAL, FIFO, DELAY, TRANSACTION, PRIORITY or MIXED; lite topics are not supported"));
     public static final Attributes OF_GROUP = new Attributes(Map.of(PRIORITY_FACTOR, "0?[0-9]{1,2}|100"), Map.of());
 
-    /// The values that each may have, as a regular expression.
+    /// A regular expression for the allowed values, by attribute name.
     private final Map<String, String> known;
-    /// What to write instead of a value that one may not have, where that helps.
+    /// The hint shown for an invalid value, by attribute name; not every attribute has one.
     private final Map<String, String> advice;
 
     private Attributes(Map<String, String> known, Map<String, String> advice) {
@@ -64,7 +66,8 @@ public final class Attributes {
         this.advice = advice;
     }
 
-    /// Attributes after a change: a name that begins with `+`, or with no sign, is set, one with `-` is removed.
+    /// Returns the attributes after applying `change`. A name with the prefix `+` or no prefix is set; one with `-`
+    /// is removed.
     public static SortedMap<String, String> changed(
             SortedMap<String, String> before, SortedMap<String, String> change) {
         var after = new TreeMap<>(before);
@@ -75,12 +78,12 @@ public final class Attributes {
         return Collections.unmodifiableSortedMap(after);
     }
 
-    /// The bytes that a value of `reserve.size` stands for; empty if it is none, or says nothing.
+    /// Parses a value of `reserve.size` into bytes. Returns empty if it is malformed or -1.
     public static Optional<Long> reservedBytes(String value) {
         return value.matches(SIZE) ? Optional.of(Units.bytes(value)) : Optional.empty();
     }
 
-    /// What is wrong with what `owner` gets anew; empty if nothing is. What it has already is not judged again.
+    /// Validates the new and changed attributes of `owner`. Returns an error message, or empty if they are valid.
     public Optional<String> fault(String owner, SortedMap<String, String> before, SortedMap<String, String> after) {
         for (var attribute : after.entrySet()) {
             var name = attribute.getKey();

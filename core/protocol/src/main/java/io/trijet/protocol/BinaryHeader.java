@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// A code has 16 bits here; larger ones need the JSON header.
 final class BinaryHeader {
     private static final int REMARK_LENGTH = 13;
-    /// Everything before the remark.
+    /// The size of the fixed part of the header, which precedes the remark.
     static final int HEAD_BYTES = REMARK_LENGTH;
 
     private BinaryHeader() {}
@@ -93,7 +93,7 @@ final class BinaryHeader {
         }
     }
 
-    /// Checks a 32-bit length and that many bytes after it.
+    /// Reads a 32-bit length, and checks that at least that many bytes follow it.
     private static int lengthAt(byte[] header, int at, String what) throws MalformedFrameException {
         if (header.length - at < 4)
             throw new MalformedFrameException("the header ends before the " + what + " at " + at);

@@ -21,9 +21,9 @@ public sealed interface CallOutcome<T> {
     record Unknown<T>(String message) implements Failure<T> {}
 
     enum Reason {
-        /// A parameter is wrong.
+        /// A parameter is invalid.
         INVALID,
-        /// The state is not what the caller has seen.
+        /// The current state differs from the one that the caller expected.
         CONFLICT,
         OTHER
     }

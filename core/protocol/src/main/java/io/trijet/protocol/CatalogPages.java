@@ -11,15 +11,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// One reading of all topics or all consumer groups of a broker, page by page. The caller sends `nextRequest` and
-/// passes the answer to `add`, until `isComplete`.
+/// Reads all topics or all consumer groups of a broker, page by page. The caller sends `nextRequest` and passes the
+/// response to `add`, until `isComplete`.
 ///
-/// RocketMQ answers with the first page unless the request has the table's current version, and may shorten pages.
-/// Version 4 knows no pages. A deletion between two pages moves the other entries, so a table that has changed is read
-/// again, and what any pass has seen counts.
+/// RocketMQ returns the first page unless the request has the table's current version, and may shorten pages. Version 4
+/// does not paginate. A deletion between two pages shifts the other entries, so a table that has changed is read again,
+/// and the result is the union of all passes.
 public final class CatalogPages {
     static final int PAGE = 2_000;
-    /// From then on it is enough to have seen as many entries as the table has.
+    /// The number of passes after which a changing table counts as read, once the entries seen reach its reported
+    /// size.
     static final int CAREFUL_PASSES = 5;
 
     static final int MAX_PASSES = 50;
@@ -75,7 +76,8 @@ public final class CatalogPages {
         return fields;
     }
 
-    /// Returns the answer's body. Throws `IllegalArgumentException` if the table never stays still long enough.
+    /// Adds a page and returns the response's body. Throws `IllegalArgumentException` if the table keeps changing
+    /// for `MAX_PASSES` passes.
     public JsonObject add(Frame answer) {
         return add(Response.of(answer));
     }
@@ -104,7 +106,7 @@ public final class CatalogPages {
         hasChanged = false;
     }
 
-    /// By name.
+    /// Returns the decoded entries by name.
     public <T> SortedMap<String, T> entries(Function<JsonValue, T> decode) {
         var decoded = new TreeMap<String, T>();
         entries.forEach((name, entry) -> decoded.put(name, decode.apply(entry)));

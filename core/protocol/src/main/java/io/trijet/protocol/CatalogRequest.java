@@ -158,7 +158,7 @@ public sealed interface CatalogRequest extends Request {
                     (_, body) -> new UpdateNameServerConfig(PropertiesBody.read(body)),
                     cluster(UPDATE)));
 
-    /// Empty for all.
+    /// Returns the requested page size, or empty if all entries are requested.
     private static OptionalInt pageSize(Fields fields, String name) throws InvalidRequestException {
         int size = fields.integer(name, 0);
         return size > 0 ? OptionalInt.of(size) : OptionalInt.empty();
@@ -175,12 +175,13 @@ public sealed interface CatalogRequest extends Request {
                 offset < 0 ? Optional.empty() : Optional.of(offset));
     }
 
-    /// Producers request the template topic when their own topic does not exist yet: its route reveals nothing.
+    /// Returns the permissions needed to read a topic's route. The template topic needs none: producers request it
+    /// when their own topic does not exist yet, and its route reveals nothing.
     private static List<RequiredAccess> route(String topic) {
         return topic.equals(Names.TEMPLATE_TOPIC) ? List.of() : List.of(toTopic(topic, PUB, SUB, GET));
     }
 
-    /// `attributes` is written `+name=value,-name`.
+    /// Creates or updates a topic. `attributes` has the form `+name=value,-name`.
     record CreateTopic(
             String topic,
             int readQueues,
@@ -199,13 +200,14 @@ public sealed interface CatalogRequest extends Request {
 
     record DescribeTopic(String topic) implements CatalogRequest {}
 
-    /// One page of them. `pageSize` is empty for all.
+    /// Requests one page of topic configurations, or all of them if `pageSize` is empty.
     record AllTopicConfigs(int firstIndex, OptionalInt pageSize) implements CatalogRequest {}
 
     record DeleteTopic(String topic) implements CatalogRequest {}
 
-    /// With `onlyConsumeEnable` an existing group is paused or resumed, and keeps its other settings. A node of a
-    /// released version ignores that field and stores the whole configuration.
+    /// Creates or updates a consumer group. With `onlyConsumeEnable`, an existing group is paused or resumed, and
+    /// keeps its other settings. A node of an earlier release ignores that field and stores the whole
+    /// configuration.
     record CreateGroup(GroupConfig group, boolean onlyConsumeEnable)
             implements CatalogRequest, OperatorRequest<CallOutcome.Applied> {
         public static final String ONLY_CONSUME_ENABLE = "trijetOnlyConsumeEnable";
@@ -217,7 +219,8 @@ public sealed interface CatalogRequest extends Request {
         }
     }
 
-    /// `ifMissing`: they are created as by their first consumer, so only their names and `orderly` count.
+    /// Creates or updates several consumer groups. With `ifMissing`, they are auto-created as if by their first
+    /// consumer, so only their names and `orderly` are used.
     record CreateGroups(List<GroupConfig> groups, boolean ifMissing) implements CatalogRequest {
         public CreateGroups {
             groups = List.copyOf(groups);
@@ -226,14 +229,15 @@ public sealed interface CatalogRequest extends Request {
 
     record DescribeGroup(String group) implements CatalogRequest {}
 
-    /// One page of them. `pageSize` is empty for all.
+    /// Requests one page of group configurations, or all of them if `pageSize` is empty.
     record AllGroupConfigs(int firstIndex, OptionalInt pageSize) implements CatalogRequest {}
 
     record DeleteGroup(String group, boolean cleanOffsets) implements CatalogRequest {}
 
     record SetRequestMode(RequestModeSetting setting) implements CatalogRequest {}
 
-    /// Without `queueId`: all queues. Without `offset`: by timestamp, where -1 means the end.
+    /// Resets a group's offset in one queue, or in all queues if `queueId` is empty. If `offset` is empty,
+    /// `timestamp` selects it, and -1 means the end of the queue.
     record ResetOffset(String topic, String group, long timestamp, OptionalInt queueId, Optional<Long> offset)
             implements CatalogRequest, OperatorRequest<CallOutcome.Applied> {
         @Override
@@ -248,20 +252,23 @@ public sealed interface CatalogRequest extends Request {
         }
     }
 
-    /// `ownBrokers`: without those of other clusters that are registered here.
+    /// Requests a topic's route. `ownBrokers` excludes brokers of other clusters that are registered with this one.
     record RouteOfTopic(String topic, boolean ownBrokers) implements CatalogRequest, Encodable {}
 
-    /// `ofNodes`: with the addresses of the nodes, also if routes name a public one.
+    /// Requests the cluster's brokers. With `ofNodes`, the response has the nodes' own addresses even if routes
+    /// advertise a public one.
     record DescribeCluster(boolean ofNodes) implements CatalogRequest {}
 
     record AllTopicNames() implements CatalogRequest {}
 
     record TopicNamesOfCluster(String cluster) implements CatalogRequest {}
 
-    /// `ofBroker`: a broker is asked, not a name server.
+    /// Requests the names of the system topics, from a broker if `ofBroker` is set, and otherwise from a name
+    /// server.
     record SystemTopicNames(boolean ofBroker) implements CatalogRequest {}
 
-    /// Without a cluster: of all. `ownBrokers`: not of those that are registered here.
+    /// Deletes a topic's route in one cluster, or in all clusters if `cluster` is empty. `ownBrokers` excludes
+    /// brokers of other clusters that are registered with this one.
     record DeleteTopicInNameServer(String topic, Optional<String> cluster, boolean ownBrokers)
             implements CatalogRequest {}
 
@@ -279,6 +286,6 @@ public sealed interface CatalogRequest extends Request {
 
     record NameServerConfig() implements CatalogRequest {}
 
-    /// Lines of `key=value`.
+    /// Requests a change to the name server's configuration, given as `key=value` lines.
     record UpdateNameServerConfig(String properties) implements CatalogRequest {}
 }

@@ -14,21 +14,22 @@ import java.util.Optional;
 /// Each command is a row in the `COMMANDS` table of its area, next to its request record: in `Request`,
 /// `ConsumerRequest` and so on.
 public record Command(String name, int code, Scope scope, By by, Reader<?> reader, RequestPermissions<?> needs) {
-    /// What a request concerns, and so which shard handles it.
+    /// The state that a request addresses, which determines the shard that handles it.
     public enum Scope {
-        /// The requested broker name: its messages, queues and figures.
+        /// The requested broker name: its messages, queues and statistics.
         BROKER,
-        /// Topics and subscription groups of the requested broker name. The first shard keeps them for all.
+        /// Topics and subscription groups of the requested broker name. The first shard stores them for all broker
+        /// names.
         CATALOG,
         /// Like `CATALOG`; the broker name's own state changes as well.
         CATALOG_AND_BROKER,
-        /// State of the whole cluster: routes, clients, key values. The first shard keeps it.
+        /// Cluster-wide state, held by the first shard: routes, clients and key-value entries.
         NODE,
         /// The shard named by the sending member. Clients are rejected.
         MEMBERS
     }
 
-    /// Which replica may answer.
+    /// The replicas that may serve a request.
     public enum By {
         /// Any replica, from committed data.
         ANY_REPLICA,
@@ -37,14 +38,15 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
         /// The leader; without one the request is rejected. An offset commit that had waited might overwrite a
         /// newer one, and consumers repeat their commits anyway.
         PRESENT_LEADER,
-        /// The leader, once the first record of its term is safe: the response reveals the safe end of the log.
+        /// The leader, once the first record of its term is committed, because the response reveals the log's safe
+        /// end.
         LEADER_OF_SAFE_TERM
     }
 
-    /// Name and code, as in RocketMQ's `RequestCode`, and whose it is to answer.
+    /// A command's name and code, as in RocketMQ's `RequestCode`, and the shard and replica that serve it.
     record Routing(String name, int code, Scope scope, By by) {}
 
-    /// Makes the request of what stands in its frame.
+    /// Decodes a request from the header fields and body of its frame.
     @FunctionalInterface
     public interface Reader<R extends Request> {
         R read(Fields fields, MemorySegment body) throws InvalidRequestException, MalformedJsonException;
@@ -58,7 +60,7 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
         return new Routing(name, code, scope, by);
     }
 
-    /// The command with this code; empty if it is not supported.
+    /// Returns the command with this code, or empty if it is not supported.
     public static Optional<Command> of(int code) {
         return CommandTable.find(code);
     }
@@ -67,7 +69,7 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
         return CommandTable.ALL;
     }
 
-    /// True if only the leader of the shard may answer it.
+    /// Returns whether only the shard's leader may serve this command.
     public boolean needsLeader() {
         return by != By.ANY_REPLICA;
     }
@@ -84,8 +86,9 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
         }
     }
 
-    /// What its sender must be allowed, all of it; nothing: every user may send it. `request` was read by this command.
-    /// `cluster` is what policies call the cluster.
+    /// Returns the permissions that the sender needs, all of which are required; if there are none, any user may
+    /// send the request. `request` must have been decoded by this command. `cluster` is the cluster's resource in
+    /// policies.
     @SuppressWarnings("unchecked")
     public List<RequiredAccess> needs(Request request, Resource cluster) {
         return ((RequestPermissions<Request>) needs).of(request, cluster);

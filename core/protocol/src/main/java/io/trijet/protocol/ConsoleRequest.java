@@ -95,7 +95,8 @@ public sealed interface ConsoleRequest extends Request {
         }
     }
 
-    /// A half message is identified by its `position`, and a delayed one also by `dueMillis`.
+    /// Requests a group's progress on one message. A half message is identified by its `position`, and a delayed
+    /// one also by `dueMillis`.
     record DescribeMessageProgress(
             String group, String topic, int queueId, long queueOffset, long position, long dueMillis)
             implements ConsoleRequest, OperatorRequest<MessageProgress> {
@@ -112,7 +113,8 @@ public sealed interface ConsoleRequest extends Request {
         }
     }
 
-    /// Requests the attempts of these groups or, if the list is empty, of the groups that only fail.
+    /// Requests the delivery attempts of the given groups or, if the list is empty, of the groups whose attempts
+    /// all fail.
     record DescribeAttempts(List<String> groups) implements ConsoleRequest, OperatorRequest<GroupAttempts> {
         @Override
         public WireForm<GroupAttempts> wire() {

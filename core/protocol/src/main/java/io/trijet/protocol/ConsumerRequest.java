@@ -127,7 +127,8 @@ public sealed interface ConsumerRequest extends Request {
 
     record UpdateConsumerOffset(String group, String topic, int queueId, long queueOffset) implements ConsumerRequest {}
 
-    /// `upper` selects the last message at or before the time, instead of the first at or after it.
+    /// Looks up a queue offset by time. `upper` selects the last message at or before the time, instead of the
+    /// first at or after it.
     record SearchOffset(String topic, int queueId, long timestamp, boolean upper)
             implements ConsumerRequest, OperatorRequest<Long> {
         @Override

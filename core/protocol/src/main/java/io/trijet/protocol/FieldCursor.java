@@ -33,7 +33,7 @@ final class FieldCursor {
         return true;
     }
 
-    /// Moves to the field that begins there.
+    /// Moves to the field at byte index `start`.
     void moveTo(int start) {
         next = start;
         next();
@@ -109,7 +109,7 @@ final class FieldCursor {
         return copy;
     }
 
-    /// True only for `true`, as in Java.
+    /// Parses the value like `Boolean.parseBoolean`.
     boolean booleanValue() {
         return valueLength == 4 && Boolean.parseBoolean(value());
     }

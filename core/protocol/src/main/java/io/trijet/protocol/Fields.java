@@ -29,7 +29,7 @@ public final class Fields {
         this.end = end;
     }
 
-    /// The bytes must be well-formed: checked by `BinaryHeader`, or written by a builder.
+    /// Wraps encoded fields, which must be well-formed: validated by `BinaryHeader`, or written by a builder.
     static Fields ofChecked(byte[] block, int start, int end) {
         return start == end ? NONE : new Fields(block, start, end);
     }
@@ -38,7 +38,7 @@ public final class Fields {
         return new Builder();
     }
 
-    /// Names and values alternate.
+    /// Creates fields from alternating names and values.
     public static Fields of(String... namesAndValues) {
         if (namesAndValues.length % 2 != 0) throw new IllegalArgumentException("a name without a value");
         var builder = new Builder();
@@ -46,13 +46,14 @@ public final class Fields {
         return builder.build();
     }
 
-    /// The value, or null if there is none. The name must be ASCII.
+    /// Returns the field's value, or null if it is absent. The name must be ASCII.
     public @Nullable String get(String name) {
         var cursor = cursor();
         return cursor.seekLast(name) ? cursor.value() : null;
     }
 
-    /// Index of the field's value in the (ASCII) `values`; -1 for another value or if there is no such field.
+    /// Returns the index of the field's value in `values`, which must be ASCII, or -1 if the field is absent or has
+    /// another value.
     public int indexOf(String name, List<String> values) {
         var cursor = cursor();
         if (!cursor.seekLast(name)) return -1;
@@ -60,7 +61,7 @@ public final class Fields {
         return -1;
     }
 
-    /// The encoded size of all names and values.
+    /// Returns the encoded size of all names and values.
     public int bytes() {
         return end - start;
     }
@@ -161,7 +162,7 @@ public final class Fields {
 
     /// Collects fields in order.
     public static final class Builder {
-        /// Enough for the response to a send.
+        /// The initial capacity, which is enough for the response to a send.
         private static final int FIRST_BYTES = 224;
 
         private final ByteSink block = new ByteSink(FIRST_BYTES);
@@ -188,7 +189,7 @@ public final class Fields {
             return add(name, value ? "true" : "false");
         }
 
-        /// Adds all of these unchanged.
+        /// Appends all the given fields unchanged.
         public Builder addAll(Fields fields) {
             block.put(fields.block, fields.start, fields.end - fields.start);
             return this;

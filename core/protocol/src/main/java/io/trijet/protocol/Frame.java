@@ -31,17 +31,17 @@ public record Frame(
         return (flag & ONE_WAY) != 0;
     }
 
-    /// How its answer is to be written.
+    /// Returns the format in which the response to this request must be encoded.
     public ReplyFormat replyFormat() {
         return new ReplyFormat(encoding, language, version, opaque, isOneWay());
     }
 
-    /// The same command with other header fields.
+    /// Returns a copy with different header fields.
     public Frame withFields(Fields other) {
         return new Frame(encoding, code, language, version, opaque, flag, remark, other, body);
     }
 
-    /// The same command with another body.
+    /// Returns a copy with a different body.
     public Frame withBody(MemorySegment other) {
         return new Frame(encoding, code, language, version, opaque, flag, remark, fields, other);
     }

@@ -18,8 +18,8 @@ import java.nio.ByteOrder;
 public final class FrameCodec {
     /// Bytes before the header, including the length.
     public static final int PREFIX_BYTES = 8;
-    /// The version in our frames: RocketMQ 5.5.0 (`MQVersion`). Clients decide by it which features the broker
-    /// has.
+    /// The version advertised in outgoing frames: RocketMQ 5.5.0 (`MQVersion`). Clients infer the broker's features
+    /// from it.
     public static final int VERSION = 513;
 
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
@@ -27,7 +27,7 @@ public final class FrameCodec {
 
     private FrameCodec() {}
 
-    /// Size of the whole frame whose first four bytes are `declaredLength`.
+    /// Validates the length in a frame's first four bytes, and returns the size of the whole frame.
     public static int frameBytes(int declaredLength, Limits limits) throws MalformedFrameException {
         if (declaredLength < PREFIX_BYTES - 4)
             throw new MalformedFrameException(
@@ -64,8 +64,8 @@ public final class FrameCodec {
         };
     }
 
-    /// Encodes the answer to a request: with a binary header for Java clients, which read both kinds, else
-    /// with the request's kind.
+    /// Encodes the response to a request. The header is binary for Java clients, which read both encodings, and
+    /// otherwise has the request's encoding.
     public static MemorySegment encodeResponse(Frame request, Response response) {
         return new FrameWriter().response(request.replyFormat(), response);
     }

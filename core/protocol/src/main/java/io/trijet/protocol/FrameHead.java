@@ -15,14 +15,14 @@ public final class FrameHead {
 
     private FrameHead() {}
 
-    /// Bytes from the frame's start to the end of its header; `prefix` is the frame's first
-    /// `FrameCodec.PREFIX_BYTES`.
+    /// Returns the number of bytes from the frame's start to the end of its header. `prefix` holds the frame's
+    /// first `FrameCodec.PREFIX_BYTES`.
     public static int bytes(MemorySegment prefix) {
         return FrameCodec.PREFIX_BYTES + (prefix.get(INT, 4) & FrameCodec.HEADER_LENGTH_MASK);
     }
 
-    /// The command without remark, fields and body. `frame` has at least the whole header. Empty if code,
-    /// opaque and flags cannot be read with certainty.
+    /// Decodes a frame without its remark, fields and body. `frame` must contain at least the whole header. Returns
+    /// empty if code, opaque and flags cannot be read reliably.
     public static Optional<Frame> read(MemorySegment frame) {
         if (frame.byteSize() < FrameCodec.PREFIX_BYTES || frame.byteSize() < bytes(frame)) return Optional.empty();
         int headerBytes = bytes(frame) - FrameCodec.PREFIX_BYTES;
@@ -41,7 +41,7 @@ public final class FrameHead {
         return frame.asSlice(FrameCodec.PREFIX_BYTES, bytes).toArray(ValueLayout.JAVA_BYTE);
     }
 
-    /// The answer to the frame's sender. `why` says what is wrong with the frame.
+    /// Returns the error response for a malformed frame, with the given reason.
     public static Response rejection(Frame head, String why) {
         boolean isSend = switch (head.code()) {
             case RequestCode.SEND_MESSAGE,

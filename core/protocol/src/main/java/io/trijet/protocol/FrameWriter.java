@@ -9,25 +9,25 @@ import java.lang.foreign.MemorySegment;
 /// Owned by one lane or thread. A result is valid until the next call.
 public final class FrameWriter {
     private static final int INITIAL_BYTES = 256;
-    /// A larger buffer is not kept after use.
+    /// The size of the largest buffer that is retained for reuse.
     private static final int KEPT_BYTES = 64 << 10;
 
     private ByteSink sink = new ByteSink(INITIAL_BYTES);
 
-    /// The answer to a request, as its sender reads it.
+    /// Encodes a response in the format that the request's sender expects.
     public MemorySegment response(ReplyFormat format, Response response) {
         head(format, response, response.body().byteSize());
         sink.put(response.body());
         return finish();
     }
 
-    /// Like `response` without the body; `bodyBytes` of it must follow.
+    /// Encodes a response without its body. The caller must send `bodyBytes` of body after it.
     public MemorySegment responseHead(ReplyFormat format, Response response, long bodyBytes) {
         head(format, response, bodyBytes);
         return finish();
     }
 
-    /// See `FrameCodec.encode`.
+    /// Encodes any frame unchanged.
     public MemorySegment frame(Frame frame) {
         write(frame, frame.body().byteSize());
         sink.put(frame.body());

@@ -15,7 +15,7 @@ public final class HeapBytes {
         return MemorySegment.ofArray(bytes.toArray(ValueLayout.JAVA_BYTE));
     }
 
-    /// A copy of `parts`, back to back.
+    /// Concatenates `parts` into a new heap segment.
     public static MemorySegment concat(List<MemorySegment> parts) {
         long bytes = 0;
         for (var part : parts) bytes += part.byteSize();

@@ -16,7 +16,7 @@ public final class InvalidRequestException extends Exception {
         this.code = code;
     }
 
-    /// One of `ResponseCode`.
+    /// Returns the `ResponseCode` of the error response.
     public int code() {
         return code;
     }

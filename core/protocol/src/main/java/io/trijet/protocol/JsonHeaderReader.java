@@ -44,7 +44,7 @@ final class JsonHeaderReader {
         return new Frame(HeaderEncoding.JSON, code, language, version, opaque, flag, remark, fields, body);
     }
 
-    /// Skips remark and fields.
+    /// Parses the header, skipping its remark and fields.
     Frame readHead() throws MalformedFrameException {
         isHeadOnly = true;
         return read(Response.NO_BODY);
@@ -146,7 +146,7 @@ final class JsonHeaderReader {
         else block.truncate(start);
     }
 
-    /// False for null, which counts as an absent field.
+    /// Appends a field's value to `block`. Returns false for JSON null, which counts as an absent field.
     private boolean readFieldValue(ByteSink block) throws MalformedFrameException {
         switch (peek()) {
             case '"' -> readText(block);

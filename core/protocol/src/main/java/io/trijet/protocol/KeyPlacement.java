@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
 ///
 /// **Changing this function reorders the messages of running clusters.** See decision 81.
 public record KeyPlacement(QueueSet original, QueueSet current) {
-    /// That of a topic without queues.
+    /// The placement of a topic that has no queues.
     public static final KeyPlacement NOWHERE = new KeyPlacement(new QueueSet(List.of()), new QueueSet(List.of()));
 
     public static KeyPlacement of(Result.Routed routed) {
@@ -22,7 +22,7 @@ public record KeyPlacement(QueueSet original, QueueSet current) {
         return new KeyPlacement(routed.original().orElse(current), current);
     }
 
-    /// The queue of this key. The current set must not be empty.
+    /// Returns the queue for this key. The current set must not be empty.
     public Slot place(String key) {
         int hash = key.hashCode();
         var home = original.slot(Math.floorMod(hash, original.size()));
@@ -51,7 +51,7 @@ public record KeyPlacement(QueueSet original, QueueSet current) {
         return mix(mix(mix(hash) + slot.broker().hashCode()) + slot.queueId());
     }
 
-    /// The finalizer of SplitMix64: a bijection in which each input bit affects all output bits.
+    /// Applies the SplitMix64 finalizer, a bijection in which each input bit affects all output bits.
     private static long mix(long value) {
         long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
         mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;

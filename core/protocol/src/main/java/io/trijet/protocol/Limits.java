@@ -12,8 +12,8 @@ public record Limits(
         int derivedTopicChars,
         int groupChars,
         int batchMessages) {
-    /// As in RocketMQ (`NettyDecoder`, `MessageStoreConfig`, `TopicValidator`), except for the header and
-    /// batch limits, which are Trijet's.
+    /// The default limits. They match RocketMQ's (`NettyDecoder`, `MessageStoreConfig`, `TopicValidator`), except
+    /// for the header and batch limits, which Trijet adds.
     public static final Limits DEFAULT =
             new Limits(16 << 20, 64 << 10, 128, 4 << 20, Short.MAX_VALUE, 127, 255, 120, 65_536);
 

@@ -6,24 +6,24 @@ import java.util.Optional;
 
 /// Rules for the names of topics, groups and clients (RocketMQ: `TopicValidator`).
 public final class NameRules {
-    /// Clients build their ids from address, process number and instance name.
+    /// The maximum length of a client id, which clients build from their address, process id and instance name.
     public static final int MAX_CLIENT_ID_CHARS = 255;
 
     private NameRules() {}
 
-    /// What is wrong with a topic name; empty if it is valid. Retry and dead-letter topics may be longer.
+    /// Validates a topic name, and returns an error message or empty. Retry and dead-letter topics may be longer.
     public static Optional<String> topicFault(String topic, Limits limits) {
         boolean derived = Names.isRetryTopic(topic) || Names.isDeadLetterTopic(topic);
         return fault("topic", topic, derived ? limits.derivedTopicChars() : limits.topicChars());
     }
 
-    /// What is wrong with a group name; empty if it is valid.
+    /// Validates a group name, and returns an error message or empty.
     public static Optional<String> groupFault(String group, Limits limits) {
         return fault("group", group, limits.groupChars());
     }
 
-    /// What is wrong with a client's id; empty if it is valid. Any characters are allowed, but the length is
-    /// limited, because ids are stored and shown.
+    /// Validates a client id, and returns an error message or empty. Any characters are allowed, but the length is
+    /// limited, because ids are stored and displayed.
     public static Optional<String> clientIdFault(String clientId) {
         if (clientId.isEmpty()) return Optional.of("the client id is empty");
         if (clientId.length() <= MAX_CLIENT_ID_CHARS) return Optional.empty();

@@ -13,7 +13,7 @@ public record PauseGroupCall(String brokerName, GroupConfig current, boolean isP
     public Request.Encodable content() {
         var changed = current.with(
                 JsonObject.builder().put("consumeEnable", !isPaused).build());
-        // Attributes in a request are changes, so an empty table keeps them.
+        // A request lists attribute changes, so an empty map leaves the attributes unchanged.
         return new CatalogRequest.CreateGroup(changed.withAttributes(Collections.emptySortedMap()), true);
     }
 

@@ -24,7 +24,7 @@ public final class Permission {
         return (permission & INHERIT) != 0;
     }
 
-    /// True if only known bits are set.
+    /// Returns whether only known bits are set.
     public static boolean isValid(int permission) {
         return permission >= 0 && permission < PRIORITY << 1;
     }

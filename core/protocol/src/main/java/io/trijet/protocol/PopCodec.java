@@ -8,10 +8,10 @@ import io.trijet.protocol.message.ReceiptHandle;
 /// `AckMessageRequestHeader`, `ChangeInvisibleTimeRequestHeader`).
 final class PopCodec {
     private static final int ALL_QUEUES = -1;
-    /// `initMode`: a new group begins at the end (RocketMQ: `ConsumeInitMode.MAX`).
+    /// The `initMode` with which a new group starts at the end of a queue (RocketMQ: `ConsumeInitMode.MAX`).
     private static final int FROM_END = 1;
 
-    /// A field of ours: the message keeps its handle.
+    /// A Trijet-specific header field: if true, the message keeps its receipt handle.
     private static final String SAME_HANDLE = "trijetSameHandle";
 
     private PopCodec() {}

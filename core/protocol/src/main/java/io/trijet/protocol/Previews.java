@@ -42,7 +42,8 @@ public final class Previews {
         return risks;
     }
 
-    /// Counts any switch between the topic's and the log's retention time, because either may be the shorter one.
+    /// Returns whether the change may reduce retention. Any switch between the topic's and the log's retention time
+    /// counts, because either may be the shorter one.
     private static boolean mayKeepLess(TopicConfig before, TopicConfig after) {
         return maxBytes(after) < maxBytes(before)
                 || hours(after).isPresent() != hours(before).isPresent()

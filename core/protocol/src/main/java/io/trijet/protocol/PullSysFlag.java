@@ -11,9 +11,8 @@ public final class PullSysFlag {
     public static final int SUBSCRIPTION = 1 << 2;
     public static final int LITE_PULL = 1 << 4;
 
-    /// Not a bit but a field of Trijet's own, also in commits: `true` if the client has compared the messages, and
-    /// knows
-    /// that its offset belongs to the queue's current generation.
+    /// The name of a Trijet-specific header field of pulls and offset commits (not a flag bit). It is `true` if the
+    /// client has verified, by comparing messages, that its offset belongs to the queue's current generation.
     public static final String OFFSET_VERIFIED = "offsetVerified";
 
     private PullSysFlag() {}

@@ -11,14 +11,14 @@ import java.lang.foreign.MemorySegment;
 /// `ClientRemotingProcessor`). `FrameCodec.encodePush` encodes it.
 public record Push(int code, boolean isOneWay, Fields fields, MemorySegment body) {
 
-    /// 40: consumer group has changed, rebalance now.
+    /// Creates request 40, which notifies a consumer that its group has changed and must rebalance.
     public static Push consumerIdsChanged(String group) {
         return new Push(
                 RequestCode.NOTIFY_CONSUMER_IDS_CHANGED, true, Fields.of("consumerGroup", group), Response.NO_BODY);
     }
 
-    /// 39: asks a producer for the outcome of a transaction. `message` is the half message as it is stored,
-    /// with its real position.
+    /// Creates request 39, which asks a producer for the outcome of a transaction. `message` is the half message as
+    /// stored, with its real position.
     public static Push checkTransaction(String brokerName, StoredMessage half, String topic, MemorySegment message) {
         var id = half.properties().get(PropertyNames.UNIQUE_KEY).orElseGet(half::offsetMessageId);
         var fields = Fields.builder()
@@ -33,13 +33,14 @@ public record Push(int code, boolean isOneWay, Fields fields, MemorySegment body
         return new Push(RequestCode.CHECK_TRANSACTION_STATE, true, fields, message);
     }
 
-    /// 220: the consumer is to drop what it has cached of these queues, and continue at these offsets.
+    /// Creates request 220, which makes a consumer drop its cached messages of the given queues and resume at the
+    /// given offsets.
     public static Push resetOffsets(String topic, String group, QueueOffsets offsets) {
         var fields = Fields.of("topic", topic, "group", group, "timestamp", "0", "isForce", "true");
         return new Push(RequestCode.RESET_CONSUMER_CLIENT_OFFSET, true, fields, offsets.encode());
     }
 
-    /// 221: asks for the consumer's progress.
+    /// Creates request 221, which fetches a consumer's offsets.
     public static Push askConsumerStatus(String topic, String group) {
         return new Push(
                 RequestCode.GET_CONSUMER_STATUS_FROM_CLIENT,
@@ -48,13 +49,14 @@ public record Push(int code, boolean isOneWay, Fields fields, MemorySegment body
                 Response.NO_BODY);
     }
 
-    /// A tool's request (307, 309), relayed to the client that it concerns. The tool's signature is removed, because
-    /// the client could replay it.
+    /// Wraps a tool's request (307, 309) for relaying to the target client. The tool's signature is removed,
+    /// because the client could replay it.
     public static Push relay(Command request, Fields fields, MemorySegment body) {
         return new Push(request.code(), false, RequestSignature.unsigned(fields), body);
     }
 
-    /// 326: the reply to a request message that this client sent (request/reply messages), stored or not.
+    /// Creates request 326, which delivers the reply to a client's request message (request-reply messaging),
+    /// whether or not the reply is stored.
     public static Push reply(Request.Send send, WireHost bornHost, WireHost storeHost, long storeTimestamp) {
         var fields = Fields.builder()
                 .add("producerGroup", send.producerGroup())

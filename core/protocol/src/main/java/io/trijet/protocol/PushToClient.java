@@ -10,15 +10,15 @@ import static io.trijet.protocol.access.Action.UPDATE;
 
 import java.lang.foreign.MemorySegment;
 
-/// A push with its addressee. As a request, it asks a member to deliver the push to one of its own clients, and is
-/// answered with that client's response.
+/// A `Push` with its target client. As a request, it makes a member deliver the push to one of its own clients and
+/// return that client's response.
 ///
 /// `group` is the producer group for a transaction check, empty for a reply, and otherwise the consumer group.
 public record PushToClient(String clientId, String group, Push push) implements Request.WithBody {
     static final Command COMMAND =
             command(to("PUSH_TO_CLIENT", 4063, MEMBERS, ANY_REPLICA), PushToClient::read, cluster(UPDATE));
 
-    /// Begins the names of the push's own fields, which a tool may have chosen.
+    /// The prefix that separates the push's own field names, which a tool may have chosen, from this request's.
     private static final String PREFIX = ".";
 
     private static PushToClient read(Fields in, MemorySegment body) throws InvalidRequestException {
@@ -30,7 +30,7 @@ public record PushToClient(String clientId, String group, Push push) implements 
         return new PushToClient(in.text("clientId"), in.optionalText("group").orElse(""), push);
     }
 
-    /// The request's header fields. Its body is that of the push.
+    /// Returns this request's header fields. Its body is the body of the push.
     public Fields fields() {
         var fields = Fields.builder()
                 .add("clientId", clientId)

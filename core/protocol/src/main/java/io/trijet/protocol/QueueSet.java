@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 ///
 /// Text form: `broker-a=8,broker-b=8`. A broker name contains neither a comma nor an equals sign.
 public record QueueSet(List<Range> ranges) {
-    /// A field of ours in the response with a route: the set that the topic's message groups were first spread over.
-    /// It is present if a change of the topic's queues moves only the groups that must move.
+    /// A Trijet-specific field of a route response: the queues over which the topic's message groups were
+    /// originally distributed. It is present if a change of the topic's queues moves only the groups that must
+    /// move.
     public static final String ORIGINAL_FIELD = "trijetOriginalQueues";
 
     /// The queues 0 to `count - 1` of one broker name.
@@ -25,7 +26,7 @@ public record QueueSet(List<Range> ranges) {
         ranges = List.copyOf(ranges);
     }
 
-    /// The writable queues among these.
+    /// Returns the set of the writable queues in `queues`.
     public static QueueSet of(List<QueueCounts> queues) {
         return new QueueSet(queues.stream()
                 .filter(each -> Permission.isWritable(each.permission()) && each.writeQueues() > 0)
@@ -33,7 +34,7 @@ public record QueueSet(List<Range> ranges) {
                 .toList());
     }
 
-    /// Empty if the text is no set with at least one queue.
+    /// Parses the text form. Returns empty if it is malformed or has no queue.
     public static Optional<QueueSet> parse(String text) {
         var ranges = new ArrayList<Range>();
         for (var part : text.split(",", -1)) {
@@ -54,7 +55,7 @@ public record QueueSet(List<Range> ranges) {
         return size;
     }
 
-    /// How many queues of this broker name are in the set.
+    /// Returns the number of the set's queues on this broker name.
     public int countOn(String broker) {
         for (var range : ranges) if (range.broker.equals(broker)) return range.count;
         return 0;
@@ -64,14 +65,14 @@ public record QueueSet(List<Range> ranges) {
         return slot.queueId < countOn(slot.broker);
     }
 
-    /// How many queues are in both sets.
+    /// Returns the number of queues that are in both sets.
     public int countShared(QueueSet other) {
         int shared = 0;
         for (var range : ranges) shared += Math.min(range.count, other.countOn(range.broker));
         return shared;
     }
 
-    /// The queue with this index, counted through all broker names.
+    /// Returns the queue at this index, counting across all broker names.
     public Slot slot(int index) {
         int left = index;
         for (var range : ranges) {

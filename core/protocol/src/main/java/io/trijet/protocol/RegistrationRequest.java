@@ -65,7 +65,7 @@ public sealed interface RegistrationRequest extends Request {
                         .orElseGet(() -> JsonObject.builder().build())));
     }
 
-    /// As in RocketMQ's `UtilAll.crc32`, without the sign.
+    /// Computes a CRC-32 with the sign bit cleared, like RocketMQ's `UtilAll.crc32`.
     private static long checksum(MemorySegment body) {
         var checksum = new CRC32();
         checksum.update(body.asByteBuffer());
@@ -75,22 +75,22 @@ public sealed interface RegistrationRequest extends Request {
     /// One process of a broker name. Clients connect to `address`; `id` 0 is the master.
     record Replica(String cluster, String broker, long id, String address) {}
 
-    /// `topics` are all that the broker has, or those that changed. `mayActForMaster`: the broker is of version 5,
-    /// whose slaves say which topics they have while there is no master.
+    /// Registers a broker with either all of its topics or the changed ones. `mayActForMaster` is set for version 5
+    /// brokers, whose slaves report the topics while there is no master.
     record RegisterBroker(
             Replica replica, String haAddress, boolean mayActForMaster, long timeoutMillis, TopicConfigs topics)
             implements RegistrationRequest {
-        /// A broker that says nothing for so long is gone, if it does not say how long.
+        /// The heartbeat timeout for a broker that does not specify one.
         public static final long TIMEOUT_MILLIS = 120_000;
     }
 
     record UnregisterBroker(Replica replica) implements RegistrationRequest {}
 
-    /// Did the broker's topics change since it registered this version?
+    /// Checks whether a broker's topic version differs from the one that it last registered.
     record QueryDataVersion(Replica replica, DataVersion version) implements RegistrationRequest {}
 
     record BrokerHeartbeat(String broker, String address) implements RegistrationRequest {}
 
-    /// The queues of one topic, of several broker names at once.
+    /// Registers the queues of one topic on several broker names at once.
     record RegisterTopic(String topic, TopicRoute route) implements RegistrationRequest {}
 }

@@ -6,18 +6,18 @@ import io.trijet.protocol.name.Language;
 /// The response format that the sender of a request expects: its client language and version, the header encoding that
 /// it used, and the request id (opaque) that the response must carry.
 public record ReplyFormat(HeaderEncoding encoding, Language language, int version, int opaque, boolean isOneWay) {
-    /// Java clients since 4.1.0 read binary answers to JSON requests.
+    /// The version code of 4.1.0, the first Java client that reads binary responses to JSON requests.
     private static final int FIRST_BINARY_VERSION = 232;
 
-    /// Clients from 5.3.2 on.
+    /// The version code of 5.3.2, from which clients support `GO_AWAY`.
     private static final int FIRST_GO_AWAY_VERSION = 476;
 
-    /// Whether the sender takes `GO_AWAY` for "connect again, and repeat it".
+    /// Returns whether the sender reconnects and retries when it receives `GO_AWAY`.
     public boolean knowsGoAway() {
         return version >= FIRST_GO_AWAY_VERSION;
     }
 
-    /// The same for a sender who waits for the answer.
+    /// Returns this format with the one-way flag cleared.
     public ReplyFormat twoWay() {
         return isOneWay ? new ReplyFormat(encoding, language, version, opaque, false) : this;
     }

@@ -44,7 +44,7 @@ public interface Request {
             command(to("SEND_MESSAGE", 10, BROKER, LEADER), SendCodec::decodeLong, Request::publish),
             command(to("SEND_MESSAGE_V2", 310, BROKER, LEADER), SendCodec::decodeShort, Request::publish),
             command(to("SEND_BATCH_MESSAGE", 320, BROKER, LEADER), SendCodec::decodeBatch, Request::publish),
-            // A reply goes to a client that asked for it: everybody may send one.
+            // A reply goes to a client that requested it, so any user may send one.
             command(
                     to("SEND_REPLY_MESSAGE", 324, NODE, ANY_REPLICA),
                     (in, body) -> new SendReply(SendCodec.decodeLong(in, body)),
@@ -116,12 +116,13 @@ public interface Request {
         return List.of(publish(send.topic()));
     }
 
-    /// Who consumes a group may put its messages back into the group's retry topic.
+    /// Returns the permission needed to send to a topic. A group's consumers may send to its retry topic.
     private static RequiredAccess publish(String topic) {
         return toTopic(topic, Names.isRetryTopic(topic) ? SUB : PUB);
     }
 
-    /// Can enter a node as a value, without a frame. `RequestEncoder` makes one if it has to be forwarded.
+    /// A request that can be submitted inside a node without a frame. `RequestEncoder` creates the frame if the
+    /// request has to be forwarded.
     sealed interface Encodable extends Request
             permits OperatorRequest,
                     Send,
@@ -137,22 +138,24 @@ public interface Request {
                     EditRequest,
                     CatalogRequest.RouteOfTopic {}
 
-    /// Has a view of the frame's body.
+    /// A request that holds a view of its frame's body.
     interface WithBody extends Request {
-        /// The same request with the body in another place, to keep it longer than the frame.
+        /// Returns this request with the given copy of its body, so that it can outlive the frame.
         Request withBody(MemorySegment other);
     }
 
-    /// Names a message by its place in the log: whose that is, is known only once it is found.
+    /// A request that identifies a message by its log position. The topic to authorize is known only once the
+    /// message has been read.
     interface OfMessage extends Request {
-        /// -1 if it names none.
+        /// Returns the message's log position, or -1 if the request identifies no message.
         long physicalOffset();
 
-        /// One of these must be allowed on the message's topic.
+        /// Returns the actions of which at least one must be allowed on the message's topic.
         Set<Action> onTopic();
     }
 
-    /// `queueId` below 0 lets the broker choose. `isBatch`: the body holds several (`BatchBody`).
+    /// Sends a message or, with `isBatch`, a `BatchBody` of several. A negative `queueId` lets the broker choose
+    /// the queue.
     record Send(
             String producerGroup,
             String topic,
@@ -197,7 +200,7 @@ public interface Request {
 
     record RecallMessage(String topic, String recallHandle) implements Encodable {}
 
-    /// `outcome` is a transaction type of `MessageSysFlag`; 0 is unknown.
+    /// Commits or rolls back a transaction. `outcome` is a transaction type of `MessageSysFlag`; 0 means unknown.
     record EndTransaction(
             Optional<String> topic,
             String producerGroup,
@@ -212,8 +215,8 @@ public interface Request {
         }
     }
 
-    /// `sysFlag` is read with `PullSysFlag`; `suspendMillis` counts only if it says so, and so does
-    /// `commitOffset` unless it is negative.
+    /// Pulls messages from a queue. `suspendMillis` and `commitOffset` apply only if their `PullSysFlag` bits are
+    /// set in `sysFlag`. A negative `commitOffset` is ignored.
     record Pull(
             String group,
             String topic,
@@ -228,7 +231,7 @@ public interface Request {
             String expressionType,
             long subscriptionVersion)
             implements Request {
-        /// The same, but it commits nothing.
+        /// Returns a copy that commits no offset.
         public Pull withoutProgress() {
             return new Pull(
                     group,
@@ -246,8 +249,8 @@ public interface Request {
         }
     }
 
-    /// `queueId` below 0 takes from all queues. `fromEnd`: where a group without progress begins in a queue
-    /// whose first messages are gone.
+    /// Pops messages from one queue, or from all queues if `queueId` is negative. `fromEnd` selects where a group
+    /// without an offset starts in a queue whose first messages have been deleted.
     record Pop(
             String group,
             String topic,
@@ -265,7 +268,7 @@ public interface Request {
                     group, topic, queueId, maxMessages, invisibleMillis, pollMillis, fromEnd, wanted, true, attemptId);
         }
 
-        /// With the polling time that is left.
+        /// Returns a copy whose polling time is reduced by `waitedMillis`.
         public Pop after(long waitedMillis) {
             long left = Math.max(0, pollMillis - waitedMillis);
             return new Pop(
@@ -273,18 +276,19 @@ public interface Request {
         }
     }
 
-    /// Is there something to pop? Answered when there is, or when `pollMillis` are over.
+    /// A long poll that completes when there are messages to pop, or after `pollMillis`.
     record Notification(String group, String topic, int queueId, long pollMillis, boolean ordered, String attemptId)
             implements Encodable {}
 
-    /// `handle` is empty if the client sent none that can be read.
+    /// Acknowledges a popped message. `handle` is empty if the client's receipt handle cannot be parsed.
     record Acknowledge(String group, String topic, int queueId, long queueOffset, Optional<ReceiptHandle> handle)
             implements Encodable {}
 
     record AcknowledgeBatch(BatchAck batch) implements Encodable {}
 
-    /// `keepsHandle`: only the time changes, as for a consumer that is still at work.
-    /// `isUntried`: nobody has tried the message, so its next delivery counts as this one.
+    /// Changes a popped message's invisible time. With `keepsHandle`, its receipt handle stays valid, as needed by
+    /// a consumer that is still processing it. With `isUntried`, no consumer has processed the message, so this
+    /// delivery does not count as an attempt.
     record ChangeInvisibleTime(
             String group,
             String topic,
@@ -296,7 +300,8 @@ public interface Request {
             boolean isUntried)
             implements Encodable {}
 
-    /// A negative `delayLevel` sends the message directly to the dead-letter queue.
+    /// Returns a message to the broker for a retry. A negative `delayLevel` sends it directly to the dead-letter
+    /// queue.
     record SendBack(
             long physicalOffset,
             String group,

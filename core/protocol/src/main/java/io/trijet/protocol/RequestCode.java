@@ -97,55 +97,55 @@ public final class RequestCode {
     public static final int AUTH_DELETE_ACL = 3008;
     public static final int AUTH_GET_ACL = 3009;
     public static final int AUTH_LIST_ACL = 3010;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int FINISH_UPGRADE = 4001;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int TRANSFER_LEADER = 4002;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int READ_INDEX = 4003;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int CHANGE_NODES = 4004;
-    /// Trijet's own.
+    /// A Trijet extension.
     public static final int CHANGE_SETTINGS = 4005;
-    /// Trijet's own.
+    /// A Trijet extension.
     public static final int GET_SETTINGS = 4006;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int CHANGE_SETTINGS_FOR_OPERATOR = 4007;
-    /// Trijet's own, of tools.
+    /// A Trijet extension, sent by admin tools.
     public static final int CHECK_SETTINGS = 4008;
-    /// Trijet's own, of nodes for their console.
+    /// A Trijet extension, sent by nodes for the web console.
     public static final int GET_DAY_TRAFFIC = 4020;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int READ_QUEUE = 4021;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int GET_NODE_ACTIVITY = 4022;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int GET_SHARD_TOTALS = 4023;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int GET_GROUP_ACTIVITY = 4024;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int GET_GROUP_MEMBERS = 4025;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int GET_TOPIC_PRODUCERS = 4026;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int GET_MESSAGE_PROGRESS = 4071;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int GET_GROUP_ATTEMPTS = 4072;
-    /// Trijet's own, of tools.
+    /// A Trijet extension, sent by admin tools.
     public static final int GET_ACCOUNTS = 4050;
-    /// Trijet's own, of tools.
+    /// A Trijet extension, sent by admin tools.
     public static final int AUTH_ROTATE_SECRET = 4041;
-    /// Trijet's own, of tools.
+    /// A Trijet extension, sent by admin tools.
     public static final int AUTH_FINISH_ROTATION = 4042;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int REPORT_SECRET_USES = 4043;
-    /// Trijet's own, of tools.
+    /// A Trijet extension, sent by admin tools.
     public static final int AUTH_GIVE_ROLES = 4044;
-    /// Trijet's own, between members.
+    /// A Trijet extension, sent between cluster members.
     public static final int PUSH_TO_CLIENT = 4063;
-    /// Trijet's own, of tools.
+    /// A Trijet extension, sent by admin tools.
     public static final int LIST_TRANSACTIONS = 4064;
-    /// Trijet's own, of tools.
+    /// A Trijet extension, sent by admin tools.
     public static final int DECIDE_TRANSACTION = 4065;
 
     /// Trijet extensions: see `EditRequest`.

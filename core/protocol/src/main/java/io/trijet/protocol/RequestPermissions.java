@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public interface RequestPermissions<R extends Request> {
     List<RequiredAccess> of(R request, Resource cluster);
 
-    /// Names and figures that every client and tool asks for.
+    /// Requires no permission. Used for the names and statistics that every client and tool requests.
     static <R extends Request> RequestPermissions<R> nothing() {
         return (_, _) -> List.of();
     }
@@ -49,7 +49,7 @@ public interface RequestPermissions<R extends Request> {
         return RequiredAccess.to(Resource.ofGroup(name), first, others);
     }
 
-    /// Tools send names that they do not mean as empty text.
+    /// Returns the name unless it is absent or blank; tools send an empty string for an omitted name.
     static Stream<String> named(Optional<String> name) {
         return name.filter(text -> !text.isBlank()).stream();
     }

@@ -35,14 +35,14 @@ public final class RequestSignature {
         }
     }
 
-    /// True if the request carries the signature that this secret gives. Takes the same time wherever it differs.
+    /// Returns whether the request is signed with this secret. The comparison takes constant time.
     public boolean isOn(Frame request) {
         var cursor = request.fields().cursor();
         if (!cursor.seekLast(SIGNATURE)) return false;
         return MessageDigest.isEqual(cursor.valueBytes(), of(request));
     }
 
-    /// True if this secret gives the signature of a client of version 5, which signs a text of its own choice.
+    /// Returns whether the text, which a version 5 client chooses itself, is signed with this secret.
     public boolean isOn(SignedText signed) {
         var expected = copy().doFinal(signed.text().getBytes(StandardCharsets.UTF_8));
         return MessageDigest.isEqual(
@@ -50,7 +50,7 @@ public final class RequestSignature {
                 signed.signature().toUpperCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII));
     }
 
-    /// The request as this user sends it.
+    /// Returns the request with the user's name and signature added.
     public Frame sign(Frame request, String user) {
         var named = request.withFields(
                 Fields.builder().addAll(request.fields()).add(ACCESS_KEY, user).build());
@@ -60,7 +60,7 @@ public final class RequestSignature {
                 .build());
     }
 
-    /// The fields without the user and its signature.
+    /// Returns the fields without the user name and signature.
     static Fields unsigned(Fields signed) {
         var rest = Fields.builder();
         signed.forEach((name, value) -> {
@@ -69,7 +69,7 @@ public final class RequestSignature {
         return rest.build();
     }
 
-    /// In Base64.
+    /// Computes the request's signature, encoded in Base64.
     private byte[] of(Frame request) {
         var mac = copy();
         update(mac, request);
@@ -77,7 +77,7 @@ public final class RequestSignature {
         return Base64.getEncoder().encode(mac.doFinal());
     }
 
-    /// All values at once: each call costs as much as a value.
+    /// Feeds all field values to the MAC in one call, because each call costs as much as hashing a value.
     private static void update(Mac mac, Frame request) {
         var fields = new SortedFields(request.fields());
         boolean isOld = request.version() <= ADDED_LATER_UP_TO_VERSION;

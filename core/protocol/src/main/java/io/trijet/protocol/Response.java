@@ -24,7 +24,7 @@ public record Response(int code, @Nullable String remark, Fields fields, MemoryS
         return new Response(0, null, fields, body);
     }
 
-    /// What another broker or client answered, to be handed on.
+    /// Extracts the response from a frame of another broker or client, so that it can be relayed.
     public static Response of(Frame answer) {
         return new Response(answer.code(), answer.remark(), answer.fields(), answer.body());
     }

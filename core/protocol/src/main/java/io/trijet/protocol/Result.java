@@ -23,18 +23,18 @@ public sealed interface Result
                 Result.Throttled,
                 Result.Unknown {
 
-    /// A `ResponseCode`.
+    /// Returns the `ResponseCode`.
     default int code() {
         return ResponseCode.SUCCESS;
     }
 
-    /// What is wrong, for users.
+    /// Returns the error message for users, or null if there is none.
     default @Nullable String remark() {
         return null;
     }
 
-    /// The messages of a send are stored from `queueOffset` on. Any other code than success says why they are not safe
-    /// yet.
+    /// The result of a send whose messages are stored starting at `queueOffset`. A code other than success gives
+    /// the reason why they are not committed yet.
     record Sent(
             int code,
             @Nullable String remark,
@@ -45,8 +45,8 @@ public sealed interface Result
             @Nullable String recallHandle)
             implements Result {}
 
-    /// Stored messages that now belong to a consumer, queue by queue and in the order of their offsets. The receiver
-    /// owns the bytes. `left` counts the messages that nobody has popped yet.
+    /// The stored messages that a pop assigned to a consumer, grouped by queue and in offset order. The receiver
+    /// owns the bytes. `left` is the number of messages not yet popped.
     record Popped(long poppedMillis, long invisibleMillis, long left, List<MemorySegment> messages) implements Result {
         public long bytes() {
             long bytes = 0;
@@ -55,10 +55,12 @@ public sealed interface Result
         }
     }
 
-    /// Whether a pop would find messages. `isFull`: too many requests wait, so this one did not.
+    /// Reports whether a pop would find messages. `isFull` means that this request did not wait, because too many
+    /// others are waiting.
     record Available(boolean hasMessages, boolean isFull) implements Result {}
 
-    /// A batch of acknowledgements is safe, except for the entries with these indexes: their handles are spent.
+    /// The result of a committed batch of acknowledgements. `spent` has the indexes of the entries that failed
+    /// because their receipt handles are no longer valid.
     record Acknowledged(BitSet spent) implements Result {}
 
     /// The times in a message's receipt handle after its invisible time has changed.
@@ -67,7 +69,7 @@ public sealed interface Result
     /// A topic's route. `original` is the set of queues over which its message groups were first spread.
     record Routed(TopicRoute route, Optional<QueueSet> original) implements Result {}
 
-    /// A pop was not served because of a quota, which is kept again after this time.
+    /// The result of a pop that exceeded a quota. Usage is within the quota again after `waitNanos`.
     record Throttled(long waitNanos) implements Result {
         @Override
         public int code() {

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 public final class ResultCodec {
     public static final String REGION = "DefaultRegion";
 
-    /// A field of ours: the entries of a batch of acknowledgements whose handles are spent, as bits in Base64.
+    /// A Trijet-specific header field: a Base64 bit set of the entries in an acknowledgement batch whose receipt
+    /// handles are no longer valid.
     private static final String SPENT = "trijetSpent";
 
     private static final Fields OF_EVERY_SEND = Fields.of("MSG_REGION", REGION, "TRACE_ON", "true");
@@ -72,7 +73,7 @@ public final class ResultCodec {
         return new Response(sent.code(), sent.remark(), fields.build(), Response.NO_BODY);
     }
 
-    /// From these fields clients build the receipt handles.
+    /// Encodes a pop response, with the fields from which clients build receipt handles.
     private static Response write(Result.Popped popped) {
         var offsets = new LinkedHashMap<Integer, List<String>>();
         for (var message : popped.messages()) {
@@ -100,7 +101,7 @@ public final class ResultCodec {
                 .add("reviveQid", ReceiptHandle.REVIVE_QUEUE);
     }
 
-    /// The result that another member has sent as `frame`. It keeps none of these bytes.
+    /// Decodes a response frame from another member. The result holds no reference to `frame`.
     public static Result read(Request request, MemorySegment frame, Limits limits) {
         try {
             var own = HeapBytes.copyOf(frame);
@@ -150,7 +151,7 @@ public final class ResultCodec {
                 fields.get("recallHandle"));
     }
 
-    /// Of a successful response with a route.
+    /// Decodes a successful route response.
     public static Result.Routed routed(Response response) {
         return new Result.Routed(
                 TopicRoute.fromJson(Json.read(response.body())),

@@ -32,7 +32,8 @@ final class SendCodec {
 
     private SendCodec() {}
 
-    /// 310, 320 and 325: fields `a` to `m` (RocketMQ: `SendMessageRequestHeaderV2`).
+    /// Decodes the short form (codes 310, 320 and 325), with fields `a` to `m` (RocketMQ:
+    /// `SendMessageRequestHeaderV2`).
     static Request.Send decodeShort(Fields fields, MemorySegment body) throws InvalidRequestException {
         return new SendCodec().read(fields, body);
     }
@@ -50,7 +51,7 @@ final class SendCodec {
         return finish(body);
     }
 
-    /// 10 and 324: fields with names (RocketMQ: `SendMessageRequestHeader`).
+    /// Decodes the long form (codes 10 and 324), with full field names (RocketMQ: `SendMessageRequestHeader`).
     static Request.Send decodeLong(Fields fields, MemorySegment body) throws InvalidRequestException {
         return new Request.Send(
                 fields.text(NAMES[0]),
@@ -68,7 +69,7 @@ final class SendCodec {
                 body);
     }
 
-    /// In the short form.
+    /// Encodes the header fields in the short form.
     static void encode(Request.Send send, Fields.Builder fields) {
         fields.add("a", send.producerGroup())
                 .add("b", send.topic())

@@ -27,7 +27,7 @@ public sealed interface SettingsRequest extends Request {
                     to("CHANGE_SETTINGS", 4005, NODE, LEADER),
                     SettingsRequest::change,
                     (change, _) -> changes(change.scope())),
-            // Of an operator who came over HTTP: the node that was asked has let it in.
+            // Sent on behalf of an HTTP API user whom the sending node has already authorized.
             command(
                     to("CHANGE_SETTINGS_FOR_OPERATOR", 4007, MEMBERS, LEADER),
                     SettingsRequest::change,
@@ -71,10 +71,10 @@ public sealed interface SettingsRequest extends Request {
         }
     }
 
-    /// Lines of `key=value` (RocketMQ: `updateBrokerConfig`).
+    /// Changes settings given as `key=value` lines (RocketMQ: `updateBrokerConfig`).
     record UpdateBrokerConfig(String properties) implements SettingsRequest {}
 
-    /// Answered with a `ScopedSettings`. Without a scope: all.
+    /// Requests the `ScopedSettings` of one scope, or of all scopes if `scope` is empty.
     record DescribeSettings(Optional<SettingScope> scope) implements SettingsRequest {}
 
     /// Validates settings without changing them (Kafka: `validateOnly`). The response has these settings as the

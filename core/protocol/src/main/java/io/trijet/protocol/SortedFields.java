@@ -11,7 +11,7 @@ final class SortedFields {
     private static final int NAME_LENGTH_BYTES = 2;
 
     private final FieldCursor cursor;
-    /// Where each field begins.
+    /// The byte index at which each field starts.
     private int[] starts = new int[24];
     /// The first bytes of the field names, which distinguish most of them.
     private long[] prefixes = new long[24];
@@ -23,7 +23,7 @@ final class SortedFields {
         while (cursor.next()) insert(cursor.nameAt() - NAME_LENGTH_BYTES);
     }
 
-    /// The next field, until this is called again; null after the last.
+    /// Returns a cursor on the next field, valid until the next call, or null after the last field.
     @Nullable
     FieldCursor next() {
         if (next == count) return null;
@@ -51,7 +51,7 @@ final class SortedFields {
         count++;
     }
 
-    /// Up to 8 bytes, with zeros behind a shorter name.
+    /// Returns the first 8 bytes of a field's name, padded with zeros.
     private long prefix(int start) {
         var block = cursor.block();
         int name = start + NAME_LENGTH_BYTES;
