@@ -26,19 +26,19 @@ import java.util.concurrent.atomic.LongAdder;
 
 /// Additional load on a cluster while it is measured.
 interface BackgroundLoad extends AutoCloseable {
-    /// Before anything is measured: what has to be there.
+    /// Creates the topics or data that the load needs. Called before any measurement.
     default void prepare() throws Failure, InterruptedException {}
 
-    /// Returns once all of it is there.
+    /// Starts the load, and returns once it is fully running.
     void begin() throws Failure, IOException, InterruptedException;
 
-    /// What came of it so far, in a sentence.
+    /// Returns a one-sentence summary of the load's results so far.
     String reported();
 
     @Override
     void close();
 
-    /// Connections to all leaders that say nothing.
+    /// Idle connections, spread over all leaders.
     record IdleConnections(ClusterAdmin admin, int count, List<SilentConnection> open) implements BackgroundLoad {
         private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -65,11 +65,11 @@ interface BackgroundLoad extends AutoCloseable {
         }
     }
 
-    /// Connections that ask for the first messages of the measured topic, those of the warm-up, over and over, and read
-    /// no answer. One that the broker closes is opened again.
+    /// Connections that repeatedly pull the first messages of the measured topic (those of the warm-up) and never
+    /// read a response. A connection that the broker closes is reopened.
     static final class SlowReaders implements BackgroundLoad {
         private static final int REQUESTS_AT_A_TIME = 16;
-        /// So that what nobody reads stays with the broker.
+        /// The socket's receive buffer size; small, so that unread responses accumulate in the broker.
         private static final int RECEIVE_BYTES = 4096;
         private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -82,7 +82,7 @@ interface BackgroundLoad extends AutoCloseable {
         private final RepeatedTask asking = RepeatedTask.resting(PAUSE, "slow-readers", this::askAll);
         private List<Map.Entry<String, Address>> leaders = List.of();
 
-        /// Open connection. `requests` is what has yet to be written of the round.
+        /// An open connection. `questions` holds the request bytes of the current round that are not written yet.
         private record Connected(SocketChannel channel, ByteBuffer questions) {}
 
         SlowReaders(ClusterAdmin admin, LoadPlan plan, int count) {
@@ -122,7 +122,8 @@ interface BackgroundLoad extends AutoCloseable {
             for (int i = 0; i < count; i++) ask(i);
         }
 
-        /// What does not fit into the socket is asked the next time.
+        /// Writes a round of pull requests to one connection. Bytes that do not fit into the socket are written by
+        /// the next call.
         private void ask(int number) {
             var reader = readers.get(number);
             try {
@@ -131,7 +132,7 @@ interface BackgroundLoad extends AutoCloseable {
                 reader.questions.rewind();
                 asked.addAndGet(REQUESTS_AT_A_TIME);
             } catch (IOException e) {
-                // It is ours to close, and closed only where it could not be opened again.
+                // The channel is closed only after a failed reconnect, which must not count as another disconnect.
                 if (reader.channel.isOpen()) cut.incrementAndGet();
                 again(number);
             }
@@ -159,8 +160,8 @@ interface BackgroundLoad extends AutoCloseable {
         }
     }
 
-    /// Consumers with a connection each, all waiting at the ends of the queues of a topic that nobody sends to,
-    /// and asking again when the broker has let them wait long enough.
+    /// Consumers, each with its own connection, that long-poll the queues of a topic without traffic, and poll
+    /// again after each timeout.
     record WaitingConsumers(ClusterAdmin admin, int count, PullConsumers consumers) implements BackgroundLoad {
         private static final String TOPIC = "trijet-bench-quiet";
         private static final int QUEUES = 8;
@@ -195,8 +196,8 @@ interface BackgroundLoad extends AutoCloseable {
         }
     }
 
-    /// Messages stored beforehand, which one consumer for each queue reads as fast as it can, from the first to
-    /// the last and again.
+    /// A backlog stored in advance, which one consumer per queue repeatedly reads from start to end, as fast as
+    /// possible.
     static final class Backlog implements BackgroundLoad {
         private static final String TOPIC = "trijet-bench-backlog";
         private static final int QUEUES = 4;

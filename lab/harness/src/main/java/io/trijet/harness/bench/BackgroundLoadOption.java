@@ -42,12 +42,12 @@ record BackgroundLoadOption(Kind kind, long amount) {
         }
     }
 
-    /// Every kind with what it means.
+    /// The help text that lists every kind with its meaning.
     static final String KINDS = Arrays.stream(Kind.values())
             .map(kind -> kind.word() + "=N: N " + kind.meaning)
             .collect(Collectors.joining("; "));
 
-    /// Throws IllegalArgumentException with a sentence for the user.
+    /// Parses `KIND=N`. Throws `IllegalArgumentException` with a message for the user if the text is invalid.
     static BackgroundLoadOption parse(String text) {
         int equals = text.indexOf('=');
         var word = equals < 0 ? text : text.substring(0, equals);
@@ -76,7 +76,7 @@ record BackgroundLoadOption(Kind kind, long amount) {
         return amount + " " + kind.meaning;
     }
 
-    /// Not begun yet. `own` is the cluster, if this process has started it.
+    /// Creates the load without starting it. `own` is the cluster, if this process has started it.
     BackgroundLoad background(ClusterAdmin admin, LoadPlan plan, Optional<TemporaryCluster> own) throws Failure {
         int count = Math.toIntExact(amount);
         return switch (kind) {

@@ -109,7 +109,7 @@ public abstract class BenchCommand implements Callable<Integer> {
     @Mixin
     private LabPause lab = new LabPause();
 
-    /// Settings for measuring modes beside each other.
+    /// The settings for comparing replication modes.
     protected record ComparisonOptions(
             SpeedPass.Options speed,
             ClusterPlan.Flush flush,
@@ -134,7 +134,7 @@ public abstract class BenchCommand implements Callable<Integer> {
         return isComparing() ? compare(plan) : measure(plan, background);
     }
 
-    /// Whether modes are to be measured beside each other.
+    /// Returns whether a comparison of replication modes was requested.
     protected abstract boolean isComparing();
 
     protected abstract int compare(ComparisonOptions what) throws Failure, InterruptedException;
@@ -195,7 +195,8 @@ public abstract class BenchCommand implements Callable<Integer> {
         }
     }
 
-    /// These write requests that were made once, to plain sockets.
+    /// Rejects authentication and TLS for the lean client and background loads, which write pre-encoded requests to
+    /// plain sockets.
     private void requireProtected() throws Failure {
         boolean isBare = own.client == Client.LEAN || beside.isPresent();
         if (isBare && (OwnCredentials.areKnown() || ClientTls.isOn()))
@@ -220,7 +221,7 @@ public abstract class BenchCommand implements Callable<Integer> {
             own.output.print(report, report::toText);
             return report.isAllAcknowledged() ? ExitCode.DONE : ExitCode.NO;
         } catch (Failure e) {
-            // The measurement may have taken minutes.
+            // Print the main result anyway, because it may have taken minutes to measure.
             own.output.print(measured, measured::toText);
             throw e;
         }
@@ -237,7 +238,7 @@ public abstract class BenchCommand implements Callable<Integer> {
         }
     }
 
-    /// Checks what was asked for before anything is started.
+    /// Validates the options and returns the load plan. Called before any process is started.
     private LoadPlan plan() throws Failure {
         if (isKafka()) KafkaOptions.check(own.typed());
         if (threads.isPresent() && window.isPresent())

@@ -96,14 +96,15 @@ final class BenchOptions {
     @Option(names = "--no-progress", description = "do not show progress on standard error")
     private boolean noProgress;
 
-    /// Client that talks to the brokers: RocketMQ's official one, that of version 5, or our own.
+    /// The client that generates the load: RocketMQ's official remoting client, its version 5 client, or the
+    /// built-in lean client.
     enum Client {
         OFFICIAL,
         GRPC,
         LEAN
     }
 
-    /// Where progress is shown, if at all.
+    /// Returns the writer for progress output, which discards it with `--no-progress`.
     PrintWriter err() {
         return noProgress
                 ? new PrintWriter(Writer.nullWriter())
@@ -114,7 +115,7 @@ final class BenchOptions {
         return ProgressBar.on(err());
     }
 
-    /// The options that were given.
+    /// Returns the parsed command line.
     ParseResult typed() {
         return command.commandLine().getParseResult();
     }
@@ -123,17 +124,17 @@ final class BenchOptions {
         return earlier.isAsked();
     }
 
-    /// The same command with both builds.
+    /// Runs this command with both the earlier and the current build, and returns the exit code.
     int measureBothBuilds() throws Failure, InterruptedException {
         return earlier.run(typed().originalArgs(), output);
     }
 
-    /// True if it is to be another than the mode's usual cluster.
+    /// Returns whether the options override the mode's default number of nodes or broker names.
     boolean isShaped() {
         return nodes.isPresent() || shardCount.isPresent();
     }
 
-    /// Checks what goes together before anything is started.
+    /// Rejects incompatible options. Called before any process is started.
     void check() throws Failure {
         if (security.isAsked() && peer.isAsked())
             throw new Failure(

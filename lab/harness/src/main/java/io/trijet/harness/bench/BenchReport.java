@@ -58,7 +58,7 @@ public record BenchReport(
         }
     }
 
-    /// Latency of answered sends in milliseconds; of a batch, the whole batch.
+    /// The latency of the sends that got a response, in milliseconds. A batch counts as one send.
     public record Latency(double mean, double p50, double p90, double p99, double p999, double max) {
         static Latency of(Histogram micros) {
             return new Latency(
@@ -75,18 +75,18 @@ public record BenchReport(
         }
     }
 
-    /// Number of the acknowledged messages that a waiting consumer got, and the time from the acknowledgement
-    /// to that; 0 where it had the message before the producer knew.
+    /// The number of acknowledged messages that a waiting consumer received, and the latency from acknowledgement
+    /// to delivery. A delivery that precedes the acknowledgement counts as 0.
     public record Delivered(long messages, Latency afterAcknowledgementMillis) {
         static Delivered of(Histogram micros) {
             return new Delivered(micros.getTotalCount(), Latency.of(micros));
         }
     }
 
-    /// One point of the latency's distribution: this share of the answered sends,
-    /// in percent, took at most `millis`.
+    /// One point of the latency distribution: `percent` percent of the sends that got a response took at most
+    /// `millis`.
     public record Quantile(double percent, double millis) {
-        /// Twice as many steps in each half of what is left to 100 %.
+        /// Returns the distribution, with steps that halve each time the distance to 100 % halves.
         static List<Quantile> all(Histogram micros) {
             var quantiles = new ArrayList<Quantile>();
             for (var value : micros.percentiles(STEPS_PER_HALF))
@@ -97,8 +97,8 @@ public record BenchReport(
         }
     }
 
-    /// User and system time while the load ran, and for a million acknowledged messages; and the memory that it held
-    /// at the end, mapped files that it touched included.
+    /// The resource usage of one process: user and system CPU time during the load, in total and per million
+    /// acknowledged messages, and resident memory at the end, including the touched pages of mapped files.
     public record ProcessCpu(
             String process, long pid, double seconds, double secondsPerMillion, double residentMebibytes) {
         static ProcessCpu of(String process, long pid, long nanos, long acknowledged) {
@@ -127,8 +127,8 @@ public record BenchReport(
         }
     }
 
-    /// Machine that the benchmark ran on. `loadBefore` is the one-minute load average before the start: above
-    /// 0.5, others were running.
+    /// The machine on which the benchmark ran. `loadBefore` is the one-minute load average before the start; above
+    /// 0.5, other processes were busy.
     public record Machine(int processors, String java, String system, double loadBefore) {
         public static Machine here() {
             var system = ManagementFactory.getOperatingSystemMXBean();
@@ -163,7 +163,7 @@ public record BenchReport(
         return Math.round(value * unit) / unit;
     }
 
-    /// For people.
+    /// Returns the report as human-readable text.
     String toText() {
         var text = target + "\n" + client + " client, " + inFlight + " in flight, batch " + batch + ", " + sizeBytes
                 + " bytes, " + (topics == 1 ? "one topic" : topics + " topics") + ", after " + warmupMessages
@@ -203,10 +203,9 @@ public record BenchReport(
         table.row(name, millis.mean(), millis.p50(), millis.p90(), millis.p99(), millis.p999(), millis.max());
     }
 
-    /// The same load twice in one run: alone, and with something beside it. Immutable.
+    /// The results of running the same load twice: alone, and with a background load. Immutable.
     ///
-    /// `switches` counts the changes of leader in the second pass, planned ones too; empty where it cannot be
-    /// known.
+    /// `switches` counts the leader changes in the second pass, including planned ones; it is empty if unknown.
     record BesideReport(
             String beside, String told, BenchReport alone, BenchReport loaded, OptionalLong switches, Ratios ratios) {
         /// Ratios of the second pass's figures to those of the first.
@@ -230,7 +229,7 @@ public record BenchReport(
                     && loaded.outcomes().acknowledged() == loaded.messages();
         }
 
-        /// For people.
+        /// Returns the report as human-readable text.
         String toText() {
             var text = "ALONE: " + alone.toText() + "\nBESIDE " + beside + ": " + loaded.toText() + "\n";
             text += new TextTable("", "MESSAGES/S", "P50 MS", "P99 MS", "BROKER CPU S PER MILLION", "BROKER MIB")

@@ -22,7 +22,7 @@ record BenchRun(
         BenchReport.Machine machine) {
     private record Cost(BenchReport.Cpu cpu, Map<String, Double> work) {}
 
-    /// `command` is what was typed, for the report.
+    /// Runs the warm-up and the measurement. `command` is the command line to show in the report.
     BenchReport measure(String command) throws Failure, InterruptedException {
         if (warmupMessages > 0) run("warm-up", plan.withMessages(warmupMessages), new Tally(deliveries));
         if (deliveries.isPresent()) deliveries.get().takeMicros();
@@ -40,7 +40,7 @@ record BenchRun(
         }
     }
 
-    /// Alone, and then with `background` beside it.
+    /// Measures the load twice: alone, and then with `background` running.
     BesideReport measureBeside(BackgroundLoadOption what, BackgroundLoad background, String command)
             throws Failure, InterruptedException {
         var alone = measure(command);

@@ -20,7 +20,7 @@ record BenchSubject(String name, Product product, ClusterShape shape, Map<String
     private static final String CLIENT = "client";
     private static final String ROUND_MILLIS = "round-ms";
 
-    /// What can be measured.
+    /// The products that can be measured.
     enum Product {
         TRIJET,
         ROCKETMQ,
@@ -48,8 +48,8 @@ record BenchSubject(String name, Product product, ClusterShape shape, Map<String
                 throw new IllegalArgumentException(key + " names no node of " + name);
     }
 
-    /// Each product has its own defaults: Trijet those of `trijet up`, RocketMQ one broker that does not wait for
-    /// fsync, and the floor one log.
+    /// Parses `PRODUCT[:KEY=VALUE,...]`. Trijet defaults to the settings of `trijet up`, RocketMQ to one broker
+    /// that does not wait for fsync, and the floor to one log.
     static BenchSubject parse(String text) {
         var parts = text.split(":", 2);
         var product = product(parts[0]);
@@ -61,7 +61,7 @@ record BenchSubject(String name, Product product, ClusterShape shape, Map<String
         int nodes = count(keys, NODES, mode.defaultNodes());
         int names = count(keys, BROKER_NAMES, product == Product.FLOOR ? 1 : mode.defaultShards());
         var subject = new BenchSubject(text, product, new ClusterShape(mode, nodes, names, flush), keys);
-        // Wrong values are reported before any cluster starts.
+        // Report invalid values before any cluster starts.
         if (product == Product.FLOOR) subject.floorOptions();
         return subject;
     }

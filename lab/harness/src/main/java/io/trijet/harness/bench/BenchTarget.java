@@ -35,13 +35,13 @@ public record BenchTarget(
         Optional<Path> directory,
         Runnable closing)
         implements AutoCloseable {
-    /// A cluster of node processes for one benchmark.
+    /// Starts a temporary cluster of node processes for one benchmark.
     static BenchTarget start(ClusterShape shape, Path below, ClusterSecurity security)
             throws Failure, InterruptedException {
         return start(shape, below, security, security.settings());
     }
 
-    /// The same without users or TLS, and with these configuration keys.
+    /// Starts a temporary cluster with the given configuration keys, without users or TLS.
     public static BenchTarget start(ClusterShape shape, Path below, Map<String, String> settings)
             throws Failure, InterruptedException {
         return start(shape, below, ClusterSecurity.NONE, settings);
@@ -74,7 +74,7 @@ public record BenchTarget(
         }
     }
 
-    /// A cluster of another product.
+    /// Returns a target for the cluster of another product.
     public static BenchTarget of(PeerCluster cluster) {
         var description = cluster.describe() + onDisk(cluster.directory());
         return new BenchTarget(
@@ -88,7 +88,7 @@ public record BenchTarget(
                 cluster::close);
     }
 
-    /// Brokers that somebody else has started. Their CPU time is known if their process ids are.
+    /// Returns a target for an existing cluster. CPU time is measured only for the processes in `pids`.
     static BenchTarget running(String nameServers, List<Long> pids) {
         var brokers = new LinkedHashMap<String, Long>();
         for (long pid : pids) brokers.put("pid " + pid, pid);
@@ -103,7 +103,8 @@ public record BenchTarget(
                 () -> {});
     }
 
-    /// A figure from a file system in memory means something else.
+    /// Describes the directory's file system type for the report, because results from an in-memory file system are
+    /// not comparable with those from a disk.
     private static String onDisk(Path directory) {
         try {
             return ", data on " + Files.getFileStore(directory).type();
@@ -112,7 +113,8 @@ public record BenchTarget(
         }
     }
 
-    /// A cluster that has lost a replica still acknowledges, and would look cheaper than it is.
+    /// Throws if a broker process has exited. A cluster that has lost a replica still acknowledges sends, and would
+    /// appear cheaper than it is.
     void requireAlive() throws Failure {
         for (var broker : brokers.entrySet())
             if (ProcessHandle.of(broker.getValue())
@@ -124,7 +126,7 @@ public record BenchTarget(
                         "check that the machine has enough memory and disk space for all clusters");
     }
 
-    /// For official clients of version 5.
+    /// Returns the endpoints and credentials for official version 5 clients.
     GrpcAccess grpc() throws Failure {
         if (endpoints.isEmpty())
             throw new Failure(
@@ -132,7 +134,8 @@ public record BenchTarget(
         return new GrpcAccess(endpoints, user.credentials());
     }
 
-    /// The terms of all groups, added up: it grows with every election. Empty where that cannot be asked.
+    /// Returns the sum of the terms of all shards, which grows with every election, or empty if the terms cannot be
+    /// queried.
     public OptionalLong terms() throws InterruptedException {
         return own.isPresent() ? own.get().terms() : OptionalLong.empty();
     }

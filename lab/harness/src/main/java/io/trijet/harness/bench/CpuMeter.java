@@ -13,7 +13,7 @@ final class CpuMeter {
     private final Map<String, Long> brokers;
     private final Map<Long, Long> before = new HashMap<>();
 
-    /// The brokers' process ids, by name.
+    /// Starts the meter. `brokers` holds the brokers' process ids, by name.
     CpuMeter(Map<String, Long> brokers) {
         this.brokers = brokers;
         for (long pid : brokers.values()) before.put(pid, nanos(pid));
@@ -24,7 +24,7 @@ final class CpuMeter {
         return ProcessUsage.cpuNanos(pid).orElse(0);
     }
 
-    /// So far, and for a million of these messages. A broker that died meanwhile has no figure any more: it is left at
+    /// Returns the CPU time used so far, in total and per million messages. A broker that has exited is reported as
     /// 0.
     BenchReport.Cpu used(long messages) {
         var used = new ArrayList<BenchReport.ProcessCpu>();

@@ -20,7 +20,7 @@ import org.HdrHistogram.Recorder;
 ///
 /// Acknowledgements and deliveries are matched by queue and offset, in whichever order they arrive. Thread-safe.
 final class DeliveryTimes implements AutoCloseable {
-    /// For what was acknowledged last.
+    /// How long to wait for the delivery of the last acknowledged messages.
     private static final Duration ARRIVES_WITHIN = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(10);
     private static final int SIGNIFICANT_DIGITS = 3;
@@ -32,10 +32,10 @@ final class DeliveryTimes implements AutoCloseable {
 
     private record Place(String brokerName, int queue) {}
 
-    /// First of a message's two times: its acknowledgement or its delivery.
+    /// The time of a message's acknowledgement or delivery, whichever came first.
     private record Moment(boolean isDelivery, long nanos) {}
 
-    /// Consumers wait at the ends of all queues of the topic when this returns.
+    /// Starts one consumer at the end of each queue of the topic.
     static DeliveryTimes begin(ClusterAdmin admin, String topic, int queues) throws Failure {
         var deliveries = new DeliveryTimes();
         try {
@@ -71,7 +71,7 @@ final class DeliveryTimes implements AutoCloseable {
         });
     }
 
-    /// `messages` with offsets from `firstOffset` are acknowledged now.
+    /// Records the acknowledgement of `messages` consecutive messages, starting at `firstOffset`.
     void acknowledged(String brokerName, int queue, long firstOffset, int messages) {
         var place = new Place(brokerName, queue);
         var now = new Moment(false, System.nanoTime());
@@ -87,8 +87,8 @@ final class DeliveryTimes implements AutoCloseable {
         micros.recordValue(Math.max(0, later) / NANOS_PER_MICRO);
     }
 
-    /// The delays since the last call, in microseconds; 0 where a message was with the consumer before its
-    /// producer knew that it is safe. Waits a moment for what is still under way.
+    /// Waits briefly for outstanding deliveries, and returns the latencies recorded since the last call, in
+    /// microseconds. A delivery that precedes the acknowledgement counts as 0.
     Histogram takeMicros() throws Failure, InterruptedException {
         Polling.until(ARRIVES_WITHIN, POLL, () -> underWay() == 0);
         var errors = consumers.errors();
@@ -97,7 +97,7 @@ final class DeliveryTimes implements AutoCloseable {
         return micros.getIntervalHistogram();
     }
 
-    /// How many are acknowledged and not delivered.
+    /// Returns the number of messages that are acknowledged but not yet delivered.
     long underWay() {
         return unmatched.values().stream()
                 .flatMap(waiting -> waiting.values().stream())

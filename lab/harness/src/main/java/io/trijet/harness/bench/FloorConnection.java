@@ -21,7 +21,8 @@ final class FloorConnection {
         Thread.ofPlatform().name("floor-responses").daemon().start(this::receive);
     }
 
-    /// Completes with false if the server has ended.
+    /// Sends message bodies. The future completes with true once they are stored, or with false if the server has
+    /// exited.
     synchronized CompletableFuture<Boolean> send(ByteBuffer bodies) {
         sentBytes += bodies.remaining();
         var send = new Pending(sentBytes, new CompletableFuture<>());
@@ -34,7 +35,8 @@ final class FloorConnection {
         return send.isStored;
     }
 
-    /// After the connection is closed, sends that are not pending yet fail when they write.
+    /// Reads acknowledgements until the connection closes, and then fails all pending sends. Later sends fail when
+    /// they write.
     private void receive() {
         var count = ByteBuffer.allocate(Long.BYTES);
         try (channel) {

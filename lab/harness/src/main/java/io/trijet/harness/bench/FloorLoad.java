@@ -23,7 +23,7 @@ final class FloorLoad implements Load {
         return new FloorLoad(FloorProcess.start(below, options));
     }
 
-    /// The server, to be measured. This load ends it.
+    /// Returns the floor server as a benchmark target. The server stops when this load is closed.
     BenchTarget target() {
         return process.target("");
     }

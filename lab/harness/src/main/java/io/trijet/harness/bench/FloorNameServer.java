@@ -24,8 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Leads the official client to a `FloorServer`: it answers every request with one route, in which each log is a
-/// broker name. It runs in the client's process, so its CPU time is not the floor's. Thread-safe.
+/// A name server that directs the official client to a `FloorServer`. It responds to every request with the same route,
+/// in which each log is a broker name. It runs in the client's process, so its CPU time does not count towards the
+/// floor. Thread-safe.
 final class FloorNameServer implements AutoCloseable {
     private final ServerSocketChannel listener;
     private final Response route;
@@ -35,7 +36,7 @@ final class FloorNameServer implements AutoCloseable {
         this.route = Response.ok(route.encode());
     }
 
-    /// `queues` is the number for each log.
+    /// Starts a name server that advertises `queues` queues for each log.
     static FloorNameServer start(FloorProcess floor, int queues) throws ClusterException {
         try {
             var route = route(floor, queues);
@@ -77,7 +78,7 @@ final class FloorNameServer implements AutoCloseable {
                 Thread.ofVirtual().start(() -> serve(client));
             }
         } catch (IOException _) {
-            // It was closed. After any other failure the client reports that it has no route.
+            // The listener was closed. After any other failure, the client reports that it has no route.
         }
     }
 
@@ -93,7 +94,7 @@ final class FloorNameServer implements AutoCloseable {
                 FloorServer.writeAll(client, ByteBuffer.wrap(response.toArray(ValueLayout.JAVA_BYTE)));
             }
         } catch (IOException | MalformedFrameException _) {
-            // The client has left, or reports the closed connection.
+            // The client has disconnected, or will report the closed connection itself.
         }
     }
 

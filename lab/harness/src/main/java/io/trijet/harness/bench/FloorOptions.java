@@ -7,7 +7,7 @@ import java.util.List;
 ///
 /// - `logs`: the number of replicated logs.
 /// - `isOfficial`: the official client sends the load, instead of a plain stream of bodies.
-/// - `roundMillis`: a round of write and fsync begins no sooner than this after the last one began.
+/// - `roundMillis`: the minimum time between the starts of two rounds of write and fsync.
 record FloorOptions(int logs, boolean isOfficial, int roundMillis) {
     static FloorOptions plain(int logs) {
         return new FloorOptions(logs, false, 0);

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A running `FloorServer` with its temporary directory. `logs` are the connections that it made, one for each log.
+/// A running `FloorServer` with its temporary directory. `logs` are its connections to the harness, one for each log.
 record FloorProcess(
         FloorOptions options, Path directory, BackgroundCommand server, CleanUp removal, List<SocketChannel> logs)
         implements AutoCloseable {
@@ -48,14 +48,15 @@ record FloorProcess(
         }
     }
 
-    /// Fails with the program's output as soon as it has exited, and ends a program that does not connect in time.
+    /// Accepts a connection from the server process. Throws with the process's output as soon as it exits, and
+    /// kills the process if it does not connect in time.
     static SocketChannel accept(ServerSocketChannel listener, Process server, Path log) throws IOException {
         listener.socket().setSoTimeout((int) LOOK.toMillis());
         for (long look = 0; look < STARTS_WITHIN.dividedBy(LOOK) && server.isAlive(); look++) {
             try {
                 return listener.socket().accept().getChannel().setOption(StandardSocketOptions.TCP_NODELAY, true);
             } catch (SocketTimeoutException _) {
-                // It is still starting, or has exited.
+                // The server is still starting, or has exited.
             }
         }
         server.destroyForcibly();
@@ -76,7 +77,8 @@ record FloorProcess(
         return command;
     }
 
-    /// The first line that the program printed, which is why it failed. Empty if there is none or it is unreadable.
+    /// Returns the first line of the server's output, which explains a failure, or empty if there is none or it is
+    /// unreadable.
     Optional<String> firstOutput() {
         try {
             return firstLine(directory.resolve(OUTPUT));
@@ -89,7 +91,7 @@ record FloorProcess(
         return Files.readString(file).lines().findFirst();
     }
 
-    /// The server, to be measured. Closing the target does not end it.
+    /// Returns the server as a benchmark target. Closing the target does not stop the server.
     BenchTarget target(String nameServers) {
         var brokers = Map.of("floor", server.process().pid());
         var description = options.describe();

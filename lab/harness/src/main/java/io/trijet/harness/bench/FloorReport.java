@@ -5,7 +5,7 @@ import io.trijet.protocol.text.TextTable;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/// A run and the same load on `FloorServer`. Its JSON is the output of `bench --floor -o json`.
+/// The results of one load on a cluster and on `FloorServer`. Its JSON is the output of `bench --floor -o json`.
 record FloorReport(BenchReport measured, BenchReport floor) {
     boolean isAllAcknowledged() {
         return measured.outcomes().acknowledged() == measured.messages()

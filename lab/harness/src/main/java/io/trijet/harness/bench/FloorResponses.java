@@ -17,8 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/// The least that the official client needs from a broker: for each request on one connection, the same successful
-/// response with the request's opaque. It reads nothing else of the JSON header. Not thread-safe.
+/// Generates the minimal responses that the official client needs from a broker: for each request on one connection,
+/// the same successful response with the request's `opaque`. The rest of the JSON header is ignored. Not thread-safe.
 final class FloorResponses {
     private static final byte[] OPAQUE = "\"opaque\":".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] RESPONSE = response();
@@ -29,7 +29,7 @@ final class FloorResponses {
     private ByteBuffer responses = ByteBuffer.allocateDirect(1 << 12);
     private int bodyLeft;
 
-    /// As Trijet's to one message, so that the client has the same work.
+    /// Encodes the response that Trijet would send for one message, so that the client does the same work.
     private static byte[] response() {
         var id = "7F000001" + "0".repeat(24);
         var sent = new Result.Sent(0, null, 0, 0, List.of(MessageId.parse(id)), id, null);
@@ -47,7 +47,7 @@ final class FloorResponses {
                 .toArray(ValueLayout.JAVA_BYTE);
     }
 
-    /// The responses to the requests that end in `received`. They are valid until the next call.
+    /// Returns the responses to the requests that `received` completes. The buffer is valid until the next call.
     ByteBuffer to(ByteBuffer received) {
         responses.clear();
         while (received.hasRemaining()) {
@@ -76,7 +76,8 @@ final class FloorResponses {
         head.clear().limit(FrameCodec.PREFIX_BYTES);
     }
 
-    /// It stands near the end, because the client sorts the members by name.
+    /// Parses the request's `opaque` field. Searches from the end of the header, because the client sorts the
+    /// fields by name.
     private int opaque() {
         var bytes = head.array();
         int at = head.limit();

@@ -21,15 +21,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
-/// The least work that three fsynced replicas need: the floor beside which `bench --floor` shows a broker. It has no
-/// checksum, index or consensus.
+/// A baseline server, the *floor*, that does only the work needed for three fsynced replicas; `bench --floor` compares
+/// a broker with it. It has no checksum, index or consensus.
 ///
 /// For each log, three threads each receive a stream of bytes from a socket, overwrite a preallocated file with it,
 /// fsync, and respond with the number of bytes stored so far. The first one passes its stream on to the other two, and
 /// waits for both. Arguments: the loopback port of the harness, the directory for the files, and `FloorOptions`.
 ///
-/// Each log connects to the harness, and the program exits when these connections close. A plain stream arrives on
-/// them. For the official client they only carry the port where the log listens, and `FloorResponses` responds.
+/// Each log connects to the harness, and the program exits when these connections close. They carry the plain stream of
+/// bodies. With the official client, they only carry the port on which the log listens, and `FloorResponses` responds.
 public final class FloorServer {
     private static final int FILE_BYTES = 32 << 20;
     static final int MEBIBYTES_PER_LOG = 3 * (FILE_BYTES >> 20);
@@ -113,7 +113,8 @@ public final class FloorServer {
         return ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 
-    /// A failure closes the socket, which ends the replica or client that waits there.
+    /// Stores and acknowledges the bytes from one connection. A failure closes the socket, which stops the replica
+    /// or client that is waiting on it.
     private void serve(SocketChannel source, UnaryOperator<ByteBuffer> responder) {
         try (source) {
             source.setOption(StandardSocketOptions.TCP_NODELAY, true);

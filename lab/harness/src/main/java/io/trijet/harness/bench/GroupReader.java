@@ -8,7 +8,7 @@ import io.trijet.tools.exit.Failure;
 interface GroupReader extends AutoCloseable {
     void start(BenchTarget target) throws Failure;
 
-    /// True once the group's only consumer can be given messages of every queue.
+    /// Returns true once the group's only consumer can receive messages from every queue.
     boolean isReady();
 
     @Override

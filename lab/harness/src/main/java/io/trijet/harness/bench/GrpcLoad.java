@@ -29,7 +29,8 @@ record GrpcLoad(Producer producer) implements Load {
         });
     }
 
-    /// The client has tried again for as long as it may: a broker can have what it gave up.
+    /// Sends one message. After an exception the outcome is unknown: the client has exhausted its retries, but a
+    /// broker may have stored the message.
     private AckStatus send(Message message, Tally tally) {
         try {
             producer.send(message);

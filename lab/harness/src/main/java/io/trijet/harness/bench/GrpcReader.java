@@ -34,7 +34,7 @@ final class GrpcReader implements GroupReader {
 
     @Override
     public void start(BenchTarget target) throws Failure {
-        // RocketMQ's proxy knows only groups that somebody has made.
+        // RocketMQ's proxy serves only groups that were created explicitly.
         Connections.admin(target.nameServers()).createGroup(GroupConfig.named(group));
         consumer = target.grpc().pushConsumer(group, topic, this::take);
     }

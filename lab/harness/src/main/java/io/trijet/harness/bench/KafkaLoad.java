@@ -16,7 +16,7 @@ import java.util.concurrent.Future;
 /// Kafka's official producer, shared by threads that each wait for the responses to one message or to a whole batch.
 /// The producer does its own batching.
 record KafkaLoad(KafkaClient producer) implements Load {
-    /// Waits until the nodes have made the topic.
+    /// Opens a producer, and waits until the brokers have created the topic.
     static KafkaLoad start(KafkaCluster cluster, Path jars, String topic, int partitions) throws Failure {
         var client = KafkaClient.open(jars, cluster.addresses());
         try {
@@ -41,7 +41,7 @@ record KafkaLoad(KafkaClient producer) implements Load {
             int acknowledged = acknowledged(answers, tally);
             long nanos = System.nanoTime() - start;
             if (acknowledged > 0) tally.add(AckStatus.ACKNOWLEDGED, acknowledged, nanos);
-            // The producer has tried again for as long as it may: a broker can have what it gave up.
+            // The producer has exhausted its retries, but a broker may have stored the messages.
             if (acknowledged < count) tally.add(AckStatus.UNKNOWN, count - acknowledged, nanos);
         });
     }

@@ -12,12 +12,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Reads what Linux counts for processes and disks. A result is empty where it cannot be read, as for another user's
-/// process or a file system in memory.
+/// Reads Linux's counters for processes and disks. A result is empty if the counter cannot be read, as for another
+/// user's process or an in-memory file system.
 final class KernelCounters {
     private static final int SECTOR_BYTES = 512;
 
-    // Fields of a device's `stat`, from 0 (Linux: Documentation/block/stat.rst). Flushes are there since 5.5.
+    // Zero-based field indexes in a device's `stat` file (Linux: Documentation/block/stat.rst). The flush field
+    // exists since Linux 5.5.
     private static final int WRITES = 4;
     private static final int WRITTEN_SECTORS = 6;
     private static final int FLUSHES = 15;
@@ -43,14 +44,15 @@ final class KernelCounters {
         }
     }
 
-    /// `MAJOR:MINOR` of a `dev_t`, which has both in two parts each (`man 3 makedev`).
+    /// Formats a `dev_t` as `MAJOR:MINOR`. Each number is split over two bit ranges (`man 3 makedev`).
     static String deviceName(long device) {
         long major = ((device >>> 8) & 0xfff) | ((device >>> 32) & 0xfffff000L);
         long minor = (device & 0xff) | ((device >>> 12) & 0xffffff00L);
         return major + ":" + minor;
     }
 
-    /// Calls of the `read` and `write` families. Linux does not count other system calls unless it traces them.
+    /// Returns the processes' total number of system calls in the `read` and `write` families. Linux does not count
+    /// other system calls unless it traces them.
     static OptionalLong readWriteCalls(Collection<Long> pids) {
         try {
             long calls = 0;
@@ -61,7 +63,7 @@ final class KernelCounters {
         }
     }
 
-    /// Of the threads that are alive.
+    /// Returns the total number of context switches of the processes' live threads.
     static OptionalLong contextSwitches(Collection<Long> pids) {
         return ofThreads(
                 pids,
@@ -71,7 +73,7 @@ final class KernelCounters {
                         "nonvoluntary_ctxt_switches"));
     }
 
-    /// CPU time of the living threads whose names begin like that. Empty if there are none.
+    /// Returns the CPU time of the live threads whose names start with the pattern, or empty if there are none.
     static OptionalLong cpuMicros(Collection<Long> pids, Pattern name) {
         var nanos = ofThreads(pids, thread -> {
             if (!name.matcher(Files.readString(thread.resolve("comm"))).lookingAt()) return 0;
@@ -105,7 +107,7 @@ final class KernelCounters {
         }
     }
 
-    /// The sum of these lines of the form `name: number`.
+    /// Sums the values of the `name: number` lines that have one of the given names.
     static long sum(String text, String... names) {
         var wanted = Set.of(names);
         return text.lines()

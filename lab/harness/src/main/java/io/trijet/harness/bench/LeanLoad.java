@@ -35,12 +35,12 @@ final class LeanLoad implements Load {
         this.identity = identity;
     }
 
-    /// As a user, of a cluster that checks nobody's signature.
+    /// Returns a load that sends as the given user, without signatures. The cluster must not verify them.
     static LeanLoad as(String user, ClusterAdmin admin) {
         return new LeanLoad(admin, Fields.of(RequestSignature.ACCESS_KEY, user));
     }
 
-    /// A leader, and its queues of each topic.
+    /// A leader's address, and the number of queues that it has in each topic.
     private record Leader(Address address, QueueCounts queues) {}
 
     @Override

@@ -47,7 +47,8 @@ final class LeanSender {
     private volatile boolean isBroken;
     private volatile boolean isFinished;
 
-    /// `templates` are for whole batches, one for each queue; `last` for what is left over in the end.
+    /// Creates a sender. `templates` are the requests for full batches, one per queue; `last` are those for the
+    /// final, partial batch.
     LeanSender(
             Quota quota,
             Tally tally,
@@ -70,8 +71,8 @@ final class LeanSender {
         counts = new int[window];
     }
 
-    /// Sends until the quota is used up and everything is answered, or the connection breaks: false then, and what
-    /// was in flight is counted as unknown.
+    /// Sends until the quota is used up and all responses have arrived. Returns false if the connection breaks
+    /// first; the sends in flight then count as unknown.
     boolean send(Address broker, int wholeBatch) throws IOException, InterruptedException {
         try (var socket = new Socket()) {
             socket.setTcpNoDelay(true);
@@ -118,7 +119,7 @@ final class LeanSender {
             quota.awaitDue(first);
             free.acquire();
             if (isBroken) {
-                // The permit is the alarm's, not a free slot's.
+                // This permit was released to signal the failure, not for a free slot.
                 tally.add(AckStatus.FAILED, count, 0);
                 return;
             }
@@ -132,7 +133,8 @@ final class LeanSender {
         out.write(buffer, 0, filled);
     }
 
-    /// Before the next `count` messages, which were taken from the quota and are not sent if this fails.
+    /// Writes the buffered requests. If that fails, the next `count` messages, which were already taken from the
+    /// quota, count as failed.
     private void flush(OutputStream out, byte[] buffer, int filled, int count) throws IOException {
         try {
             out.write(buffer, 0, filled);
@@ -160,7 +162,7 @@ final class LeanSender {
                 if (filled == buffer.length) buffer = Arrays.copyOf(buffer, 2 * filled);
             }
         } catch (IOException | MalformedFrameException e) {
-            // The normal end, too: when all is answered the writer ends the reading.
+            // Also the normal exit: the writer shuts down the input once all responses have arrived.
             if (!isFinished) breaks(String.valueOf(e.getMessage()));
         }
     }
@@ -171,7 +173,7 @@ final class LeanSender {
         free.release(2 * window);
     }
 
-    /// Handles the whole frames among the first `filled` bytes and returns how many bytes they are.
+    /// Handles the complete frames in the first `filled` bytes, and returns the number of bytes consumed.
     private int answers(byte[] buffer, int filled) throws MalformedFrameException {
         var bytes = MemorySegment.ofArray(buffer);
         int at = 0;

@@ -7,7 +7,7 @@ import io.trijet.tools.exit.Failure;
 interface Load extends AutoCloseable {
     void run(LoadPlan plan, Tally tally) throws Failure, InterruptedException;
 
-    /// Whose client sends, for the report.
+    /// Returns the name of the sending client, for the report.
     default String client() {
         return "official";
     }

@@ -24,22 +24,22 @@ record LoadPlan(String topic, int topics, long messages, int bodyBytes, int batc
         if (perSecond < 0) throw new IllegalArgumentException("--rate must not be negative, was " + perSecond);
     }
 
-    /// To one topic.
+    /// Creates a plan for a single topic.
     LoadPlan(String topic, long messages, int bodyBytes, int batch, int inFlight, long perSecond) {
         this(topic, 1, messages, bodyBytes, batch, inFlight, perSecond);
     }
 
-    /// The same load with another number of messages.
+    /// Returns a copy of this plan with a different number of messages.
     LoadPlan withMessages(long count) {
         return new LoadPlan(topic, topics, count, bodyBytes, batch, inFlight, perSecond);
     }
 
-    /// All topics that it sends to.
+    /// Returns the names of all topics that receive the load.
     List<String> topicNames() {
         return IntStream.range(0, topics).mapToObj(this::topicName).toList();
     }
 
-    /// Where the send that starts with this message goes.
+    /// Returns the topic for the batch that starts with message number `first`.
     String topicOf(long first) {
         return topicName((int) (first / batch % topics));
     }
@@ -48,10 +48,10 @@ record LoadPlan(String topic, int topics, long messages, int bodyBytes, int batc
         return topics == 1 ? topic : topic + "-" + number;
     }
 
-    /// Hands out the messages of one run, in batches, and at the pace that was asked for. Any thread.
+    /// Hands out the messages of one run in batches, at the requested rate. Thread-safe.
     ///
-    /// With a pace, the clock of a send starts when it was due, not when a slow broker let it happen: else the
-    /// wait would not be seen (coordinated omission).
+    /// With a rate limit, latency is measured from a send's scheduled time, not from its actual start. Otherwise
+    /// the delay caused by a slow broker would be hidden (coordinated omission).
     static final class Quota {
         private static final long NANOS_PER_SECOND = 1_000_000_000;
 
@@ -63,18 +63,19 @@ record LoadPlan(String topic, int topics, long messages, int bodyBytes, int batc
             this.plan = plan;
         }
 
-        /// The number of the first message of the next batch, or -1 when all are taken.
+        /// Claims the next batch, and returns the number of its first message, or -1 if none remain.
         long take() {
             long first = taken.getAndAdd(plan.batch());
             return first < plan.messages() ? first : -1;
         }
 
-        /// How many messages belong to the batch that starts with this one.
+        /// Returns the size of the batch that starts with message number `first`.
         int sizeOf(long first) {
             return (int) Math.min(plan.batch(), plan.messages() - first);
         }
 
-        /// When the send that starts with this message is due: now, without a pace.
+        /// Returns the scheduled time of the batch that starts with message number `first`, or the current time if
+        /// there is no rate limit.
         long dueNanos(long first) {
             if (plan.perSecond() == 0) return System.nanoTime();
             return startNanos + (long) ((double) first / plan.perSecond() * NANOS_PER_SECOND);
@@ -84,7 +85,7 @@ record LoadPlan(String topic, int topics, long messages, int bodyBytes, int batc
             return plan.perSecond() == 0 || System.nanoTime() - dueNanos(first) >= 0;
         }
 
-        /// Waits until it is due.
+        /// Waits until the batch that starts with message number `first` is due.
         void awaitDue(long first) {
             while (!isDue(first)) LockSupport.parkNanos(dueNanos(first) - System.nanoTime());
         }

@@ -18,7 +18,7 @@ final class LoadThreads {
         void send(String topic, int count, long startNanos) throws InterruptedException;
     }
 
-    /// Returns when all have done their work.
+    /// Runs `work` on `count` threads, and waits for all of them to finish.
     static void run(int count, Work work) throws InterruptedException {
         var threads = new ArrayList<Thread>();
         for (int i = 0; i < count; i++) {
@@ -34,8 +34,8 @@ final class LoadThreads {
         for (var thread : threads) thread.join();
     }
 
-    /// The usual load, the same for every client: as many threads as the plan has sends in flight, each of which sends
-    /// and waits for its answer. Returns when every message of the plan has an outcome.
+    /// Runs the standard load for any client: one thread per send in flight, each sending synchronously. Returns
+    /// when every message of the plan has an outcome.
     static void sendAll(LoadPlan plan, Send send) throws InterruptedException {
         var quota = new Quota(plan);
         run(plan.inFlight(), _ -> {

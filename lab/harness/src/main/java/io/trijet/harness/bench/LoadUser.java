@@ -21,14 +21,15 @@ import org.apache.rocketmq.remoting.RPCHook;
 import org.jspecify.annotations.Nullable;
 
 /// The user that sends a benchmark's load: an ordinary user with policies, like an application's. A super user's
-/// requests are cheaper, because they need no policy lookup. Empty: the user of this process.
+/// requests are cheaper, because they need no policy lookup. If `user` is empty, this process's own credentials are
+/// used.
 record LoadUser(Optional<Credentials> user) {
     static final LoadUser ITSELF = new LoadUser(Optional.empty());
 
     private static final String NAME = "bench";
     private static final int SECRET_BYTES = 24;
 
-    /// Makes the user in a cluster whose super user this process is.
+    /// Creates the user and its policies. This process must be a super user of the cluster.
     static LoadUser make(String nameServers) throws Failure {
         var drawn = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(drawn);
@@ -46,12 +47,12 @@ record LoadUser(Optional<Credentials> user) {
         return new LoadUser(Optional.of(user));
     }
 
-    /// Empty for nobody.
+    /// Returns the credentials to send with, or empty for anonymous requests.
     Optional<Credentials> credentials() {
         return user.or(OwnCredentials::known);
     }
 
-    /// For the official client; null, which it takes, for nobody.
+    /// Returns the signing hook for the official client, or null, which the client accepts, for anonymous requests.
     @Nullable
     RPCHook hook() {
         return user.isEmpty()

@@ -20,7 +20,7 @@ final class NewReplica implements BackgroundLoad {
     private long beganNanos;
     private volatile long tookNanos;
 
-    /// `log` stores the data to replicate, `mebibytes` in size.
+    /// Creates the load. `log` stores the data to replicate, whose size is `mebibytes`.
     NewReplica(TemporaryCluster cluster, BackgroundLoad log, long mebibytes) {
         this.cluster = cluster;
         this.log = log;

@@ -31,8 +31,8 @@ record OfficialLoad(DefaultMQProducer producer, boolean isAsync) implements Load
         return new OfficialLoad(producer, isAsync);
     }
 
-    /// The client's first request loads its network and JSON classes. On a busy machine that can take the whole timeout
-    /// of the first sends.
+    /// Sends a first request, so that the client loads its network and JSON classes. On a busy machine, loading
+    /// them could otherwise use up the timeout of the first sends.
     private static void loadClasses(DefaultMQProducer producer) {
         try {
             producer.fetchPublishMessageQueues(producer.getCreateTopicKey());
@@ -58,7 +58,7 @@ record OfficialLoad(DefaultMQProducer producer, boolean isAsync) implements Load
             answered(tally, result, count, start);
         } catch (InterruptedException e) {
             throw e;
-        } catch (Exception e) { // The client declares and throws anything.
+        } catch (Exception e) { // The client may throw any exception.
             failed(tally, e, count, start);
         }
     }
@@ -75,7 +75,7 @@ record OfficialLoad(DefaultMQProducer producer, boolean isAsync) implements Load
                 else producer.send(messages(plan.topicOf(first), count, body), callback);
             } catch (InterruptedException e) {
                 throw e;
-            } catch (Exception e) { // The client declares and throws anything.
+            } catch (Exception e) { // The client may throw any exception.
                 callback.onException(e);
             }
         }
@@ -101,7 +101,7 @@ record OfficialLoad(DefaultMQProducer producer, boolean isAsync) implements Load
         return messages;
     }
 
-    /// One asynchronous send.
+    /// The callback of one asynchronous send.
     private record Callback(Tally tally, Semaphore window, int count, long start) implements SendCallback {
         @Override
         public void onSuccess(SendResult result) {

@@ -13,16 +13,18 @@ public interface Progress {
     /// Shows nothing.
     Progress NONE = (_, _, _) -> () -> {};
 
-    /// Shows from now on that `done` of `total` messages are through with `what`, until the answer is closed.
+    /// Starts showing the progress of the task `what`, as `done` of `total` messages, until the returned handle is
+    /// closed.
     Shown begin(String what, long total, LongSupplier done);
 
-    /// Closing it shows the last state.
+    /// A handle to a progress display. Closing it shows the final state.
     interface Shown extends AutoCloseable {
         @Override
         void close();
     }
 
-    /// Progress of a run, on standard error: a bar that moves on a terminal, else a line now and then.
+    /// Shows the progress of a run on standard error: as an animated bar on a terminal, and otherwise as periodic
+    /// lines.
     public static final class ProgressBar implements Progress.Shown {
         private static final int WIDTH = 30;
         private static final Duration BETWEEN_PICTURES = Duration.ofMillis(200);
@@ -46,7 +48,7 @@ public interface Progress {
                     : RepeatedTask.after(BETWEEN_LINES, "progress", () -> show("\n"));
         }
 
-        /// Bars on `err`.
+        /// Returns a `Progress` that draws bars on `err`.
         public static Progress on(PrintWriter err) {
             return (what, total, done) -> {
                 var bar = new ProgressBar(err, what, total, done);
@@ -61,7 +63,7 @@ public interface Progress {
             err.flush();
         }
 
-        /// One state as text. Pure.
+        /// Formats the bar, the counts, the rate and the remaining time as one line. Pure.
         static String text(String what, long done, long total, double seconds) {
             double share = total == 0 ? 1 : Math.min(1, (double) done / total);
             int filled = (int) (share * WIDTH);

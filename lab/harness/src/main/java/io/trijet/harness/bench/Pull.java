@@ -10,16 +10,17 @@ import java.time.Duration;
 
 /// Pulls the messages of one queue from its leader, as a consumer does.
 record Pull(String brokerName, String topic, int queue) {
-    /// How long the broker may hold an answer back: as RocketMQ's consumers ask it to.
+    /// The long-poll timeout, the same as that of RocketMQ's consumers.
     static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private static final String GROUP = "trijet-bench";
     private static final int MAXIMUM_MESSAGES = 32;
-    /// The bits of sysFlag: may be suspended, carries its subscription.
+    /// The `sysFlag` bits that allow the broker to suspend a pull, and that mark a pull as carrying its
+    /// subscription.
     private static final int SUSPENDED = 2;
     private static final int WITH_SUBSCRIPTION = 4;
 
-    /// Answered at once, or when a message comes, within `patience`.
+    /// Pulls from `offset`. If there is no message yet, the broker waits up to `patience` for one.
     Frame ask(RemotingClient client, long offset, Duration patience) throws IOException {
         return client.ask(RequestCode.PULL_MESSAGE, fields(offset, patience));
     }
@@ -41,7 +42,7 @@ record Pull(String brokerName, String topic, int queue) {
                 .build();
     }
 
-    /// Where the next pull goes on, by the answer to one at `offset`.
+    /// Returns the offset for the next pull, given the response to a pull at `offset`.
     static long next(Frame answer, long offset) {
         var text = answer.fields().get("nextBeginOffset");
         return text == null ? offset : Long.parseLong(text);

@@ -23,14 +23,14 @@ final class PullConsumers implements AutoCloseable {
         long next(Frame answer, long offset);
     }
 
-    /// A connection for one of them.
+    /// Opens a connection for one consumer.
     RemotingClient connect(Address leader) throws IOException {
         var client = OwnCredentials.connect(leader, ANSWERED_WITHIN);
         clients.add(client);
         return client;
     }
 
-    /// Pulls from `offset` on. The broker may hold an answer back for `patience` until there is a message.
+    /// Starts a consumer that pulls from `offset`. `patience` is the long-poll timeout.
     void start(RemotingClient client, Pull pull, long offset, Duration patience, Listener listener) {
         Thread.ofVirtual().name("pulls-" + pull.queue()).start(() -> {
             try {
@@ -41,7 +41,7 @@ final class PullConsumers implements AutoCloseable {
         });
     }
 
-    /// Why some of them ended before they were to.
+    /// Returns the errors of the consumers that stopped prematurely.
     List<String> errors() {
         return List.copyOf(errors);
     }

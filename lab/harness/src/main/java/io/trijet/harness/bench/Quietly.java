@@ -12,7 +12,7 @@ public final class Quietly {
         try {
             what.close();
         } catch (IOException e) {
-            // It is gone, one way or the other.
+            // Ignored: the resource is no longer needed.
         }
     }
 }

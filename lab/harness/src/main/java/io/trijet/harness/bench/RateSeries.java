@@ -16,7 +16,7 @@ public final class RateSeries implements AutoCloseable {
     private final List<Point> points = new ArrayList<>();
     private final RepeatedTask notes = RepeatedTask.resting(STEP, "course", this::note);
 
-    /// Value of the counter so many seconds after the start.
+    /// The value of the counter at `seconds` after the start.
     public record Point(double seconds, long count) {}
 
     private RateSeries(LongSupplier counter) {
@@ -33,12 +33,12 @@ public final class RateSeries implements AutoCloseable {
         points.add(new Point(seconds(), counter.getAsLong()));
     }
 
-    /// Since the start.
+    /// Returns the seconds elapsed since the start.
     public double seconds() {
         return BenchReport.rounded((System.nanoTime() - startNanos) / 1e9);
     }
 
-    /// From the start until now.
+    /// Takes one more sample, and returns all samples since the start.
     public synchronized List<Point> points() {
         note();
         return List.copyOf(points);

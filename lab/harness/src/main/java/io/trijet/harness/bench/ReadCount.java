@@ -25,7 +25,8 @@ final class ReadCount {
         return again.get();
     }
 
-    /// Waits for so many that were given for the first time; false once nothing new has come for `patience`.
+    /// Waits until there have been `wanted` first deliveries. Returns false if no new message arrives for
+    /// `patience`.
     boolean await(long wanted, Duration patience) throws InterruptedException {
         return Polling.whileMoving(patience, POLL, this::fresh, () -> fresh() >= wanted);
     }

@@ -23,10 +23,11 @@ record ReadReport(
         BenchReport.Cpu cpu,
         BenchReport.Machine machine) {
 
-    /// Messages of all groups, warm-up included: those that a group got for the first time, never, and again.
+    /// The numbers of first deliveries, undelivered messages and redeliveries, over all groups and including the
+    /// warm-up.
     record Outcomes(long delivered, long missing, long deliveredAgain) {}
 
-    /// For people.
+    /// Returns the report as human-readable text.
     String toText() {
         var text = String.format(
                 Locale.ROOT,

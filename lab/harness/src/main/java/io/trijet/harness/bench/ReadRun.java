@@ -24,8 +24,8 @@ final class ReadRun {
     private final BenchReport.Machine machine = BenchReport.Machine.here();
     private final ReadCount count = new ReadCount();
 
-    /// Number of groups that read, the protocol of their clients, number of messages of each that are not measured,
-    /// and length of a body.
+    /// The settings of a run: the number of consumer groups, their clients' protocol, the warm-up messages per
+    /// group, and the body size.
     record Plan(int groups, boolean isGrpc, long warmupMessages, int bodyBytes) {}
 
     ReadRun(BenchTarget target, StoredMessages stored, Plan plan) {
@@ -58,7 +58,7 @@ final class ReadRun {
                 : new RemotingReader(group, target.user(), stored, gate, count);
     }
 
-    /// By all groups together.
+    /// Returns the expected number of deliveries, summed over all groups.
     private long wanted() {
         return plan.groups() * stored.count();
     }

@@ -25,7 +25,8 @@ final class RemotingReader implements GroupReader {
     private final ReadCount count;
     private volatile int assigned;
 
-    /// Of that group, as that user. What it is given is added to `count` once `gate` is open.
+    /// Creates a consumer in `group` that authenticates as `user`. Its deliveries are added to `count` once `gate`
+    /// is open.
     RemotingReader(String group, LoadUser user, StoredMessages stored, CountDownLatch gate, ReadCount count) {
         this.topic = stored.topic();
         this.gate = gate;
@@ -48,7 +49,7 @@ final class RemotingReader implements GroupReader {
             consumer.subscribe(topic, "*");
             consumer.start();
         } catch (MQClientException | IllegalStateException e) {
-            // The client throws the latter where a name server does not answer it.
+            // The client throws `IllegalStateException` if a name server does not respond.
             throw new Failure(
                     ExitCode.UNREACHABLE, "a consumer failed to start: " + e.getMessage(), "try again in a moment", e);
         }
@@ -69,7 +70,7 @@ final class RemotingReader implements GroupReader {
         return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
     }
 
-    /// It has been assigned every queue.
+    /// Returns true once the consumer has been assigned every queue.
     @Override
     public boolean isReady() {
         return assigned == given.size();
@@ -80,7 +81,7 @@ final class RemotingReader implements GroupReader {
         consumer.shutdown();
     }
 
-    /// A set of offsets from `begin` to before `end`. Any thread.
+    /// A set of offsets in the range from `begin`, inclusive, to `end`, exclusive. Thread-safe.
     static final class OffsetSet {
         private final long begin;
         private final long end;
@@ -92,7 +93,7 @@ final class RemotingReader implements GroupReader {
             this.bits = new AtomicLongArray(Math.toIntExact((end - begin + Long.SIZE - 1) / Long.SIZE));
         }
 
-        /// False if it was there before, or is outside.
+        /// Adds an offset. Returns false if it was already present or is out of range.
         boolean add(long offset) {
             if (offset < begin || offset >= end) return false;
             long mask = 1L << (offset - begin);

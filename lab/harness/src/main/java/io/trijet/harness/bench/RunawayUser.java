@@ -17,12 +17,12 @@ import java.util.TreeMap;
 /// Background load from another user, who sends to a separate topic without pause and keeps the same number of sends in
 /// flight regardless of the responses.
 final class RunawayUser implements BackgroundLoad {
-    /// Sends under way of one that has a quota.
+    /// The number of sends that the user keeps in flight when a quota applies.
     static final int WINDOW = 128;
 
     private static final String NAME = "trijet-bench-runaway";
     private static final int QUEUES = 8;
-    /// It looks that often whether it is to end.
+    /// The number of messages sent between two checks for shutdown.
     private static final int MESSAGES_AT_A_TIME = 2_000;
 
     private final ClusterAdmin admin;
@@ -33,7 +33,8 @@ final class RunawayUser implements BackgroundLoad {
     private volatile boolean isEnding;
     private long beganNanos;
 
-    /// `quota`: messages a second that it may send to each broker name, or `QuotaKind.UNLIMITED`.
+    /// Creates the load. `quota` is the user's limit in messages per second for each broker name, or
+    /// `QuotaKind.UNLIMITED`.
     RunawayUser(ClusterAdmin admin, int bodyBytes, int inFlight, long quota) {
         this.admin = admin;
         this.quota = quota;

@@ -13,7 +13,7 @@ import java.util.ArrayDeque;
 
 /// Starts the clusters and clients of `bench turns`, and stops all of them when it is closed. Used by one thread.
 final class RunningSubjects implements AutoCloseable {
-    /// As many for each broker name as `bench` creates by default.
+    /// The number of queues per broker name, equal to the default of `bench`.
     private static final int QUEUES = 8;
 
     private final LoadPlan plan;
@@ -76,7 +76,7 @@ final class RunningSubjects implements AutoCloseable {
         return new Started(target, load);
     }
 
-    /// A failure to stop one does not leave the others running.
+    /// Stops all clients and clusters in reverse order, even if stopping one of them fails.
     @Override
     public void close() {
         if (closing.isEmpty()) return;

@@ -18,13 +18,13 @@ import java.util.stream.IntStream;
 /// A send request that is encoded once; only the bytes that differ between messages are rewritten. The load generator
 /// therefore takes almost no CPU from the broker on the same machine.
 public final class SendTemplate {
-    /// Where a frame with a binary header has its opaque.
+    /// The offset of the `opaque` field in a frame with a binary header.
     static final int OPAQUE = FrameCodec.PREFIX_BYTES + 5;
 
     private static final int LAST_FLAG_BYTE = OPAQUE + 7;
     private static final int ID_DIGITS = 32;
     private static final int MILLIS_DIGITS = 13;
-    /// No other part of the frame looks like it.
+    /// The placeholder for a message id; it occurs nowhere else in the frame.
     private static final String ID_MARK = "?".repeat(ID_DIGITS);
 
     private static final byte[] HEX = "0123456789ABCDEF".getBytes(StandardCharsets.US_ASCII);
@@ -39,7 +39,8 @@ public final class SendTemplate {
         this.bornAt = bornAt;
     }
 
-    /// `count` messages to one queue, as one request. `identity`: fields that say whose it is.
+    /// Encodes a request that sends `count` messages to one queue. `identity` holds the header fields that identify
+    /// the user.
     public static SendTemplate of(
             String topic, String brokerName, int queueId, int count, byte[] body, Fields identity) {
         var properties = MessageProperties.ofEncoded("UNIQ_KEY\u0001" + ID_MARK + "\u0002WAIT\u0001true\u0002");
@@ -106,7 +107,7 @@ public final class SendTemplate {
         for (int i = MILLIS_DIGITS - 1; i >= 0; i--, rest /= 10) target[at + bornAt + i] = (byte) ('0' + rest % 10);
     }
 
-    /// Makes the request at the start of `target` ask for no response.
+    /// Sets the one-way flag of the request at the start of `target`.
     public static void makeOneWay(byte[] target) {
         target[LAST_FLAG_BYTE] = Frame.ONE_WAY;
     }

@@ -17,10 +17,12 @@ public final class SpeedPass {
 
     private SpeedPass() {}
 
-    /// Load of one pass: `messages` of `bodyBytes`, `inFlight` sends at once, by our own client if `isLean`.
+    /// The load of one pass: `messages` of `bodyBytes` each, with `inFlight` concurrent sends, from the built-in
+    /// lean client if `isLean`.
     public record Options(long messages, int bodyBytes, int inFlight, boolean isLean) {}
 
-    /// On nodes of our own or, where its jars are named, on Apache RocketMQ as it stands for that mode.
+    /// Measures a temporary Trijet cluster or, if `rocketMq` names a jar directory, the equivalent Apache RocketMQ
+    /// cluster.
     public static BenchReport run(
             ClusterShape shape, Path below, Optional<Path> rocketMq, Options options, Progress progress)
             throws Failure, InterruptedException {
@@ -31,7 +33,7 @@ public final class SpeedPass {
         }
     }
 
-    /// A quarter of the messages, but no more than are needed, are sent first and not measured.
+    /// Measures a target after a warm-up of a quarter as many messages, up to `MAXIMUM_WARM_UP`.
     private static BenchReport run(BenchTarget target, Options options, Progress progress)
             throws Failure, InterruptedException {
         var plan = new LoadPlan(TOPIC, options.messages(), options.bodyBytes(), 1, options.inFlight(), 0);

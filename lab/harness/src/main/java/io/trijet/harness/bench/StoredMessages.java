@@ -34,7 +34,7 @@ record StoredMessages(String topic, Map<MessageQueue, QueueRange> queues) {
                     "only " + acknowledged + " of " + plan.messages() + " messages were acknowledged: "
                             + tally.firstError(),
                     "check whether the disk is full or the machine is overloaded");
-        // RocketMQ answers before it has indexed a message.
+        // RocketMQ acknowledges a message before indexing it.
         boolean isIndexed = Polling.until(
                 INDEXED_WITHIN, POLL, () -> of(plan.topic(), admin).count() >= acknowledged);
         if (!isIndexed)

@@ -26,7 +26,7 @@ final class Tally {
         this(Optional.empty());
     }
 
-    /// `deliveries` is notified of each acknowledgement.
+    /// Creates a tally that notifies `deliveries` of each acknowledgement.
     Tally(Optional<DeliveryTimes> deliveries) {
         this.deliveries = deliveries;
         for (var outcome : AckStatus.values()) counts.put(outcome, new LongAdder());
@@ -36,18 +36,19 @@ final class Tally {
         return Objects.requireNonNull(counts.get(outcome));
     }
 
-    /// A send of `messages` came to an end after `nanos`. Only answered sends have a latency.
+    /// Records the outcome of a send of `messages` messages that took `nanos`. The latency is not recorded if the
+    /// outcome is unknown.
     void add(AckStatus outcome, int messages, long nanos) {
         adder(outcome).add(messages);
         if (outcome != AckStatus.UNKNOWN) micros.recordValue(Math.max(0, nanos) / NANOS_PER_MICRO);
     }
 
-    /// Somebody wants to know where each message is.
+    /// Returns whether deliveries are tracked, so that senders must report the offsets of acknowledged messages.
     boolean isFollowed() {
         return deliveries.isPresent();
     }
 
-    /// Acknowledged messages have offsets from `firstOffset` in this queue.
+    /// Records the queue and offsets of acknowledged messages, for measuring their delivery latency.
     void isAt(String brokerName, int queue, long firstOffset, int messages) {
         deliveries.ifPresent(followed -> followed.acknowledged(brokerName, queue, firstOffset, messages));
     }
@@ -64,12 +65,12 @@ final class Tally {
         return counts.values().stream().mapToLong(LongAdder::sum).sum();
     }
 
-    /// Empty if there was none.
+    /// Returns the first error message, or an empty string if there was none.
     String firstError() {
         return String.valueOf(firstError.get());
     }
 
-    /// The latencies since the last call, in microseconds.
+    /// Returns the latencies recorded since the last call, in microseconds.
     Histogram takeMicros() {
         return micros.getIntervalHistogram();
     }

@@ -15,7 +15,7 @@ public final class Topics {
 
     private Topics() {}
 
-    /// All of them are there, with so many queues each, and routed when this returns.
+    /// Creates all topics of the plan, with `queues` queues each, and waits until they have routes.
     static void create(ClusterAdmin admin, LoadPlan plan, int queues, Progress progress)
             throws Failure, InterruptedException {
         var names = plan.topicNames();
@@ -29,13 +29,14 @@ public final class Topics {
         awaitRouted(admin, names.getLast());
     }
 
-    /// The same for one topic.
+    /// Creates one topic, and waits until it has a route.
     public static void create(ClusterAdmin admin, String name, int queues) throws Failure, InterruptedException {
         admin.createTopic(name, queues, Permission.READ_WRITE);
         awaitRouted(admin, name);
     }
 
-    /// A client that does not find the topic would send to a default one with other queues.
+    /// Waits until the topic has a route. A client that finds none would use the default topic's route, which has
+    /// different queues.
     private static void awaitRouted(ClusterAdmin admin, String name) throws Failure, InterruptedException {
         Polling.retry(ROUTED_WITHIN, POLL, () -> admin.route(name));
     }

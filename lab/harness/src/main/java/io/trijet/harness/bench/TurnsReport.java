@@ -26,11 +26,13 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
             Map<String, MedianRange> figures,
             Map<String, MedianRange> ratios) {}
 
-    /// `othersPercent`: how much of a core the idle clusters used meanwhile, which disturbs the measured one.
+    /// The result of one turn. `othersPercent` is the CPU usage of the idle clusters, in percent of one core, which
+    /// disturbs the measured cluster.
     record Turn(BenchReport report, double othersPercent) {}
 
     private record Figure(String key, String title, Function<Turn, Optional<Double>> value) {
-        /// A turn that acknowledged nothing has no latency and no cost per message.
+        /// Creates a figure that is absent for a turn without acknowledgements, because such a turn has no latency
+        /// and no cost per message.
         static Figure of(String key, String title, ToDoubleFunction<BenchReport> value) {
             return new Figure(
                     key,
@@ -48,7 +50,7 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
                             turn.report.perThousandMessages().get(count.key)));
         }
 
-        /// Empty unless every turn has it.
+        /// Returns this figure's value in each turn, or an empty list if any turn lacks it.
         List<Double> in(List<Turn> turns) {
             var values =
                     turns.stream().flatMap(turn -> value.apply(turn).stream()).toList();
@@ -72,7 +74,7 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
             .flatMap(figures -> figures)
             .toList();
 
-    /// `turns` has the reports of each of the `names`, in the order of the rounds.
+    /// Builds the report. `turns` has one list for each of the `names`, in the order of the rounds.
     static TurnsReport of(String command, List<String> names, List<List<Turn>> turns) {
         var errors = IntStream.range(0, names.size())
                 .mapToObj(i -> error(names.get(i), turns.get(i)))

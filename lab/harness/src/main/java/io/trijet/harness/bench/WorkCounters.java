@@ -17,14 +17,14 @@ record WorkCounters(Map<WorkCount, Long> totals) {
             WorkCount.FSYNC_MICROS, Pattern.compile("flush-"),
             WorkCount.COMPILER_MICROS, Pattern.compile("C[12] Compiler"));
 
-    /// The work between `before` and these, for each 1,000 of that many messages, by `WorkCount.key`. A counter that
-    /// went back, because a thread or a process ended, is absent.
+    /// Returns the increase of each counter since `before`, per 1,000 messages, keyed by `WorkCount.key`. A counter
+    /// that decreased, because a thread or a process ended, is omitted.
     Map<String, Double> perThousand(WorkCounters before, long messages) {
         var work = new TreeMap<String, Double>();
         totals.forEach((count, total) -> {
             var first = before.totals.get(count);
             if (first == null || total < first || messages == 0) return;
-            // Allocation is counted at collections, and a short run may have none.
+            // Allocation is counted at garbage collections, and a short run may have none.
             if (count != WorkCount.ALLOCATED_BYTES || total > first)
                 work.put(count.key, BenchReport.rounded((total - first) * 1000.0 / messages));
         });
@@ -47,7 +47,7 @@ record WorkCounters(Map<WorkCount, Long> totals) {
         return new WorkCounters(totals);
     }
 
-    /// The metrics of all nodes, one after the other; empty if one does not respond.
+    /// Returns the concatenated metrics of all nodes, or an empty string if any node does not respond.
     private static String scrape(TemporaryCluster cluster) throws InterruptedException {
         var text = new StringBuilder();
         try {
@@ -65,7 +65,8 @@ record WorkCounters(Map<WorkCount, Long> totals) {
         return totals;
     }
 
-    /// New objects start in Eden. The JVM adds them to this counter at each collection.
+    /// Returns the kind of work that a metrics line counts, if any. Allocation is read from the counter for Eden,
+    /// where new objects start; the JVM updates it at each garbage collection.
     private static Optional<WorkCount> countOf(String line) {
         if (line.startsWith("trijet_storage_fsync_seconds_count")) return Optional.of(WorkCount.FSYNCS);
         if (line.startsWith("trijet_server_member_messages_sent_total")) return Optional.of(WorkCount.MEMBER_MESSAGES);

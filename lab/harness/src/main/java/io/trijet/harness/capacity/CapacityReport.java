@@ -23,7 +23,7 @@ record CapacityReport(String command, String contents, String machine, List<Row>
         return bytes < 1 << 20 ? (bytes >> 10) + " KiB" : (bytes >> 20) + " MiB";
     }
 
-    /// For people.
+    /// Returns the report as human-readable text.
     String toText() {
         var table = new TextTable("WHAT", "COST", "FOUND");
         for (var row : rows) table.row(row.what, row.value, row.found);

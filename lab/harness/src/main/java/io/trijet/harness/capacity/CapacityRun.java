@@ -40,7 +40,7 @@ final class CapacityRun {
     private final List<Row> rows = new ArrayList<>();
     private final ApiClient http = new ApiClient(false, PATIENCE, ApiAccess.of(Optional::empty));
 
-    /// `reported` receives progress messages.
+    /// Creates a run that passes progress messages to `reported`.
     CapacityRun(TemporaryCluster cluster, Contents contents, ClusterAdmin admin, Consumer<String> reported) {
         this.cluster = cluster;
         this.leaders = cluster.leaders();
@@ -49,7 +49,7 @@ final class CapacityRun {
         this.reported = reported;
     }
 
-    /// Rows, and how many changes of leader there were before the first that was wanted.
+    /// The rows of the report, and the number of leader changes before the first planned one.
     record Measured(List<Row> rows, long changes) {}
 
     Measured measure() throws Failure, InterruptedException {
@@ -108,7 +108,7 @@ final class CapacityRun {
         add(new Row("list topics", CapacityReport.time(System.nanoTime() - began), count + " topics"));
     }
 
-    /// The best of a few: the machine may have other things to do.
+    /// Times a `GET` request. Reports the fastest of several attempts, because the machine may have other load.
     private void look(NodePlan node, String path) throws Failure, InterruptedException {
         long best = Long.MAX_VALUE;
         long bytes = 0;
@@ -130,7 +130,8 @@ final class CapacityRun {
         }
     }
 
-    /// While offsets are committed: a checkpoint of everything is due every few seconds then.
+    /// Measures the slowest liveness check while offsets are being committed, which triggers a full checkpoint
+    /// every few seconds.
     private void longestWait(NodePlan node) throws Failure, InterruptedException {
         reported.accept("looking for pauses ...");
         var broker = admin.leaders().firstEntry();

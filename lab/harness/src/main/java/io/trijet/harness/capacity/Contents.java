@@ -49,7 +49,8 @@ record Contents(int topics, int groups, int queues) {
         return "group-" + number;
     }
 
-    /// Keys of a node's configuration that make room for all this. Each group has a retry topic.
+    /// Returns the node settings that raise the limits enough for these contents, including a retry topic for each
+    /// group.
     Map<String, String> settings() {
         int spare = 1_000;
         return Map.of(
@@ -58,7 +59,7 @@ record Contents(int topics, int groups, int queues) {
                 "max-consumer-offsets", Long.toString((long) groups * queues + spare));
     }
 
-    /// Offsets in all groups of the cluster.
+    /// Returns the total number of consumer offsets in a cluster with `brokers` broker names.
     long offsets(int brokers) {
         return (long) groups * queues * brokers;
     }
@@ -96,7 +97,7 @@ record Contents(int topics, int groups, int queues) {
         }
     }
 
-    /// A message in the first queue of each topic, of the brokers in turn.
+    /// Sends one message to the first queue of each topic, using the broker names round-robin.
     void send(ClusterAdmin admin) throws Failure, InterruptedException {
         var brokers = admin.leaders().entrySet().stream().toList();
         shared(topics, brokers.getFirst().getValue(), (client, number) -> {
@@ -106,7 +107,7 @@ record Contents(int topics, int groups, int queues) {
         });
     }
 
-    /// Each group has consumed the queues of the topic with its number, in all brokers.
+    /// Commits an offset for each group in every queue of its topic, on all broker names.
     void consume(ClusterAdmin admin) throws Failure, InterruptedException {
         for (var broker : admin.leaders().entrySet())
             shared(groups, broker.getValue(), (client, number) -> {
@@ -126,12 +127,12 @@ record Contents(int topics, int groups, int queues) {
         ask(client, RequestCode.UPDATE_CONSUMER_OFFSET, fields, Response.NO_BODY);
     }
 
-    /// Action for one number, over a connection.
+    /// An action for one numbered topic or group, run over a connection.
     private interface Step {
         void run(RemotingClient client, int number) throws IOException, Failure, InterruptedException;
     }
 
-    /// Does it for all numbers, over several connections to one node.
+    /// Runs `step` for each number below `count`, in parallel over several connections to one node.
     private static void shared(int count, Address address, Step step) throws Failure, InterruptedException {
         var parts = new ArrayList<Callable<Integer>>();
         for (int part = 0; part < CONNECTIONS; part++) {

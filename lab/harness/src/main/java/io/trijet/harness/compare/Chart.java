@@ -28,7 +28,7 @@ final class Chart {
 
     record Dot(double x, double y) {}
 
-    /// A line, and where something happened to it.
+    /// One data series. `mark` is the x value at which the leader was killed, if it was.
     record Line(String name, List<Dot> dots, Optional<Double> mark) {
         Line {
             dots = List.copyOf(dots);
@@ -63,7 +63,8 @@ final class Chart {
         return svg.append("</svg>\n").toString();
     }
 
-    /// A round number (1, 2 or 5, and zeros) that goes into `max` at most `TICKS` times.
+    /// Returns the distance between ticks: 1, 2 or 5 times a power of ten, such that `max` spans at most `TICKS`
+    /// steps.
     static double step(double max) {
         double power = Math.pow(10, Math.floor(Math.log10(max / TICKS)));
         for (int factor : List.of(1, 2, 5)) if (factor * power * TICKS >= max) return factor * power;

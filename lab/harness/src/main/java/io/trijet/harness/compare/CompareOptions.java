@@ -74,7 +74,8 @@ public final class CompareOptions {
         return isAsked;
     }
 
-    /// What is to be compared. `rocketMq` is where the jars of Apache RocketMQ are, if it is to stand beside ours.
+    /// Validates the options and returns the comparison's settings. `rocketMq` is the directory of Apache
+    /// RocketMQ's jars, if it is compared too.
     public Comparison.Options options(
             SpeedPass.Options speed, ClusterPlan.Flush flush, Path below, Optional<Path> rocketMq) throws Failure {
         if (runs < 1 || runs > 100)
@@ -88,7 +89,8 @@ public final class CompareOptions {
         return new Comparison.Options(parsed, flush, trial, below, runs, rocketMq);
     }
 
-    /// Exit code 0: everything was measured, whatever it came to. Nodes of a `lab` stand still meanwhile.
+    /// Runs the comparison while the nodes of a running lab are paused. Returns exit code 0 once everything is
+    /// measured, regardless of the results.
     public int run(Comparison.Options options, Output output, PrintWriter progress, LabPause lab)
             throws Failure, InterruptedException {
         if (!noReport) requireWritable();
@@ -97,7 +99,7 @@ public final class CompareOptions {
         try (var _ = lab.hold(output::report)) {
             result = new Comparison(options).run(output.typed(), listener);
         }
-        // Printed first: a disk that is full by now takes only the files.
+        // Print first, so that a full disk loses only the report files.
         if (output.isJson()) output.line(forPrograms(result));
         else output.print(result, () -> ComparisonTable.text(result));
         if (!noReport) {
@@ -107,12 +109,12 @@ public final class CompareOptions {
         return ExitCode.DONE;
     }
 
-    /// If only one mode was requested, the output is that mode's result.
+    /// Returns the object to print as JSON: the whole comparison, or the mode's result if there is only one.
     private static Object forPrograms(Comparison.Result result) {
         return result.modes().size() == 1 ? result.modes().getFirst() : result;
     }
 
-    /// Asked before anything is measured.
+    /// Checks that the report can be written. Called before anything is measured.
     private void requireWritable() throws Failure {
         var directory = report.toAbsolutePath().getParent();
         if (directory == null || !Files.isWritable(directory))

@@ -20,9 +20,9 @@ import org.apache.rocketmq.common.MQVersion;
 /// Runs all modes in sequence, each on its own clusters. If another product is compared, its runs alternate with
 /// Trijet's, so that other load on the machine affects both.
 public record Comparison(@JsonProperty("wish") Options options) {
-    /// Settings of a comparison: the modes, when a message counts as written,
-    /// what is done to each mode, where the clusters' directories are made, how often speed is measured,
-    /// and where the jars of Apache RocketMQ are if it is to stand beside us.
+    /// The settings of a comparison: the modes, the flush policy, the trial to run for each mode, the parent
+    /// directory of the clusters, the number of throughput runs, and the directory of Apache RocketMQ's jars if it
+    /// is compared too.
     public record Options(
             List<ClusterMode> modes,
             ClusterPlan.Flush flush,
@@ -35,9 +35,9 @@ public record Comparison(@JsonProperty("wish") Options options) {
         }
     }
 
-    /// All that was measured, by which command, on what and with what (`software`). As JSON it is the answer of
-    /// `bench --compare -o json`. `modes`: of each mode our result, then that of another product if there is one;
-    /// `ratios` compare the two.
+    /// All results, with the command, machine and software that produced them. Its JSON is the output of `bench
+    /// --compare -o json`. For each mode, `modes` has Trijet's result, followed by the other product's if there is
+    /// one; `ratios` compare the two.
     public record Result(
             String command, Machine machine, List<String> software, List<ModeResult> modes, List<Ratio> ratios) {
         public Result {
@@ -64,7 +64,7 @@ public record Comparison(@JsonProperty("wish") Options options) {
 
         void done(ModeResult result);
 
-        /// For the steps in which messages are counted.
+        /// Returns the progress display for the steps that count messages.
         Progress progress(Contender contender);
     }
 
@@ -75,7 +75,7 @@ public record Comparison(@JsonProperty("wish") Options options) {
         return Result.of(command, machine, software(), results);
     }
 
-    /// Ours, then theirs.
+    /// Returns the trials for one mode: Trijet's, followed by RocketMQ's if it is compared.
     private List<ModeTrial> trials(ClusterMode mode) {
         var shape = ClusterShape.of(mode, options.flush());
         var ours = new ModeTrial(shape, options.below(), Optional.empty(), options.trial());

@@ -25,7 +25,8 @@ final class ComparisonTable {
         }
     }
 
-    /// Row of the table: its title, its cell for a result, and the figure in it that has a spread and a ratio.
+    /// The definition of a table row: its title, the function that formats a cell, and the figure, if any, for
+    /// which a spread and a ratio are shown.
     private record Topic(
             String title,
             Function<ModeResult, String> cell,
@@ -151,7 +152,7 @@ final class ComparisonTable {
         return split.tried() ? cell.apply(split) : NOT_TRIED + ": " + split.why();
     }
 
-    /// One result, a line for each row, for who waits for the others.
+    /// Formats one result with a line per measured row, for display while the other modes are still running.
     static List<String> lines(ModeResult result) {
         return TOPICS.stream()
                 .filter(topic -> !topic.cell().apply(result).equals(NOT_TRIED))
@@ -159,7 +160,7 @@ final class ComparisonTable {
                 .toList();
     }
 
-    /// For a terminal.
+    /// Formats the table as plain text for a terminal.
     static String text(Comparison.Result comparison) {
         var rows = rows(comparison);
         boolean hasSystems = rows.stream().anyMatch(row -> !row.system().isEmpty());
@@ -179,7 +180,7 @@ final class ComparisonTable {
         return table + (comparison.hasPeer() ? "\n" + footnotes(comparison) : "");
     }
 
-    /// What one must know to read the ratios.
+    /// Returns the footnotes needed to interpret the ratios.
     private static String footnotes(Comparison.Result comparison) {
         var text = new StringBuilder("ratio: Trijet's result divided by RocketMQ's, per run; median of the runs\n");
         for (var result : comparison.modes())

@@ -18,12 +18,12 @@ public record Contender(Product product, ClusterMode mode) {
             this.title = title;
         }
 
-        /// For people.
+        /// Returns the display name.
         public String title() {
             return title;
         }
 
-        /// For programs.
+        /// Returns the lower-case name used in JSON.
         public String word() {
             return title.toLowerCase(Locale.ROOT);
         }
@@ -37,12 +37,13 @@ public record Contender(Product product, ClusterMode mode) {
         return new Contender(Product.ROCKETMQ, mode);
     }
 
-    /// Our modes go by their own name, those of others by what their people call them, and whose they are.
+    /// Returns the mode's name for Trijet. For another product, returns that product's name for the mode, followed
+    /// by the product.
     String label() {
         return product == Product.TRIJET ? mode.word() : RocketMqPlan.word(mode) + ", " + product.title();
     }
 
-    /// The same where others stand beside us.
+    /// Returns a label that always includes the product, for comparisons of several products.
     String fullLabel() {
         return product == Product.TRIJET ? mode.word() + ", " + product.title() : label();
     }

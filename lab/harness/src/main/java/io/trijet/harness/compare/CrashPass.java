@@ -31,16 +31,17 @@ public record CrashPass(
     private static final int QUEUES = 8;
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration AFTER_THE_OPERATOR = Duration.ofSeconds(60);
-    /// A cluster that takes nothing any more is given up; the client asks for routes every 30 s.
+    /// How long to wait without any acknowledgement before giving up on the cluster. The client polls its routes
+    /// every 30 s.
     private static final Duration GIVES_UP_WITHOUT_PROGRESS = Duration.ofSeconds(60);
 
-    /// Load and time of the pass: how many messages are acknowledged in all, how they are sent,
-    /// and how long nobody helps.
+    /// The settings of the pass: the total number of messages to be acknowledged, the pace of the sends, and the
+    /// time before the operator intervenes.
     public record Options(long messages, SendingApplication.Pace pace, Duration handsOff) {}
 
-    /// `switchMillis`: from the kill until the dead leader's shards took messages again without help; null: not
-    /// within `handsOffMillis`. `operatorMillis`: from what the operator did then (`operatorDid`) until they took
-    /// them.
+    /// The result of the pass. `switchMillis` is the time from the kill until the dead leader's shards accepted
+    /// messages again without intervention, or null if they did not within `handsOffMillis`. In that case,
+    /// `operatorMillis` is the time from the operator's action (`operatorDid`) until they did.
     public record Result(
             long acknowledged,
             long failed,
@@ -66,7 +67,7 @@ public record CrashPass(
         }
     }
 
-    /// Change of leader of the dead node's broker names, by itself or by an operator.
+    /// The failover of the dead node's broker names, either automatic or by an operator.
     private record Switch(Optional<Long> afterMillis, String operatorDid, Optional<Long> operatorMillis) {}
 
     public Outcome run(Progress progress) throws Failure, IOException, InterruptedException {

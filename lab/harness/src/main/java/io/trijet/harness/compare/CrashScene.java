@@ -19,36 +19,37 @@ import java.util.Set;
 
 /// A cluster whose leader is to be killed under load: the operations that `CrashPass` needs, for any product.
 public interface CrashScene {
-    /// How it is said that the operator started the dead node: its name and `again` follow.
+    /// The prefix of the text that reports a restart by the operator, as in `started n0 again`.
     String STARTED = "started ";
 
-    /// As the official client wants them.
+    /// Returns the name server addresses, in the official client's format.
     String nameServers();
 
-    /// Returns when every node that could lead knows the topic.
+    /// Creates a topic, and waits until every node that could become leader knows it.
     void createTopic(String topic, int queues) throws Failure, InterruptedException;
 
     /// Sends SIGKILL to the leader of the first broker name.
     Death killLeader() throws ClusterException, IOException, InterruptedException;
 
-    /// Does what an operator would do about a dead leader that nobody replaces.
+    /// Intervenes as an operator would when a dead leader is not replaced automatically.
     Help help() throws ClusterException, IOException, InterruptedException;
 
-    /// Starts the node if it is still dead, and looks for everything acknowledged.
+    /// Restarts the killed node if it is still down, and verifies that every acknowledged message is stored.
     VerificationResult prove(String topic, List<Acknowledged> acknowledged)
             throws Failure, IOException, InterruptedException;
 
-    /// When the leader died, which broker names it led, and the addresses of the others, which may take over.
+    /// A killed leader: the time of the kill, the broker names that it led, and the addresses of the nodes that may
+    /// take over.
     record Death(long atNanos, Set<String> brokerNames, List<String> others) {}
 
-    /// Action of the operator, in words, and the addresses that should take messages afterwards.
+    /// A description of the operator's action, and the addresses that should accept messages afterwards.
     record Help(String did, List<String> addresses) {
         static Help started(String node, String address) {
             return new Help(STARTED + node + " again", List.of(address));
         }
     }
 
-    /// Trijet: the operator promotes another node, and every replica is read.
+    /// A Trijet cluster. The operator promotes another node, and verification reads every replica.
     record OwnScene(Trial trial) implements CrashScene {
         @Override
         public String nameServers() {
@@ -88,8 +89,8 @@ public interface CrashScene {
         }
     }
 
-    /// Apache RocketMQ without a controller: a slave is never promoted, so the operator starts the dead master
-    /// again. The master of the end is read, as consumers would.
+    /// An Apache RocketMQ cluster without a controller. A slave is never promoted, so the operator restarts the
+    /// dead master. Verification reads only the final master, as consumers would.
     record PeerScene(RocketMqCluster cluster) implements CrashScene {
         @Override
         public String nameServers() {

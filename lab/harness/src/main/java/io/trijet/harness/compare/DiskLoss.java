@@ -10,7 +10,7 @@ import java.util.List;
 /// The leader of an idle cluster fails together with its disk, and returns with an empty one. Counts how many
 /// acknowledged messages survive.
 public record DiskLoss(Trial trial) {
-    /// Of `acknowledged` messages so many are on no replica, or not on every one.
+    /// The number of acknowledged messages, and how many of them are missing from at least one replica.
     public record Result(long acknowledged, long lost) {}
 
     public Result run(List<Acknowledged> acknowledged) throws ClusterException, IOException, InterruptedException {

@@ -33,7 +33,7 @@ public final class HtmlPage {
                 .replace("\"", "&quot;");
     }
 
-    /// Words in a drawing.
+    /// Returns an SVG text element at the given coordinates.
     public static String svgText(double x, double y, String words) {
         return "<text x=\"" + svgNumber(x) + "\" y=\"" + svgNumber(y) + "\">" + escaped(words) + "</text>\n";
     }

@@ -29,8 +29,9 @@ public record ModeTrial(
         @JsonProperty("wish") Options options) {
     private static final String PREFIX = "trijet-compare-";
 
-    /// `isCrashed`: whether anything is broken at all. `handsOff`: how long nobody helps a cluster.
-    /// `pollNameServerMillis`: between two route polls of the client that sends meanwhile; empty: its own 30 s.
+    /// The settings of a trial. `isCrashed` enables fault injection, and `handsOff` is the time before the operator
+    /// intervenes. `pollNameServerMillis` is the sending client's route poll interval; empty for its default of 30
+    /// s.
     public record Options(
             SpeedPass.Options speed, boolean isCrashed, Duration handsOff, OptionalInt pollNameServerMillis) {
         CrashPass.Options crash() {
@@ -40,7 +41,7 @@ public record ModeTrial(
         }
     }
 
-    /// Results of the injected failures. What was not tried is null.
+    /// The results of the injected failures; null for a failure that was not injected.
     record Mishaps(
             CrashPass.@Nullable Result crash,
             DiskLoss.@Nullable Result diskLoss,
@@ -52,19 +53,19 @@ public record ModeTrial(
         return rocketMq.isPresent() ? Contender.theirs(shape.mode()) : Contender.ours(shape.mode());
     }
 
-    /// In words, for people who wait.
+    /// Describes the cluster, for progress output.
     String describe() {
         return rocketMq.isPresent()
                 ? new RocketMqPlan(shape.mode(), shape.flush(), below, 0, false).describe()
                 : shape.describe();
     }
 
-    /// How fast it is on a cluster of its own to which nothing happens.
+    /// Measures performance on a separate cluster, without faults.
     BenchReport speed(Progress progress) throws Failure, InterruptedException {
         return SpeedPass.run(shape, below, rocketMq, options.speed(), progress);
     }
 
-    /// What mishaps do to what was acknowledged.
+    /// Injects the failures, if enabled, and returns their effect on acknowledged messages.
     Mishaps broken(Comparison.Listener listener) throws Failure, InterruptedException {
         if (!options.isCrashed()) return Mishaps.NONE;
         return rocketMq.isPresent() ? brokenPeer(rocketMq.get(), listener) : brokenCluster(listener);

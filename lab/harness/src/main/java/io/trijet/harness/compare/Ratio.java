@@ -17,7 +17,7 @@ public record Ratio(
         rounds = List.copyOf(rounds);
     }
 
-    /// Of every figure. A figure of theirs that is 0 has no ratio.
+    /// Returns the ratios of all figures, omitting rounds in which the other product's value is 0.
     static List<Ratio> all(ModeResult ours, ModeResult theirs) {
         var ratios = new ArrayList<Ratio>();
         for (var figure : Figure.values()) {
@@ -40,7 +40,8 @@ public record Ratio(
         return Math.round(value * UNIT) / UNIT;
     }
 
-    /// Figure that is measured in each run and shown with its spread, and as a ratio where others stand beside us.
+    /// A figure that is measured in each run. It is shown with its spread, and as a ratio if another product is
+    /// compared.
     enum Figure {
         THROUGHPUT("throughput", "%,.0f"),
         P99("p99", "%.1f"),
@@ -54,7 +55,7 @@ public record Ratio(
             this.format = format;
         }
 
-        /// For programs.
+        /// Returns the name used in JSON.
         String word() {
             return word;
         }

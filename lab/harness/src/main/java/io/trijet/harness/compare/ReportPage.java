@@ -34,7 +34,8 @@ final class ReportPage {
         return HtmlPage.of("Trijet: comparison", body);
     }
 
-    /// Where no other node could take over, the operator had to start the dead one.
+    /// Returns the caption that says whether the killed node stayed down. The operator restarts it in modes where
+    /// no other node could take over.
     private static String staysDead(Comparison.Result result) {
         var started = result.modes().stream()
                 .filter(ReportPage::isStartedAgain)
@@ -108,7 +109,7 @@ final class ReportPage {
         return result.hasPeer() ? contender.fullLabel() : contender.label();
     }
 
-    /// From a counter to how fast it grew.
+    /// Converts samples of a counter to rates per second.
     static List<Dot> rates(List<RateSeries.Point> course) {
         var dots = new ArrayList<Dot>();
         for (int i = 1; i < course.size(); i++) {
@@ -120,7 +121,8 @@ final class ReportPage {
         return dots;
     }
 
-    /// 0 % at 0, 90 % at 1, 99 % at 2, 99.9 % at 3: what happens rarely is worth as much room.
+    /// Maps percentiles to a logarithmic axis that stretches the tail: 0 % to 0, 90 % to 1, 99 % to 2, and 99.9 %
+    /// to 3.
     private static List<Dot> quantiles(List<Quantile> distribution) {
         return distribution.stream()
                 .filter(quantile -> quantile.percent() < 100)

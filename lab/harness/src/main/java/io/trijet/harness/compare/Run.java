@@ -29,7 +29,7 @@ public record Run(
                 report.machine().loadBefore());
     }
 
-    /// Of several runs. Of an even number of them: between the two in the middle.
+    /// Returns the median of a figure over the runs; for an even number of runs, the mean of the two middle values.
     static double median(List<Run> runs, ToDoubleFunction<Run> figure) {
         return MedianRange.of(runs.stream().map(figure::applyAsDouble).toList()).median();
     }

@@ -28,8 +28,9 @@ public record SplitBrain(Trial trial) {
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(1);
     private static final Duration BETWEEN_SENDS = Duration.ofMillis(10);
 
-    /// Number of sends that each side acknowledged while cut, `oldSideLate` of them after the new side had begun
-    /// to: then there were two writers. `lost`: acknowledged by either, and not on every replica after healing.
+    /// The numbers of sends that each side acknowledged during the partition. `oldSideLate` counts the old side's
+    /// sends that began after the new side's first acknowledgement; any such send means that there were two
+    /// writers. `lost` counts the acknowledged messages that some replica lacks after the partition has healed.
     public record Result(
             boolean tried, String why, long oldSide, long newSide, long oldSideLate, boolean twoWriters, long lost) {
         static Result notTried(String why) {
@@ -49,7 +50,7 @@ public record SplitBrain(Trial trial) {
         }
     }
 
-    /// One client for each node, which reaches only that.
+    /// Starts one client per node, each sending only to that node.
     private void launch(SendingApplication clients, NodePlan old) {
         var nodes = trial.plan().nodes();
         for (int i = 0; i < nodes.size(); i++) {

@@ -39,7 +39,7 @@ final class Entrance implements AutoCloseable {
         address = OneAddress.startingAt(ports.first());
     }
 
-    /// For the nodes' files.
+    /// Returns the configuration keys that the nodes need behind the load balancer, if there is one.
     Map<String, String> settings() {
         return kind == Kind.NONE ? Map.of() : address.settings();
     }

@@ -171,7 +171,8 @@ public final class FailoverCommand implements Callable<Integer> {
         return results;
     }
 
-    /// One that cannot be finished is the last: the cluster is not what the next would need.
+    /// Runs one trial. A trial that cannot be completed ends the run, because it leaves the cluster unfit for the
+    /// next one.
     private TrialResult trial(FailoverTrial trial, int number) throws Failure, IOException, InterruptedException {
         try {
             return trial.run(number);

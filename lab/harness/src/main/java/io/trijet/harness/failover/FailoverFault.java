@@ -24,7 +24,7 @@ enum FailoverFault {
         return steps;
     }
 
-    /// Keys of the nodes' configurations that it needs.
+    /// Returns the node configuration keys that this fault requires.
     Map<String, String> settings() {
         return switch (this) {
             case KILL, PAUSE, LATE, LATE_FSYNC, ROLLING -> Map.of();
@@ -33,12 +33,12 @@ enum FailoverFault {
         };
     }
 
-    /// The node goes on, slowly.
+    /// Returns whether this fault slows a node down instead of stopping it.
     boolean isSlowness() {
         return this == LATE || this == LATE_FSYNC;
     }
 
-    /// As it is typed.
+    /// Returns the name used on the command line.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -32,16 +32,17 @@ import org.apache.rocketmq.client.consumer.MessageSelector;
 final class FailoverTrial {
     private static final String PROBE_TOPIC = "failover-probe";
     private static final int QUEUES = 4;
-    /// Also long enough for a watchdog to trust its nodes.
+    /// The duration of the traffic before the fault; also long enough for a watchdog to trust its nodes.
     private static final Duration WARM_UP = Duration.ofSeconds(4);
     private static final Duration BALANCED_WITHIN = Duration.ofSeconds(25);
     private static final Duration AFTER_THE_PAUSE = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(100);
-    /// A connection that broke is noticed within it.
+    /// The time within which a client notices a broken connection.
     private static final Duration NOTICED = Duration.ofMillis(100);
-    /// A shard that does not answer is waited for so many times the planned time.
+    /// The longest wait for an unresponsive shard, as a multiple of the planned observation time.
     private static final int PATIENCE = 3;
-    /// The client asks for routes every 30 s and tries again a few seconds after a pull that failed.
+    /// How long to wait for the consumer to resume. The client polls its routes every 30 s, and retries a failed
+    /// pull after a few seconds.
     private static final Duration CONSUMER_IS_BACK_WITHIN = Duration.ofSeconds(45);
     private static final Duration CONSUMER_IS_PATIENT_FOR = Duration.ofSeconds(60);
 
@@ -50,10 +51,10 @@ final class FailoverTrial {
     private final Settings settings;
     private final EveryKindOfClient.Cluster entrance;
 
-    /// Settings of a trial. `observe`: how long to go on after the fault, at least.
-    /// `pause`: how long a paused node stays so. `restart`: the dead node is started again at once,
-    /// not only after the trial. `watchdog`: a hung one is killed and restarted. `clientsPause`: every kind of
-    /// client works besides, and producers rest for so long.
+    /// The settings of a trial. `observe` is the minimum time to continue after the fault, and `pause` how long a
+    /// node stays paused. `restart` restarts the killed node immediately instead of after the trial; `watchdog`
+    /// kills and restarts a hung node. If `clientsPause` is present, all other kinds of client run too, and their
+    /// producers pause for that time after each send.
     record Settings(
             FailoverFault fault,
             SendingApplication.Pace traffic,
@@ -105,7 +106,7 @@ final class FailoverTrial {
         }
     }
 
-    /// The trial that is going on.
+    /// The number, topic and clients of the running trial.
     private record Taking(
             int number,
             String topic,
@@ -130,7 +131,7 @@ final class FailoverTrial {
         return true;
     }
 
-    // ---- One node is struck
+    // ---- Fault on a leader
 
     private TrialResult struck(Taking taking) throws ClusterException, IOException, InterruptedException {
         trial.play(settings.fault().steps());
@@ -169,8 +170,8 @@ final class FailoverTrial {
         }
     }
 
-    /// Until it is over: the least time has passed, and every shard answered and reached the consumer, or was
-    /// waited for long enough. True if all of them reached the consumer.
+    /// Waits until the minimum observation time has passed and every affected shard has acknowledged a send and
+    /// delivered to the consumer. Returns false if that times out.
     private boolean endure(InjectedFault fault, LeaderProbes probes, SwitchWatch change, Taking taking)
             throws ClusterException, IOException, InterruptedException {
         boolean isPaused = settings.fault() == FailoverFault.PAUSE && !settings.watchdog();
@@ -189,7 +190,8 @@ final class FailoverTrial {
         }
     }
 
-    /// The shard answers again, and the consumer has got something from it that was stored since.
+    /// Returns whether the shard has acknowledged a send again, and the consumer has received a message that the
+    /// shard stored since then.
     private static boolean isBack(
             InjectedFault strike, String brokerName, LeaderProbes probes, ConsumingApplication consumption) {
         return probes.firstNanos(brokerName)
@@ -206,7 +208,7 @@ final class FailoverTrial {
                 .toList();
     }
 
-    // ---- All are restarted
+    // ---- Rolling restart
 
     private TrialResult rolling(Taking taking) throws ClusterException, IOException, InterruptedException {
         long began = System.nanoTime();
@@ -217,9 +219,9 @@ final class FailoverTrial {
         return result(taking, "all", watch, new Account(List.of(), Map.of(), 0));
     }
 
-    // ---- What it came to
+    // ---- Results
 
-    /// Observations of the switch itself.
+    /// The measurements of the leader change itself.
     private record Account(List<ShardResult> shards, Map<String, Long> phases, long failedUnderWay) {}
 
     private TrialResult result(Taking taking, String struck, ConsumerResult.Watch watch, Account account)

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 record Latencies(double beforeMillis, double afterMillis) {
     static final Duration AFTER = Duration.ofSeconds(10);
 
-    /// The first sends of a client are slow.
+    /// The measured period before the fault; short, to exclude a client's slow first sends.
     private static final Duration BEFORE = Duration.ofSeconds(2);
 
     static Latencies of(List<SentMessage> sent, Collection<String> brokers, long faultNanos) {

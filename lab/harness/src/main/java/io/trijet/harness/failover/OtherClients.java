@@ -18,7 +18,8 @@ record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clien
         implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
 
-    /// `longestGapMillis`: by kind of client, of any broker name, from the fault on.
+    /// The results of these clients. `longestGapMillis` has, for each kind of client, the longest time without
+    /// progress on any broker name after the fault.
     record Result(Map<String, Long> longestGapMillis, long failedSends) {
         static final Result NONE = new Result(Map.of(), 0);
     }
@@ -31,7 +32,7 @@ record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clien
                 trial, topic, Optional.of(EveryKindOfClient.start(entrance, topic, pause.get())), pause.get());
     }
 
-    /// Returns the kinds that do not work after that time.
+    /// Waits until all clients make progress, and returns the kinds of client that are still stuck at the timeout.
     List<String> awaitWorking(Duration within) throws InterruptedException {
         return Polling.ask(within, POLL, this::stuck, List::isEmpty);
     }
@@ -40,7 +41,8 @@ record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clien
         return stuck().isEmpty();
     }
 
-    /// A version 5 producer gets to each broker name once in a round of them.
+    /// Returns the kinds of client without recent progress. Allows one pause per broker name, because a version 5
+    /// producer sends to them round-robin.
     private List<String> stuck() {
         var lately = pause.multipliedBy(trial.plan().brokerNames().size()).plusSeconds(1);
         return clients.map(all -> all.stuckSince(System.nanoTime() - lately.toNanos()))
@@ -51,7 +53,7 @@ record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clien
         if (clients.isPresent()) clients.get().stop();
     }
 
-    /// `others` together with the proof for the ordered producer's messages.
+    /// Verifies the ordered producer's messages, and combines the result with `others`.
     VerificationResult prove(VerificationResult others) throws ClusterException, IOException, InterruptedException {
         return clients.isEmpty()
                 ? others

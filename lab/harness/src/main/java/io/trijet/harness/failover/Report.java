@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// All trials of one run. Its JSON is the output of `trijet failover -o json`.
 record Report(String command, String cluster, String client, List<TrialResult> trials, Summary summary) {
-    /// Summary of the trials that count. A duration is -1 where none was measured.
+    /// A summary of the valid trials. A duration is -1 if it was not measured.
     record Summary(
             int counted,
             int voided,
@@ -91,7 +91,8 @@ record Report(String command, String cluster, String client, List<TrialResult> t
                 .toList();
     }
 
-    /// Of an even number the greater of the two in the middle.
+    /// Returns the median, or -1 for an empty list. For an even number of values, returns the greater of the two
+    /// middle ones.
     private static long median(List<Long> values) {
         return values.isEmpty() ? -1 : values.stream().sorted().toList().get(values.size() / 2);
     }
@@ -100,7 +101,7 @@ record Report(String command, String cluster, String client, List<TrialResult> t
         return values.stream().mapToLong(Long::longValue).max().orElse(-1);
     }
 
-    /// For people.
+    /// Returns the report as human-readable text.
     String toText() {
         var counted = trials.stream().filter(TrialResult::counts).toList();
         var text = new StringBuilder(cluster + "\n" + client + "\n\n" + table() + "\n");
@@ -164,7 +165,7 @@ record Report(String command, String cluster, String client, List<TrialResult> t
         return table;
     }
 
-    /// A gap that had not ended when the trial did is longer than what was seen of it.
+    /// Returns the table of consumer results. A gap that outlasted its trial is shown as a lower bound.
     private static TextTable consumers(List<TrialResult> counted) {
         var table = new TextTable("TRIAL", "CONSUMER GAP MS", "OVERALL GAP MS", "DELIVERED", "REDELIVERED", "SKIPPED");
         for (var trial : counted) {
@@ -180,7 +181,8 @@ record Report(String command, String cluster, String client, List<TrialResult> t
         return table;
     }
 
-    /// A table of the durations that the trials have under each name; nothing if they have none.
+    /// Returns a table with the median and maximum of each named duration over the trials, or an empty string if
+    /// there are none.
     private static String byName(String heading, List<Map<String, Long>> ofTrials) {
         var names = new LinkedHashSet<String>();
         for (var trial : ofTrials) names.addAll(trial.keySet());
@@ -205,7 +207,7 @@ record Report(String command, String cluster, String client, List<TrialResult> t
                 + (summary.sound() ? "all guarantees held" : "NOT SOUND") + "\n";
     }
 
-    /// Histogram of durations, as bars for people. Pure.
+    /// Renders a histogram of durations as text bars. Pure.
     static final class Histogram {
         private static final long[] BOUNDS_MILLIS = {100, 200, 300, 500, 750, 1_000, 1_500, 2_000, 3_000, 5_000, 10_000
         };
@@ -213,7 +215,7 @@ record Report(String command, String cluster, String client, List<TrialResult> t
 
         private Histogram() {}
 
-        /// One line for each range from the first to the last that holds something.
+        /// Returns one line per bucket, from the first non-empty bucket to the last.
         static String of(String title, List<Long> millis) {
             if (millis.isEmpty()) return title + ": (none)\n";
             var counts = new int[BOUNDS_MILLIS.length + 1];

@@ -33,13 +33,13 @@ final class SwitchWatch {
         // An election may have to be repeated, and a later term may be a transfer back to the preferred leader.
         var term = firstTerm(accounts, "safe").or(() -> firstTerm(accounts, "leads"));
         if (term.isEmpty()) return;
-        // What was seen of a leader that never came to acknowledge is not mixed with the next one's.
+        // Discard the times of an earlier leader that never acknowledged a message.
         var known = seenTerm == term.get() ? times : SwitchTimes.NONE;
         seenTerm = term.get();
         times = known.and(new SwitchTimes.Switch(fault.node().name(), seenTerm, fault.atMillis()), accounts);
     }
 
-    /// The first term after the fault in which a node reports this change.
+    /// Returns the first term after the fault in which a node reports the given kind of leadership change.
     private Optional<Long> firstTerm(List<SwitchTimes.Account> accounts, String change) {
         return accounts.stream()
                 .flatMap(account -> account.shard().changes().stream())
@@ -49,7 +49,8 @@ final class SwitchWatch {
                 .min(Long::compare);
     }
 
-    /// The first acknowledgement follows whatever was seen last.
+    /// Returns the duration of each phase of the failover. The final phase runs from the last observed event to the
+    /// first acknowledgement.
     Map<String, Long> phases(Optional<Long> firstAcknowledgementNanos) {
         var phases = times.phases(OptionalLong.of(fault.atMillis()));
         long seen = phases.values().stream().mapToLong(Long::longValue).sum();

@@ -38,8 +38,8 @@ record TrialResult(
         ConsumerResult consumer,
         OtherClients.Result allClients,
         @Nullable Latencies latencies) {
-    /// Result for one broker name. `firstAckMillis`: from the fault until a live node acknowledged a message for
-    /// it; absent (null) if none did while the trial ran.
+    /// The result for one broker name. `firstAckMillis` is the time from the fault until a live node acknowledged a
+    /// message for it, or null if none did during the trial.
     record ShardResult(
             @JsonProperty("group") String brokerName,
             @Nullable Long firstAckMillis) {}
@@ -48,7 +48,7 @@ record TrialResult(
         return voided.isEmpty();
     }
 
-    /// Nothing that was promised was broken.
+    /// Returns whether all guarantees held in this trial.
     boolean isSound() {
         return proof.lost() == 0
                 && proof.outOfOrder() == 0
@@ -76,14 +76,14 @@ record TrialResult(
                 null);
     }
 
-    /// Result of one trial for an application that consumes. Pure.
+    /// The consumer's results in one trial. Pure.
     ///
-    /// `longestConsumerGapMillis`: it got nothing for so long from the queues of a struck shard, from the fault
-    /// on; of several shards the longest. Time in which there was nothing to get counts too. `cameBack`: within
-    /// the trial it got something from each struck shard again that was stored after the switch; if not, the
-    /// gap is at least that long. `longestOverallGapMillis`: nothing from any queue. `redelivered`: given again
-    /// from the same place. `skipped`: acknowledged and never given, although everyone was back and it had time
-    /// to catch up.
+    /// `longestConsumerGapMillis` is the longest time after the fault without a delivery from one affected shard,
+    /// including time in which there was nothing to deliver. `cameBack` is true if, during the trial, each affected
+    /// shard delivered a message stored after the failover; otherwise the gap is a lower bound.
+    /// `longestOverallGapMillis` is the longest time without a delivery from any queue. `redelivered` counts
+    /// repeated deliveries of the same queue offset. `skipped` counts the acknowledged messages that were never
+    /// delivered, although all nodes were back and the consumer had time to catch up.
     record ConsumerResult(
             long longestConsumerGapMillis,
             long longestOverallGapMillis,
@@ -93,7 +93,8 @@ record TrialResult(
             long skipped) {
         static final ConsumerResult NONE = new ConsumerResult(0, 0, true, 0, 0, 0);
 
-        /// Broker names whose gaps are looked for, and the time: from the fault to the end of the trial.
+        /// The broker names whose delivery gaps are measured, and the period from the fault to the end of the
+        /// trial.
         record Watch(Collection<String> brokerNames, long fromNanos, long toNanos, boolean cameBack) {}
 
         private record Given(MessagePlace place, SentMessageId id) {}

@@ -38,11 +38,12 @@ final class BalancerChecks implements AutoCloseable {
 
     private BalancerChecks() {}
 
-    /// `leaders`: by broker name. Other nodes pass a leader check with any status.
+    /// Starts checking all nodes. `leaders` is keyed by broker name; a node that is not the leader passes a leader
+    /// check with any status.
     static BalancerChecks start(List<NodePlan> nodes, Map<String, Leaders.Leader> leaders) {
         var checks = new BalancerChecks();
         for (var node : nodes) {
-            // HAProxy takes 404 for a node that is healthy but wants no new clients.
+            // To HAProxy, 404 means that the node is healthy but accepts no new clients.
             checks.repeat(node, CLIENTS, status -> status == 200 || status == 404);
             checks.repeat(node, LIVE, status -> status == 200);
             leaders.forEach((name, leader) -> checks.repeat(
@@ -64,7 +65,7 @@ final class BalancerChecks implements AutoCloseable {
         task.start();
     }
 
-    /// Returns why the check failed.
+    /// Runs one health check. Returns the reason if it failed, and otherwise empty.
     private static Optional<String> check(NodePlan node, String route, IntPredicate passes) {
         try (var socket = new Socket()) {
             socket.setSoTimeout(INTERVAL_MILLIS);
@@ -82,7 +83,7 @@ final class BalancerChecks implements AutoCloseable {
         }
     }
 
-    /// Empty if no check was made, as for another product.
+    /// Returns the numbers of checks and failures, or empty if no check ran, as with another product.
     Optional<OverloadStep.Health> result() {
         return count.sum() == 0
                 ? Optional.empty()

@@ -4,8 +4,8 @@ package io.trijet.harness.overload;
 import io.trijet.harness.grpc.GrpcAccess;
 import java.util.Optional;
 
-/// What a load generator sends, and where. `connections`: to each node. `window`: the sends in flight in a closed
-/// loop. `backlogMillis`: how long a lean client keeps a send that it cannot write.
+/// The settings of a load generator. `connections` is the number of connections to each node, `window` the number of
+/// sends in flight in a closed loop, and `backlogMillis` how long a lean client keeps a send that it cannot write.
 record GeneratorPlan(
         LoadKind kind,
         String nameServers,
@@ -15,7 +15,7 @@ record GeneratorPlan(
         int window,
         int backlogMillis) {
     static final String TOPIC = "overload";
-    /// For each broker name.
+    /// The number of queues per broker name.
     static final int QUEUES = 8;
 
     GrpcAccess grpc() {

@@ -15,7 +15,8 @@ import java.util.Set;
 /// A running `LoadGenerator`. Used by one thread.
 record GeneratorProcess(Process process, CleanUp cleanUp) implements AutoCloseable {
     private static final int QUOTED_LINES = 5;
-    /// The serial collector takes at most one core from the nodes. Most sends end before it runs.
+    /// The generator's JVM options. The serial collector takes at most one core from the nodes, and most sends
+    /// complete before it runs.
     private static final List<String> JVM_OPTIONS = List.of(
             "-Xms3g",
             "-Xmx3g",
@@ -36,7 +37,7 @@ record GeneratorProcess(Process process, CleanUp cleanUp) implements AutoCloseab
         command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), LoadGenerator.class.getName()));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        // They could name a second collector.
+        // These variables could select a second garbage collector.
         builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
         try {
             var process = builder.start();
@@ -51,7 +52,8 @@ record GeneratorProcess(Process process, CleanUp cleanUp) implements AutoCloseab
         ask(plan);
     }
 
-    /// Returns when the offer's time is over, with the milliseconds that the generator spent collecting garbage.
+    /// Runs an offer for its full duration, and returns the milliseconds that the generator spent collecting
+    /// garbage.
     long offer(Offer offer) throws Failure {
         return Long.parseLong(ask(offer));
     }

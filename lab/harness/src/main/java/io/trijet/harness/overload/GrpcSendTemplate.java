@@ -59,7 +59,7 @@ final class GrpcSendTemplate {
         return block.toByteArray();
     }
 
-    /// Both texts are shorter than 127 characters.
+    /// Writes an HPACK literal header. Name and value must each be shorter than 127 characters.
     private static void literal(ByteArrayOutputStream block, int kind, String name, String value) {
         block.write(kind);
         for (var text : List.of(name, value)) {
@@ -68,7 +68,8 @@ final class GrpcSendTemplate {
         }
     }
 
-    /// The length-prefixed request, valid until the next call. It is encoded again when the born timestamp changes.
+    /// Returns the length-prefixed request, which is valid until the next call. The request is re-encoded when the
+    /// born timestamp changes.
     byte[] request(int offerId, int number, long bornMillis) {
         if (bornMillis != encodedMillis) encode(bornMillis);
         var id = HexFormat.of().toHexDigits((long) offerId << 32 | number).getBytes(StandardCharsets.US_ASCII);

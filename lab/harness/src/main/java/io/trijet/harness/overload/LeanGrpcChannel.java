@@ -23,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 /// ```
 final class LeanGrpcChannel implements SendChannel {
     static final int MAX_BODY_BYTES = 16_000;
-    /// A gRPC message starts with a flag and its length.
+    /// The size of a gRPC message's prefix: the compression flag and the length.
     static final int PREFIX_BYTES = 5;
 
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
@@ -41,7 +41,7 @@ final class LeanGrpcChannel implements SendChannel {
     private static final int MAX_CONCURRENT_STREAMS = 3;
     private static final int INITIAL_WINDOW_BYTES = 65_535;
     private static final int RECEIVE_WINDOW_BYTES = 1 << 30;
-    /// Bounds this client's memory.
+    /// The maximum number of calls in flight, which bounds this client's memory.
     private static final int MAX_CALLS = 100_000;
 
     private final OfferRound round;
@@ -50,11 +50,12 @@ final class LeanGrpcChannel implements SendChannel {
     private final Map<Integer, Call> callsByStream = new ConcurrentHashMap<>();
     private final AtomicLong windowBytes = new AtomicLong(INITIAL_WINDOW_BYTES);
     private final Thread sender = Thread.currentThread();
-    /// Written by the reading thread. Nothing is sent before the server's settings have arrived.
+    /// The current limit on calls in flight; 0, so that nothing is sent, until the server's settings arrive.
+    /// Written by the reading thread.
     private volatile long maxCalls;
-    /// Owned by the sending thread.
+    /// The id of the next stream. Owned by the sending thread.
     private int nextStream = 1;
-    /// Owned by the reading thread: bytes received since the last window update.
+    /// The bytes received since the last window update. Owned by the reading thread.
     private int receivedBytes;
 
     private record Call(int number, long startNanos, ByteArrayOutputStream response) {}
@@ -103,7 +104,8 @@ final class LeanGrpcChannel implements SendChannel {
         link.out().write(payload);
     }
 
-    /// On another thread, because the reader must go on while writes are blocked.
+    /// Writes a connection-level frame on another thread, because the reader must continue while writes are
+    /// blocked.
     private void reply(int type, int flags, byte[] payload) {
         Thread.startVirtualThread(() -> {
             try {

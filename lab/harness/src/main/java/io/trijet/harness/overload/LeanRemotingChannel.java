@@ -21,11 +21,12 @@ final class LeanRemotingChannel implements SendChannel {
     private final OfferRound round;
     private final LeanSocket link;
     private final boolean isOneWay;
-    /// One for each queue, all of one length.
+    /// The pre-encoded requests, one per queue, all of the same length.
     private final List<SendTemplate> templates;
-    /// Only for a closed loop, whose window bounds it. In an open loop the number tells when a send started.
+    /// The start times of the sends in flight. Used only in a closed loop, whose window bounds the map; in an open
+    /// loop, the start time follows from the send's number.
     private final Map<Integer, Long> startNanosByNumber = new ConcurrentHashMap<>();
-    /// Owned by the sending thread, as is `sentCount`.
+    /// The buffer for the current request. Owned by the sending thread, as is `sentCount`.
     private final byte[] request;
     private int sentCount;
 

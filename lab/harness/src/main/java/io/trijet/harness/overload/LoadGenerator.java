@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// when its time is over, alternates with any line, which is answered with that offer's `SendTotals`.
 @Command(name = "load-generator")
 public final class LoadGenerator implements Callable<Integer> {
-    /// Starts a reply, which libraries' output does not.
+    /// The prefix that distinguishes a reply line from the output of libraries.
     static final String REPLY = "reply ";
     static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -56,7 +56,7 @@ public final class LoadGenerator implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    /// Those of one connection to each node.
+    /// Returns the channel sources that together open one connection to each node.
     private static List<SendChannel.Source> sources(GeneratorPlan plan) throws Failure {
         return switch (plan.kind()) {
             case COLD -> new OfficialChannels(plan).synchronous();

@@ -21,7 +21,7 @@ final class NumberedBody {
         return body;
     }
 
-    /// Overwrites the end of `bytes`, and returns them.
+    /// Writes the offer id and the send number over the end of `bytes`, and returns the same array.
     static byte[] mark(byte[] bytes, int offerId, int number) {
         ByteBuffer.wrap(bytes, bytes.length - MARK_BYTES, MARK_BYTES)
                 .putInt(offerId)
@@ -29,7 +29,7 @@ final class NumberedBody {
         return bytes;
     }
 
-    /// Empty if the body belongs to another offer.
+    /// Returns the send number in a body, or empty if the body belongs to another offer.
     static OptionalInt number(byte[] body, int offerId) {
         var mark = ByteBuffer.wrap(body, body.length - MARK_BYTES, MARK_BYTES);
         return mark.getInt() == offerId ? OptionalInt.of(mark.getInt()) : OptionalInt.empty();

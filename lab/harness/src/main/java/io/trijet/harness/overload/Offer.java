@@ -3,10 +3,11 @@ package io.trijet.harness.overload;
 
 import java.util.concurrent.TimeUnit;
 
-/// The schedule of one step: `perSecond` sends for `seconds`, whatever becomes of them, or a closed loop if `perSecond`
-/// is 0. Sends are numbered from 0, and `id` tells them from those of other steps.
+/// The schedule of one step: an open loop of `perSecond` sends per second for `seconds`, regardless of their outcomes,
+/// or a closed loop if `perSecond` is 0. Sends are numbered from 0, and `id` distinguishes them from those of other
+/// steps.
 record Offer(int id, long perSecond, int seconds) {
-    /// Each send costs a few bits.
+    /// The maximum number of sends in one step; recording each takes a few bits of memory.
     static final int MAX_SENDS = 1 << 29;
 
     Offer {
@@ -27,7 +28,7 @@ record Offer(int id, long perSecond, int seconds) {
         return TimeUnit.SECONDS.toNanos(seconds);
     }
 
-    /// When a send of an open loop is due, counted from the start.
+    /// Returns the scheduled time of an open-loop send, relative to the start of the step.
     long dueNanos(int number) {
         return TimeUnit.SECONDS.toNanos(number) / perSecond;
     }

@@ -15,19 +15,21 @@ import java.util.concurrent.locks.LockSupport;
 /// Carries out one offer, with one thread for each channel. A send that waits for its turn is only a number, so a
 /// backlog takes no memory. Times count from the start of the round. Thread-safe.
 final class OfferRound {
-    /// The version 5 producer has no limit of its own. The remoting one has this many permits.
+    /// The limit on the official producers' sends in flight. It matches the remoting producer's own limit; the
+    /// version 5 producer has none.
     private static final int MAX_OFFICIAL_IN_FLIGHT = 65_535;
     private static final int MAX_OFFICIAL_BYTES = 256 << 20;
-    /// Sends that become due within this time share a wake-up and a write.
+    /// The shortest sleep of a sender. Sends that become due within this time share a wake-up and a write.
     private static final long TICK_NANOS = 1_000_000;
-    /// The version 5 producer makes three attempts of 3 s.
+    /// How long to wait for the sends in flight after the offer ends. The version 5 producer makes three attempts
+    /// of 3 s.
     private static final Duration DRAINS_WITHIN = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final GeneratorPlan plan;
     private final Offer offer;
     private final SendLedger ledger;
-    /// For each channel, the sends that it may still have in flight.
+    /// For each channel, the permits that limit its sends in flight.
     private final List<Semaphore> rooms;
     private final long backlogNanos;
     private final Queue<SendChannel> channels = new ConcurrentLinkedQueue<>();
@@ -65,7 +67,8 @@ final class OfferRound {
         return originMillis + TimeUnit.NANOSECONDS.toMillis(nanos);
     }
 
-    /// Returns when the offer's time is over. Sends may still be in flight.
+    /// Starts the senders, and waits until the offer's duration has elapsed. Sends may still be in flight
+    /// afterwards.
     void run() throws InterruptedException {
         for (int i = 0; i < sources.size(); i++)
             Thread.ofPlatform().name("offer-" + i).daemon().start(new Sender(i));
@@ -77,7 +80,7 @@ final class OfferRound {
         rooms.get(number % rooms.size()).release();
     }
 
-    /// The sends in flight on that connection will count as timed out.
+    /// Records a connection failure. The sends in flight on that connection will count as timed out.
     void connectionFailed(Exception cause) {
         ledger.failed("connection failed: " + SendEnd.of(cause).describe());
     }
@@ -90,7 +93,7 @@ final class OfferRound {
         return ledger;
     }
 
-    /// The thread of one channel. Of n channels, each has every n-th number.
+    /// The sending thread of one channel. With n channels, each sends every n-th message.
     private final class Sender implements Runnable {
         private final SendChannel.Source source;
         private final Semaphore room;

@@ -20,7 +20,8 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 /// Channels that send through the official producers, with their default settings. The producers end with the process.
 final class OfficialChannels {
     private static final int COLD_THREADS = 128;
-    /// A prime, so that these sends reach every queue.
+    /// In a closed one-way loop, every n-th send requests a response. The value is prime, so that those sends reach
+    /// every queue.
     private static final int CONFIRMED_EVERY = 61;
 
     private final GeneratorPlan plan;
@@ -31,11 +32,11 @@ final class OfficialChannels {
         this.blank = NumberedBody.blank(plan.bodyBytes());
     }
 
-    /// A remoting producer that shares no connection with another.
+    /// Starts a remoting producer that shares no connection with another producer.
     static DefaultMQProducer producer(String nameServers, String topic) throws Failure {
         var producer = new DefaultMQProducer(topic);
         producer.setNamesrvAddr(nameServers);
-        // Otherwise each thread's first send fetches the route, one thread after another and within its time-out.
+        // Otherwise the threads' first sends would fetch the route one after another, using up their timeouts.
         producer.setTopics(List.of(topic));
         producer.setInstanceName(UUID.randomUUID().toString());
         try {
@@ -56,7 +57,7 @@ final class OfficialChannels {
         }
     }
 
-    /// The threads that share one synchronous producer.
+    /// Returns one channel source per thread, all sharing one synchronous producer.
     List<SendChannel.Source> synchronous() throws Failure {
         var producer = producer(plan.nameServers(), GeneratorPlan.TOPIC);
         return Collections.nCopies(
@@ -70,7 +71,8 @@ final class OfficialChannels {
                 (number, start) -> sendAsync(producer, message(round, number), end -> round.ended(number, end, start));
     }
 
-    /// One-way sends have no response to close a loop with, so in a closed loop a few sends ask for one.
+    /// Returns a channel source for one-way sends. In a closed loop, a few sends request a response, because
+    /// nothing else would pace the loop.
     SendChannel.Source oneWay() throws Failure {
         var producer = producer(plan.nameServers(), GeneratorPlan.TOPIC);
         return round -> {

@@ -73,7 +73,7 @@ record OverloadReport(String command, List<Series> loads, BenchReport.Machine ma
             Row.ifKnown("  normal is up to, ms", step -> step.recovery().map(OverloadStep.Recovery::normalMillis))
                     .inOpenLoop());
 
-    /// The main figures in one line, to show progress.
+    /// Returns a step's main figures in one line, for progress output.
     static String summary(OverloadStep step) {
         var missed = step.aims().entrySet().stream()
                 .filter(aim -> aim.getValue() == OverloadStep.Aim.MISSED)

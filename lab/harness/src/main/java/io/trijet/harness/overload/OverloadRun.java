@@ -28,16 +28,17 @@ final class OverloadRun {
     private final TopicAudit loadTopic;
     private final TopicAudit politeTopic;
     private final List<OverloadStep> steps = new ArrayList<>();
-    /// At the end of the last step, so that no election falls between two steps.
+    /// The sum of the shards' terms at the end of the previous step, so that elections between two steps are
+    /// counted too.
     private Optional<Long> terms;
 
-    /// How long the steps are, and which multiples of the peak they offer.
+    /// The durations of the steps, and the multiples of the peak rate that they offer.
     record Schedule(int warmupSeconds, int seconds, List<Integer> factors) {}
 
-    /// What an open loop is compared with.
+    /// The peak rate and the normal latency against which open-loop steps are compared.
     private record Baseline(double peakPerSecond, double normalMillis) {}
 
-    /// What is known of a step before its messages are read back.
+    /// The measurements of a step that are available before its messages are read back.
     private record Observed(
             OverloadStep.Usage usage,
             long loadEndNanos,
@@ -105,7 +106,7 @@ final class OverloadRun {
         }
     }
 
-    /// False if a node has exited.
+    /// Runs one step and records its results. Returns false if a node has exited.
     private boolean step(String name, long perSecond, int seconds, Optional<Baseline> baseline)
             throws Failure, InterruptedException {
         var offer =

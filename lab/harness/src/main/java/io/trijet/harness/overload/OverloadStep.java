@@ -29,14 +29,15 @@ record OverloadStep(
     private static final double LEAST_OF_PEAK = 0.8;
     private static final double MAX_RECOVERY_SECONDS = 5;
 
-    /// Measured while the load ran. Percentages are of one core.
+    /// The store rate and CPU usage while the load ran. Percentages are of one core.
     record Usage(
             Optional<Double> storedPerSecond,
             Optional<Double> nodesPercent,
             Optional<Double> loadPercent,
             long loadCollectionMillis) {}
 
-    /// The polite producer and its consumer. Latencies are those of the sends that started under load.
+    /// The results of the low-rate `PoliteProducer` and its consumer. Latencies cover the sends that started under
+    /// load.
     record Polite(
             int sends,
             Map<String, Long> failures,
@@ -49,7 +50,8 @@ record OverloadStep(
 
     record Health(long checks, Map<String, Long> failures) {}
 
-    /// `seconds` is empty if latency did not return to `normalMillis` within `WAIT`.
+    /// The time that latency took to return to `normalMillis` after the load; `seconds` is empty if that did not
+    /// happen within `WAIT`.
     record Recovery(double normalMillis, Optional<Double> seconds) {
         static final Duration WAIT = Duration.ofSeconds(20);
     }
@@ -69,7 +71,8 @@ record OverloadStep(
         }
     }
 
-    /// Of both producers. A known loss counts even if the other topic could not be read.
+    /// Returns the number of acknowledged messages lost from both producers' topics, or empty if unknown. A loss in
+    /// one topic is reported even if the other could not be read.
     @JsonProperty
     Optional<Long> lost() {
         var known = Stream.of(sends.storage().map(SendTotals.Storage::lost), polite.lost)
@@ -79,12 +82,12 @@ record OverloadStep(
         return known.getCount() == 2 || known.getSum() > 0 ? Optional.of(known.getSum()) : Optional.empty();
     }
 
-    /// True if no node exited, and every acknowledged message was found.
+    /// Returns true if no node exited and every acknowledged message was found.
     boolean survived() {
         return exits.isEmpty() && lost().equals(Optional.of(0L));
     }
 
-    /// The aims that apply to this step.
+    /// Returns the aims that apply to this step, each with whether it was met.
     @JsonProperty
     Map<String, Aim> aims() {
         var aims = new LinkedHashMap<String, Aim>();

@@ -53,7 +53,7 @@ final class PoliteConsumer implements AutoCloseable {
         arrivals = new Arrivals(offerId, new ConcurrentHashMap<>());
     }
 
-    /// For each acknowledged send that has arrived, the time since it was started.
+    /// Returns the latency from send to delivery for each acknowledged message that has arrived.
     List<Double> delaysMillis(PoliteSends sends) {
         return sends.acknowledgedNumbers()
                 .boxed()

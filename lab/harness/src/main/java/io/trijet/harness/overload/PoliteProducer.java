@@ -50,7 +50,7 @@ record PoliteProducer(Sender sender, Closeable client) implements AutoCloseable 
         }
     }
 
-    /// Sends until the result is closed.
+    /// Starts sending in the background, until the returned handle is closed.
     Sending begin(int offerId) {
         return new Sending(sender, offerId);
     }

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 /// Consecutive sends of the polite producer, numbered by their place in the list. Immutable.
 record PoliteSends(List<Sample> samples) {
-    /// Latency is back to normal when it has stayed so for this long.
+    /// How long latency must stay normal for the cluster to count as recovered.
     static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final double ALWAYS_NORMAL_MILLIS = 50;
@@ -35,7 +35,8 @@ record PoliteSends(List<Sample> samples) {
                 samples.stream().filter(sample -> sample.startNanos - nanos < 0).toList());
     }
 
-    /// By nearest rank, including failed sends. Empty without a send.
+    /// Returns a latency percentile by the nearest-rank method, including failed sends, or empty if there are no
+    /// sends.
     Optional<Double> millisAt(int percentile) {
         return samples.stream()
                 .map(Sample::millis)
@@ -44,12 +45,13 @@ record PoliteSends(List<Sample> samples) {
                 .findFirst();
     }
 
-    /// The highest latency that counts as normal, if these sends met no load.
+    /// Returns the highest latency that counts as normal, assuming that these sends ran on an idle cluster.
     double normalMillis() {
         return Math.max(ALWAYS_NORMAL_MILLIS, 2 * millisAt(99).orElse(0.0));
     }
 
-    /// The time from the end of the load to the first calm second. Empty if there was none.
+    /// Returns the time from the end of the load to the first full second of normal latency, or empty if there was
+    /// none.
     Optional<Double> recoverySeconds(long loadEndNanos, double normalMillis) {
         long calmSince = loadEndNanos;
         for (var sample : samples) {

@@ -6,18 +6,19 @@ import java.io.IOException;
 
 /// A producer or a connection, used by one thread during one round. It reports each send's outcome to that round.
 interface SendChannel extends Closeable {
-    /// Opens a channel for each round, and again when it has failed.
+    /// Opens a channel for each round, and a new one after a failure.
     interface Source {
         SendChannel open(OfferRound round) throws IOException;
     }
 
-    /// Blocks while the broker or the client applies backpressure. The timeout counts from `startNanos`.
+    /// Sends one message, blocking while the broker or the client applies backpressure. The timeout counts from
+    /// `startNanos`.
     void send(int number, long startNanos) throws IOException, InterruptedException;
 
-    /// Writes what is buffered.
+    /// Writes any buffered sends.
     default void flush() throws IOException {}
 
-    /// Any thread may call this.
+    /// Closes the channel. May be called from any thread.
     @Override
     default void close() throws IOException {}
 }

@@ -22,7 +22,7 @@ record SendEnd(Kind kind, String cause) {
 
     private static final int CAUSE_CHARS = 120;
 
-    /// `ONE_WAY`: the client has accepted a send that gets no response.
+    /// The possible outcomes. `ONE_WAY` means that the client has accepted a send that gets no response.
     enum Kind {
         ACKNOWLEDGED,
         ONE_WAY,
@@ -63,7 +63,7 @@ record SendEnd(Kind kind, String cause) {
         };
     }
 
-    /// Without ids, ports and times, so that equal causes are counted together.
+    /// Summarizes an exception without ids, ports and times, so that equal causes are counted together.
     private static String summary(Throwable thrown) {
         var line = String.valueOf(thrown.getMessage())
                 .lines()

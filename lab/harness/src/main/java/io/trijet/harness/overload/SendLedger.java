@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 
 /// Records the outcome of every send of one offer in three bits. Times count from the start of the offer. Thread-safe.
 final class SendLedger {
-    /// The default of both official producers.
+    /// The send timeout, equal to the default of both official producers.
     static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     static final int MAX_CAUSES = 10;
@@ -52,7 +52,7 @@ final class SendLedger {
         if (end.kind() != SendEnd.Kind.TIMED_OUT) endedInTime.set(number);
         switch (end.kind()) {
             case ACKNOWLEDGED -> {
-                // What drains after the step would inflate its rate.
+                // Acknowledgements that arrive after the step would inflate its rate.
                 if (endNanos < offer.nanos()) acknowledgedBySecond[(int) TimeUnit.NANOSECONDS.toSeconds(endNanos)]++;
             }
             case BUSY -> busy++;
@@ -77,7 +77,7 @@ final class SendLedger {
         isClosed = true;
     }
 
-    /// `stored`: the numbers that were found in the topic.
+    /// Returns the totals of all sends. `stored` holds the send numbers that were found in the topic.
     synchronized SendTotals totals(Optional<BitSet> stored) {
         var timedOut = without(offered, endedInTime);
         return new SendTotals(

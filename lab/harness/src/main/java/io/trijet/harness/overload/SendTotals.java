@@ -22,8 +22,8 @@ record SendTotals(
         Map<String, Long> failures,
         Optional<Double> slowestMillis,
         Optional<Storage> storage) {
-    /// How many sends were found in the topic, how many of those had timed out, and how many acknowledged ones were
-    /// not.
+    /// The result of reading the topic back: the sends found, those among them that had timed out, and the
+    /// acknowledged sends that are missing.
     record Storage(long stored, long timedOut, long lost) {}
 
     double acknowledgedPerSecond() {

@@ -31,7 +31,8 @@ final class TopicAudit {
             nextOffsets.put(new QueueName(topic, queue.brokerName(), queue.queueId()), 0L);
     }
 
-    /// The messages ever stored. Empty unless every queue has a leader that responds.
+    /// Returns the number of messages ever stored in the topic, or empty unless every queue has a leader that
+    /// responds.
     Optional<Long> count() {
         try {
             return Optional.of(admin.topicStats(topic).values())
@@ -44,8 +45,8 @@ final class TopicAudit {
         }
     }
 
-    /// Waits until the topic has stopped growing. One-way sends may be under way, and RocketMQ responds before it has
-    /// indexed a message.
+    /// Waits until the topic has stopped growing. One-way sends may be in flight, and RocketMQ responds before it
+    /// has indexed a message.
     private boolean awaitSettled() throws InterruptedException {
         return Polling.until(SETTLES_WITHIN, Duration.ZERO, () -> {
             var before = count();
@@ -54,7 +55,8 @@ final class TopicAudit {
         });
     }
 
-    /// The numbers of that offer among the messages stored since the last call. Empty if a queue cannot be read.
+    /// Reads the messages stored since the last call, and returns the send numbers of those that belong to the
+    /// offer. Returns empty if a queue cannot be read.
     Optional<BitSet> readNew(int offerId) throws InterruptedException {
         if (!awaitSettled()) return Optional.empty();
         var found = new BitSet();

@@ -16,7 +16,7 @@ final class UsageMeter {
     private final Optional<Long> loadBefore;
     private final long startNanos;
 
-    /// `nodes` and `load` are process ids.
+    /// Starts the meter. `nodes` and `load` are the process ids of the nodes and of the load generator.
     UsageMeter(Collection<Long> nodes, long load, TopicAudit topic) {
         this.nodes = List.copyOf(nodes);
         this.load = List.of(load);
@@ -39,7 +39,7 @@ final class UsageMeter {
         return before.flatMap(first -> now.map(last -> (last - first) / elapsed));
     }
 
-    /// Empty if one of the processes has exited.
+    /// Returns the total CPU time of the processes, or empty if any has exited.
     private static Optional<Long> cpuNanos(Collection<Long> pids) {
         var known = pids.stream()
                 .flatMapToLong(pid -> ProcessUsage.cpuNanos(pid).stream())

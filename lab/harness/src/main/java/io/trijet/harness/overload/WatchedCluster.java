@@ -38,7 +38,8 @@ record WatchedCluster(BenchTarget target) {
         cluster.awaitSettled();
     }
 
-    /// True if that node already leads.
+    /// Returns true if node `to` already leads the broker name. Otherwise requests a leadership transfer and
+    /// returns false.
     private static boolean transfer(TemporaryCluster cluster, String brokerName, String to)
             throws InterruptedException {
         var leader = cluster.leaders().of(brokerName).map(Leaders.Leader::node);
@@ -58,7 +59,7 @@ record WatchedCluster(BenchTarget target) {
         return BalancerChecks.start(cluster.plan().nodes(), cluster.leaders().all());
     }
 
-    /// The sum of all broker names' terms. Empty unless every node responds.
+    /// Returns the sum of the terms of all broker names, or empty unless every node responds.
     Optional<Long> terms() throws InterruptedException {
         if (target.own().isEmpty()) return Optional.empty();
         return Polling.ask(RESPONDS_WITHIN, POLL, target::terms, OptionalLong::isPresent).stream()
@@ -66,7 +67,7 @@ record WatchedCluster(BenchTarget target) {
                 .findFirst();
     }
 
-    /// The name of each node that has exited, with the end of its log.
+    /// Returns the name of each node that has exited, with the end of its log.
     List<String> exits() {
         return target.brokers().entrySet().stream()
                 .filter(node -> ProcessHandle.of(node.getValue()).isEmpty())

@@ -21,7 +21,7 @@ public final class ChildMain {
         try {
             while (System.in.read() >= 0) {}
         } catch (IOException e) {
-            // As good as closed.
+            // Treat a read error as the end of the input.
         }
         Runtime.getRuntime().halt(1);
     }

@@ -44,15 +44,15 @@ public final class KafkaClient implements AutoCloseable {
         producer = (AutoCloseable) producerType.getConstructor(Map.class).newInstance(settings);
     }
 
-    /// Connects later, with the first message.
+    /// Loads and creates the producer, which connects when it sends its first message.
     public static KafkaClient open(Path jars, String addresses) throws Failure {
-        // Read once, when the logger that came with these jars is loaded.
+        // This property is read once, when the logger in Kafka's jars is loaded.
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "error");
         var thread = Thread.currentThread();
         var usual = thread.getContextClassLoader();
         try {
             var loader = new URLClassLoader(urls(jars), ClassLoader.getPlatformClassLoader());
-            // There it looks for classes that its settings name.
+            // Kafka loads the classes named in its settings through the context class loader.
             thread.setContextClassLoader(loader);
             return new KafkaClient(loader, addresses);
         } catch (IOException | ReflectiveOperationException e) {
@@ -77,7 +77,7 @@ public final class KafkaClient implements AutoCloseable {
                 : thrown;
     }
 
-    /// How many partitions the topic has. Waits up to a minute until the brokers have made it.
+    /// Returns the topic's number of partitions, waiting up to a minute for the brokers to create the topic.
     public int partitions(String topic) throws Failure {
         try {
             return ((Collection<?>) partitionsFor.invoke(producer, topic)).size();
@@ -90,7 +90,7 @@ public final class KafkaClient implements AutoCloseable {
         }
     }
 
-    /// Ends when the message is acknowledged, or with the exception that says why it was not.
+    /// Sends a message. The future completes when the message is acknowledged, or fails with the cause.
     public Future<?> send(String topic, byte[] body) {
         try {
             return (Future<?>) send.invoke(producer, newRecord.newInstance(topic, body));
@@ -103,7 +103,7 @@ public final class KafkaClient implements AutoCloseable {
     public void close() {
         try (loader) {
             producer.close();
-        } catch (Exception e) { // The client declares anything.
+        } catch (Exception e) { // `close` may throw any exception.
             System.err.println("trijet: Kafka's client did not shut down cleanly: " + e.getMessage());
         }
     }

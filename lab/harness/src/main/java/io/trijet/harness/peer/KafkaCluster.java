@@ -16,7 +16,7 @@ public final class KafkaCluster extends PeerCluster {
     private static final String STORAGE_TOOL = "kafka.tools.StorageTool";
     private static final int ID_BYTES = 16;
 
-    /// Those of Kafka's `kafka-run-class.sh`, and what goes wrong is printed.
+    /// The JVM options of Kafka's `kafka-run-class.sh`, plus logging of warnings and errors.
     private static final List<String> OPTIONS = List.of(
             "-XX:MaxGCPauseMillis=20",
             "-XX:InitiatingHeapOccupancyPercent=35",
@@ -32,8 +32,8 @@ public final class KafkaCluster extends PeerCluster {
         this.jars = jars;
     }
 
-    /// Formats and starts the cluster under that directory. A client that connects waits until the nodes have found
-    /// each other.
+    /// Formats and starts a cluster in a new directory under `below`. Does not wait for the nodes to form a quorum;
+    /// a connecting client does.
     public static KafkaCluster start(Path below, Path jars, int partitions)
             throws ClusterException, InterruptedException {
         return begun(new KafkaCluster(below, jars, partitions));
@@ -61,7 +61,7 @@ public final class KafkaCluster extends PeerCluster {
         for (var name : names) awaitSuccess(name);
     }
 
-    /// As `StorageTool random-uuid` makes them, which never begin with a dash.
+    /// Returns a random cluster id like those of `StorageTool random-uuid`, which never begin with a dash.
     private static String randomId() {
         var bytes = new byte[ID_BYTES];
         new SecureRandom().nextBytes(bytes);

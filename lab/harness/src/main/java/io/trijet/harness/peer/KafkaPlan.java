@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 record KafkaPlan(Path directory, int firstPort, int partitions) {
     static final int NODES = 3;
 
-    /// Of each node.
+    /// The heap size of each node.
     static final int HEAP_MEBIBYTES = 1_024;
 
     private static final String HOST = "127.0.0.1";
@@ -34,7 +34,7 @@ record KafkaPlan(Path directory, int firstPort, int partitions) {
         return HOST + ":" + (firstPort + PORTS_PER_NODE * node + 1);
     }
 
-    /// As the official client wants them.
+    /// Returns the broker addresses, in the format of `bootstrap.servers`.
     String addresses() {
         return nodes().stream().map(this::address).collect(Collectors.joining(","));
     }
@@ -65,7 +65,7 @@ record KafkaPlan(Path directory, int firstPort, int partitions) {
                 "");
     }
 
-    /// In words, with all that one must know to compare it.
+    /// Describes the cluster, including the settings that matter for a comparison.
     String describe() {
         return PeerProduct.KAFKA.title() + ", " + NODES + " KRaft nodes, replication factor " + NODES
                 + ", min.insync.replicas=2, acks=all (in the memory of two nodes: Kafka does not fsync)";

@@ -29,30 +29,30 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
     private final Map<String, PeerProcess> processes = new ConcurrentSkipListMap<>();
     private final CleanUp cleanUp = CleanUp.of("remove-peer", this::remove);
 
-    /// Nothing runs yet. Its directory, below that one, is not made yet.
+    /// Chooses the cluster's directory under `below`, without creating it or starting any process.
     PeerCluster(PeerProduct product, Path below) throws ClusterException {
         this.product = product;
         this.directory = TemporaryCluster.place(below, "trijet-peer-");
     }
 
-    /// Starts all of it.
+    /// Starts all processes of the cluster.
     abstract void begin() throws ClusterException, InterruptedException;
 
-    /// The names of its brokers among its processes.
+    /// Returns the names of the processes that are brokers.
     abstract List<String> brokerNames();
 
-    /// Where clients find it, as that product's official client wants it.
+    /// Returns the addresses to which clients connect, in the format of the product's official client.
     public abstract String addresses();
 
-    /// Where clients of RocketMQ's version 5 find it; empty if nowhere.
+    /// Returns the endpoints for RocketMQ's version 5 clients, or an empty string if there are none.
     public String endpoints() {
         return "";
     }
 
-    /// In words, with all that one must know to compare it.
+    /// Describes the cluster, including the settings that matter for a comparison.
     public abstract String describe();
 
-    /// The cluster once it has begun. If it does not, nothing of it is left.
+    /// Starts a cluster and returns it. If the start fails, kills its processes and deletes its files.
     static <C extends PeerCluster> C begun(C cluster) throws ClusterException, InterruptedException {
         try {
             cluster.begin();
@@ -71,14 +71,14 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
         return directory;
     }
 
-    /// The process ids of its brokers, by name.
+    /// Returns the brokers' process ids, by name.
     public final SortedMap<String, Long> brokers() {
         var brokers = new TreeMap<String, Long>();
         for (var name : brokerNames()) brokers.put(name, named(name).process().pid());
         return brokers;
     }
 
-    /// Makes the directory with these files.
+    /// Creates the cluster's directory and writes the given files.
     final void write(Map<Path, String> files) throws ClusterException {
         TemporaryCluster.create(directory);
         try {
@@ -89,32 +89,33 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
         }
     }
 
-    /// Starts what has that name, anew if it was there before.
+    /// Starts a process under the given name, replacing the entry of any earlier process of that name.
     final void launch(String name, PeerProcess.Program program) throws ClusterException {
         var title = product.title() + "'s " + name;
         processes.put(
                 name, PeerProcess.start(title, program, directory.resolve(name), directory.resolve(name + ".log")));
     }
 
-    /// The process, alive or not.
+    /// Returns the process with the given name, even if it has exited.
     final PeerProcess named(String name) {
         var process = processes.get(name);
         if (process == null) throw new IllegalArgumentException(name + " was never started");
         return process;
     }
 
-    /// Waits for the end of what does something once.
+    /// Waits for a one-off command to exit, and throws if it failed.
     final void awaitSuccess(String name) throws ClusterException, InterruptedException {
         named(name).awaitSuccess();
         processes.remove(name);
     }
 
-    /// Throws if one of its processes has ended, with what that said last.
+    /// Throws if any process has exited, quoting the end of its output.
     public final void requireAlive() throws ClusterException {
         for (var process : processes.values()) process.requireAlive();
     }
 
-    /// Waits until that is so, all processes being alive; `otherwise` says what is missing.
+    /// Waits until `condition` holds. Throws if a process exits meanwhile, or with the message `otherwise` on a
+    /// timeout.
     final void await(String otherwise, BooleanSupplier condition) throws ClusterException, InterruptedException {
         long deadline = System.nanoTime() + READY_WITHIN.toNanos();
         while (!condition.getAsBoolean()) {
@@ -137,7 +138,7 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
             for (var process : processes.values()) process.kill();
             ClusterDirectory.deleteTree(directory);
         } catch (InterruptedException e) {
-            // They notice by themselves when this process is gone.
+            // The remaining processes exit by themselves when this process does.
             Thread.currentThread().interrupt();
         } catch (IOException e) {
             System.err.println("trijet: cleanup is incomplete: " + e.getMessage());

@@ -23,13 +23,13 @@ import java.util.Optional;
 public record PeerJars(PeerProduct product, Path directory, String maven) {
     private static final String JARS = "lib";
 
-    /// In the user's cache, with the Maven that is on the path.
+    /// Returns an instance that uses the user's cache directory and the `mvn` on the `PATH`.
     public static PeerJars ofThisUser(PeerProduct product) {
         var directory = UserCache.directory().resolve("peers").resolve(product.word() + "-" + product.version());
         return new PeerJars(product, directory, "mvn");
     }
 
-    /// Where the jars lie, if they were fetched before.
+    /// Returns the directory of the jars, or empty if they have not been downloaded.
     public Optional<Path> find() {
         var jars = directory.resolve(JARS);
         return isWhole(jars) ? Optional.of(jars) : Optional.empty();
@@ -39,7 +39,7 @@ public record PeerJars(PeerProduct product, Path directory, String maven) {
         return product.neededJars().stream().allMatch(jar -> Files.exists(jars.resolve(jar)));
     }
 
-    /// Fetches them.
+    /// Downloads the jars and returns their directory.
     public Path fetch() throws Failure, InterruptedException {
         try {
             var parent = Objects.requireNonNull(directory.toAbsolutePath().getParent());
@@ -111,7 +111,7 @@ public record PeerJars(PeerProduct product, Path directory, String maven) {
         }
     }
 
-    /// The first that Maven complains about, or the last that it said.
+    /// Returns the first error line in Maven's log, or else its last line.
     private static String complaint(Path log) throws IOException {
         var lines =
                 Files.readAllLines(log).stream().filter(line -> !line.isBlank()).toList();
@@ -122,7 +122,7 @@ public record PeerJars(PeerProduct product, Path directory, String maven) {
                 .orElse("no output");
     }
 
-    /// Somebody else may have been quicker: then theirs stays.
+    /// Moves a finished download into the cache, unless another process has already filled the cache.
     private void keep(Path part) throws IOException {
         if (find().isPresent()) return;
         if (Files.exists(directory)) ClusterDirectory.deleteTree(directory);

@@ -25,7 +25,7 @@ public final class PeerOption {
         return word.isPresent();
     }
 
-    /// Empty if none is asked for.
+    /// Returns the product named by `--peer`, or empty if the option is absent.
     public Optional<PeerProduct> product() throws Failure {
         if (word.isEmpty()) return Optional.empty();
         var product = PeerProduct.named(word.get());
@@ -37,7 +37,8 @@ public final class PeerOption {
         return product;
     }
 
-    /// Empty if no peer is requested. Rejects every product but RocketMQ, because `what` needs RocketMQ's clients.
+    /// Returns the requested product, or empty if there is none. Rejects every product but RocketMQ, because the
+    /// command `what` needs RocketMQ's clients.
     public Optional<PeerProduct> rocketMqFor(String what) throws Failure {
         var product = product();
         if (product.isPresent() && product.get() != PeerProduct.ROCKETMQ)
@@ -48,7 +49,7 @@ public final class PeerOption {
         return product;
     }
 
-    /// Where the jars of the product are, fetched if need be.
+    /// Returns the directory of the product's jars, downloading them if necessary.
     public static Path jars(PeerProduct product, Output output) throws Failure, InterruptedException {
         var jars = PeerJars.ofThisUser(product);
         var found = jars.find();

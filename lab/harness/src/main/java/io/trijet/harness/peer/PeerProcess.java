@@ -20,11 +20,12 @@ public record PeerProcess(String title, Path log, Process process) {
     private static final long ENDS_WITHIN_SECONDS = 5;
     private static final int QUOTED = 2_000;
 
-    /// Java 25 warns without these.
+    /// The JVM flags that suppress Java 25's warnings about native and `Unsafe` access, and select the G1
+    /// collector.
     private static final List<String> FLAGS =
             List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:+UseG1GC");
 
-    /// Java program to run: a class of these jars with its `main` arguments, by a JVM with these options.
+    /// A Java program to run: its jar directory, JVM options, main class and arguments.
     public record Program(Path jars, List<String> options, String main, List<String> arguments) {
         public Program {
             options = List.copyOf(options);
@@ -32,7 +33,8 @@ public record PeerProcess(String title, Path log, Process process) {
         }
     }
 
-    /// `title` is what people call it. It works in the directory `home`, and what it prints is added to `log`.
+    /// Starts a program in the working directory `home`, appending its output to `log`. `title` names it in error
+    /// messages.
     public static PeerProcess start(String title, Program program, Path home, Path log) throws ClusterException {
         var line = new ArrayList<String>();
         line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -52,7 +54,7 @@ public record PeerProcess(String title, Path log, Process process) {
                     .directory(home.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-            // They may name another collector for all Java programs, and a JVM does not start with two.
+            // These variables may select another garbage collector, and a JVM does not start with two.
             builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
             return new PeerProcess(title, log, builder.start());
         } catch (IOException e) {
@@ -60,7 +62,7 @@ public record PeerProcess(String title, Path log, Process process) {
         }
     }
 
-    /// The jar or directory with our own classes, after all of the product's.
+    /// Returns the jar or directory with the harness's classes, which follows the product's jars on the class path.
     private static String ownPlace() {
         try {
             var source = ChildMain.class.getProtectionDomain().getCodeSource();
@@ -70,12 +72,12 @@ public record PeerProcess(String title, Path log, Process process) {
         }
     }
 
-    /// Throws if it has ended, with what it said last.
+    /// Throws if the process has exited, quoting the end of its output.
     public void requireAlive() throws ClusterException {
         if (!process.isAlive()) throw ended();
     }
 
-    /// Waits for the end of a program that does something once.
+    /// Waits for the process to exit, and throws unless its exit code is 0.
     void awaitSuccess() throws ClusterException, InterruptedException {
         if (process.waitFor() != 0) throw ended();
     }
@@ -93,13 +95,13 @@ public record PeerProcess(String title, Path log, Process process) {
         }
     }
 
-    /// SIGTERM, and waits for the end.
+    /// Sends SIGTERM and waits for the process to exit.
     public void stop() throws InterruptedException {
         process.destroy();
         process.waitFor();
     }
 
-    /// SIGKILL.
+    /// Sends SIGKILL and waits briefly for the process to exit.
     public void kill() throws InterruptedException {
         process.destroyForcibly();
         process.waitFor(ENDS_WITHIN_SECONDS, TimeUnit.SECONDS);

@@ -33,12 +33,12 @@ public enum PeerProduct {
         return Arrays.stream(values()).map(PeerProduct::word).collect(Collectors.joining(" or "));
     }
 
-    /// As it is typed.
+    /// Returns the name used on the command line.
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// Name and version, for people.
+    /// Returns the display name, with the version.
     public String title() {
         return title + " " + version;
     }
@@ -47,12 +47,12 @@ public enum PeerProduct {
         return version;
     }
 
-    /// What Maven fetches where it has nothing of it yet.
+    /// Returns the approximate download size when Maven has nothing cached.
     int megabytes() {
         return megabytes;
     }
 
-    /// The files without which it does not run.
+    /// Returns the names of the jars that must be present for the product to run.
     List<String> neededJars() {
         var artifacts = switch (this) {
             case ROCKETMQ -> List.of("rocketmq-namesrv", "rocketmq-broker", "rocketmq-proxy");

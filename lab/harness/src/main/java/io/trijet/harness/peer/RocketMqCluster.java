@@ -35,14 +35,15 @@ public final class RocketMqCluster extends PeerCluster {
         this.jars = jars;
     }
 
-    /// Starts the cluster that stands for one of our mode, and waits until there is a master and every replica follows
+    /// Starts the cluster equivalent to a Trijet mode, and waits until there is a master and every replica follows
     /// it.
     public static RocketMqCluster start(ClusterShape shape, Path below, Path jars)
             throws ClusterException, InterruptedException {
         return begun(new RocketMqCluster(shape, false, below, jars));
     }
 
-    /// The same for clients of version 5, in mode `single`.
+    /// Starts a broker inside a proxy, for version 5 clients, and waits until it is ready. The mode must be
+    /// `single`.
     public static RocketMqCluster startWithProxy(ClusterShape shape, Path below, Path jars)
             throws ClusterException, InterruptedException {
         return begun(new RocketMqCluster(shape, true, below, jars));
@@ -65,7 +66,7 @@ public final class RocketMqCluster extends PeerCluster {
         return plan;
     }
 
-    /// Without its name server, which does nothing under load.
+    /// Returns the names of the broker processes. The name server is excluded, because it is idle under load.
     @Override
     List<String> brokerNames() {
         return plan.brokers().stream().map(Broker::name).toList();
@@ -86,7 +87,7 @@ public final class RocketMqCluster extends PeerCluster {
         return plan.describe();
     }
 
-    /// Who is master now, by what the name server says.
+    /// Returns the current master according to the name server, or empty if none is known.
     public Optional<Broker> master() {
         try {
             var leaders = new ClusterAdmin(List.of(Address.parse(plan.nameServer()))).leaders();
@@ -99,7 +100,7 @@ public final class RocketMqCluster extends PeerCluster {
         }
     }
 
-    /// SIGKILL.
+    /// Kills a broker with SIGKILL.
     public void kill(Broker broker) throws InterruptedException {
         named(broker.name()).kill();
     }
@@ -108,7 +109,7 @@ public final class RocketMqCluster extends PeerCluster {
         return named(broker.name()).process().isAlive();
     }
 
-    /// Starts a broker that does not run, with the data that it has. It is not ready yet.
+    /// Restarts a stopped broker with its existing data, without waiting until it is ready.
     public void restart(Broker broker) throws ClusterException, InterruptedException {
         if (isAlive(broker)) throw new IllegalStateException(broker.name() + " runs");
         FreePorts.awaitFree(plan.port(broker), "RocketMQ", PORTS_FREE_WITHIN);
@@ -127,7 +128,7 @@ public final class RocketMqCluster extends PeerCluster {
                     () -> inSync() == plan.brokers().size() - 1);
     }
 
-    /// Waits until every broker knows the topic: a slave asks its master for topics now and then.
+    /// Waits until every broker knows the topic; a slave fetches the topics from its master only periodically.
     public void awaitTopic(String topic) throws ClusterException, InterruptedException {
         for (var broker : plan.brokers())
             await(
@@ -149,14 +150,14 @@ public final class RocketMqCluster extends PeerCluster {
                 .orElse(0L);
     }
 
-    /// How many slaves the master counts as in sync.
+    /// Returns the number of slaves that the master reports as in sync.
     private long inSync() {
         return master().flatMap(broker -> answer(plan.address(broker), RequestCode.GET_BROKER_HA_STATUS, Fields.NONE))
                 .map(status -> status.number("inSyncSlaveNums", 0))
                 .orElse(0L);
     }
 
-    /// Empty unless it answers, and with success.
+    /// Sends a request and returns the response's JSON body, or empty if there is no successful response.
     private static Optional<JsonObject> answer(String address, int code, Fields fields) {
         try (var client = OwnCredentials.connect(Address.parse(address), ANSWERS_WITHIN)) {
             return Optional.of(client.ask(code, fields))

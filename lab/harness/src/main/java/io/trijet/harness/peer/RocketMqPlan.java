@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /// The configuration of an Apache RocketMQ cluster equivalent to one of Trijet's modes: one name server, and as many
 /// brokers as that mode has nodes. All other settings are RocketMQ's defaults. Pure.
 ///
-/// | ours | RocketMQ's |
+/// | Trijet | RocketMQ |
 /// |---|---|
 /// | `single` | one `ASYNC_MASTER` |
 /// | `async` | `ASYNC_MASTER` and two `SLAVE`s |
@@ -24,10 +24,10 @@ import java.util.stream.IntStream;
 ///
 /// Version 5 clients need a proxy. If they are used, the broker of `single` runs inside one (its local mode).
 public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int firstPort, boolean isProxied) {
-    /// The name that all brokers of the one group share.
+    /// The broker name that all brokers share.
     public static final String GROUP = "rocketmq-a";
 
-    /// Of each broker. Not touched beforehand, so it takes what it needs.
+    /// The heap size of each broker. The heap is not pre-touched, so only the part in use takes memory.
     static final int HEAP_MEBIBYTES = 1_024;
 
     static final String HOST = "127.0.0.1";
@@ -42,7 +42,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
     private static final String PROXY = "org.apache.rocketmq.proxy.ProxyStartup";
     private static final String PROXY_FILE = "proxy";
 
-    /// Those of RocketMQ's `runbroker.sh` that Java 25 still has.
+    /// The JVM options of RocketMQ's `runbroker.sh` that Java 25 still supports.
     private static final List<String> OPTIONS = List.of(
             "-XX:G1HeapRegionSize=16m",
             "-XX:G1ReservePercent=25",
@@ -56,7 +56,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
                     "RocketMQ's proxy embeds a single broker, which corresponds to mode single");
     }
 
-    /// One broker process. The first is the master where masters are appointed.
+    /// One broker process. In modes without elections, broker 0 is the master.
     public record Broker(int number) {
         public String name() {
             return "n" + number;
@@ -75,7 +75,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
         return HOST + ":" + port(broker);
     }
 
-    /// Where clients of version 5 find it; empty without a proxy.
+    /// Returns the endpoint for version 5 clients, or an empty string without a proxy.
     public String endpoints() {
         return isProxied ? HOST + ":" + (firstPort + PROXY_GRPC) : "";
     }
@@ -121,7 +121,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
                 jars, options, main, arguments.stream().map(Object::toString).toList());
     }
 
-    /// All files that its processes read.
+    /// Returns the contents of all configuration files, by path.
     Map<Path, String> files() {
         var files = new LinkedHashMap<Path, String>();
         files.put(configFile(NAME_SERVER_FILE), nameServerConfig());
@@ -130,7 +130,8 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
         return files;
     }
 
-    /// It listens on all addresses: there is no setting for that.
+    /// Returns the proxy's configuration. The proxy listens on all interfaces, because it has no setting for a bind
+    /// address.
     private String proxyConfig() {
         return """
                 {"rocketMQClusterName": "DefaultCluster", "localServeAddr": "%s", "grpcServerPort": %d, "remotingListenPort": %d}
@@ -170,7 +171,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
         if (mode == ClusterMode.SYNC) settings.put("inSyncReplicas", 2);
     }
 
-    /// As in the configuration that RocketMQ ships for it (`conf/dledger`).
+    /// Adds the DLedger settings, following RocketMQ's sample configuration (`conf/dledger`).
     private void addRaft(Map<String, Object> settings, Broker broker) {
         settings.put("enableDLegerCommitLog", true);
         settings.put("dLegerGroup", GROUP);
@@ -187,18 +188,18 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
         return flush == Flush.SYNC ? "SYNC_FLUSH" : "ASYNC_FLUSH";
     }
 
-    /// What RocketMQ's people call the mode.
+    /// Returns RocketMQ's name for a mode.
     public static String word(ClusterMode mode) {
         return mode.electsLeaders() ? "dledger" : mode.word();
     }
 
-    /// What it is and runs on, in words.
+    /// Describes RocketMQ's version and JVM settings, for the report.
     public static String software() {
         return PeerProduct.ROCKETMQ.title() + " from Maven, on the same Java: -Xmx" + HEAP_MEBIBYTES
                 + "m for each broker; its name server is a separate process, not included in the CPU figures";
     }
 
-    /// In words, with all that one must know to compare it.
+    /// Describes the cluster, including the settings that matter for a comparison.
     public String describe() {
         var text = PeerProduct.ROCKETMQ.title() + ", ";
         return text
