@@ -34,11 +34,12 @@ public sealed interface TransactionRequest extends Request {
                             in.number("verdictEnd")),
                     (decide, _) -> List.of(toTopic(decide.topic(), UPDATE), toTopic(decide.topic(), PUB))));
 
-    /// The three lists of a broker name, in the order in which a transaction enters them. It leaves only the first.
+    /// The three transaction lists of a broker name, in the order in which a transaction enters them. Entries are
+    /// removed only from the first.
     enum Stage {
         /// Half messages, indexed by position.
         UNDECIDED,
-        /// Copies of those that had all their checks, indexed by queue offset.
+        /// Copies of the half messages that reached the maximum number of checks, indexed by queue offset.
         GIVEN_UP,
         /// Operators' decisions, indexed by queue offset.
         VERDICT
@@ -50,7 +51,7 @@ public sealed interface TransactionRequest extends Request {
         throw new InvalidRequestException(ResponseCode.INVALID_PARAMETER, "unknown stage '" + name + "'");
     }
 
-    /// Answered with a `TransactionPage` that begins at `index`.
+    /// Requests the `TransactionPage` that starts at `index`.
     record ListTransactions(Optional<String> topic, Stage stage, long index) implements TransactionRequest {
         public Fields fields() {
             var fields = Fields.builder().add("stage", stage.name()).add("index", index);

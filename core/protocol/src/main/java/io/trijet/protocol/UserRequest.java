@@ -113,7 +113,7 @@ public sealed interface UserRequest extends Request {
         return new DeleteAcl(subject(fields), pattern, AclInfo.isDefault(fields.text("policyType", "")));
     }
 
-    /// The user that policies are about.
+    /// Returns the user or role named in the `subject` field.
     private static String subject(Fields fields) throws InvalidRequestException {
         return AclInfo.userOf(fields.text("subject").strip());
     }
@@ -122,40 +122,41 @@ public sealed interface UserRequest extends Request {
 
     record UpdateUser(UserInfo user) implements UserRequest {}
 
-    /// The user gets this password; the one before stays valid for a while.
+    /// Sets a user's new password. The previous one stays valid for `overlapMillis`.
     record RotateSecret(UserInfo user, long overlapMillis) implements UserRequest {}
 
-    /// The password before the last one is void from now on.
+    /// Ends a secret rotation by invalidating the user's previous password.
     record FinishRotation(String name) implements UserRequest {}
 
-    /// These are all roles of the user from now on.
+    /// Replaces all roles of a user.
     record GiveRoles(String user, List<String> roles) implements UserRequest {
         public GiveRoles {
             roles = List.copyOf(roles);
         }
     }
 
-    /// A member saw users sign with secrets that are rotated.
+    /// A member's report of when users last signed with secrets that are being rotated.
     record ReportSecretUses(SecretUses uses) implements UserRequest {}
 
     record DeleteUser(String name) implements UserRequest {}
 
     record DescribeUser(String name) implements UserRequest {}
 
-    /// Those whose names contain the filter.
+    /// Lists the users whose names contain `filter`.
     record ListUsers(String filter) implements UserRequest {}
 
-    /// The entries are added, each instead of the one that has its resource.
+    /// Adds policy entries. Each replaces any existing entry for the same resource.
     record PutAcl(Acl entries) implements UserRequest {}
 
-    /// Without a resource: all policies of the user.
+    /// Deletes a user's policy entry for `resource`, or all of the user's policies if it is empty.
     record DeleteAcl(String user, Optional<ResourcePattern> resource, boolean ofDefaults) implements UserRequest {}
 
     record DescribeAcl(String user) implements UserRequest {}
 
-    /// Entries whose subject and resource contain the filters; if `isOwnOnly`, without those that users inherit.
+    /// Lists the policy entries whose subject and resource contain the filters. `isOwnOnly` omits entries inherited
+    /// from roles.
     record ListAcls(String subjectFilter, String resourceFilter, boolean isOwnOnly) implements UserRequest {
-        /// Trijet's own field, which RocketMQ and earlier versions ignore.
+        /// A Trijet-specific header field, which RocketMQ and earlier versions ignore.
         public static final String OWN_ONLY = "ownOnly";
     }
 }

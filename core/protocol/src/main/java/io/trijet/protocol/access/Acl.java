@@ -22,12 +22,13 @@ public record Acl(String user, List<PolicyEntry> custom, List<PolicyEntry> defau
         defaults = List.copyOf(defaults);
     }
 
-    /// That of a user without policies.
+    /// Returns an empty ACL for the user.
     public static Acl none(String user) {
         return new Acl(user, List.of(), List.of());
     }
 
-    /// The entry that decides whether the user, at `host`, may do any of these actions to the resource.
+    /// Returns the entry that decides whether the user, connecting from `host`, may perform any of the actions on
+    /// the resource.
     public Optional<PolicyEntry> decisive(Resource resource, Set<Action> anyOf, String host) {
         return narrowest(custom, resource, anyOf, host).or(() -> narrowest(defaults, resource, anyOf, host));
     }
@@ -39,13 +40,13 @@ public record Acl(String user, List<PolicyEntry> custom, List<PolicyEntry> defau
                 .min(NARROWEST);
     }
 
-    /// With these entries, each instead of the one that has its resource.
+    /// Returns a copy with the entries of `changes`, each replacing any entry for the same resource.
     public Acl with(Acl changes) {
         return new Acl(user, replaced(custom, changes.custom), replaced(defaults, changes.defaults));
     }
 
-    /// With the entries of others beside its own. What one of them allows is allowed, unless a narrower entry, or
-    /// another for the same resource, denies it.
+    /// Returns the union of this ACL and `others`. Access that any of them allows is granted, unless a more
+    /// specific entry, or another for the same resource, denies it.
     public Acl and(Collection<Acl> others) {
         return new Acl(user, joined(custom, others, Acl::custom), joined(defaults, others, Acl::defaults));
     }
@@ -66,7 +67,8 @@ public record Acl(String user, List<PolicyEntry> custom, List<PolicyEntry> defau
         return left;
     }
 
-    /// Without the entry for this resource, of the defaults or of the others.
+    /// Returns a copy without the resource's default entry if `ofDefaults` is set, and otherwise without its custom
+    /// entry.
     public Acl without(ResourcePattern resource, boolean ofDefaults) {
         return new Acl(
                 user, ofDefaults ? custom : left(custom, resource), ofDefaults ? left(defaults, resource) : defaults);

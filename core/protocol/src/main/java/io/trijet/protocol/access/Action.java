@@ -20,13 +20,13 @@ public enum Action {
         this.text = text;
     }
 
-    /// The action that is written so, in any letter case.
+    /// Parses an action name in any letter case. Returns empty if it is unknown.
     public static Optional<Action> of(String text) {
         for (var action : values()) if (action.text.equalsIgnoreCase(text.strip())) return Optional.of(action);
         return Optional.empty();
     }
 
-    /// As RocketMQ's tools write it.
+    /// Returns the name as RocketMQ's tools spell it.
     public String text() {
         return text;
     }

@@ -16,7 +16,7 @@ public final class AddressRange {
         this.bits = bits;
     }
 
-    /// Empty if it is neither an address nor a range.
+    /// Parses an IP address or CIDR range. Returns empty if it is malformed.
     public static Optional<AddressRange> of(String text) {
         var range = text.strip();
         int slash = range.indexOf('/');
@@ -30,7 +30,7 @@ public final class AddressRange {
         }
     }
 
-    /// `host` is the literal address of a connection.
+    /// Returns whether the range contains `host`, the literal IP address of a connection.
     public boolean contains(String host) {
         try {
             return contains(IpLiteral.parse(host));
@@ -59,7 +59,7 @@ public final class AddressRange {
         return text.hashCode();
     }
 
-    /// As it was written.
+    /// Returns the text from which the range was parsed.
     @Override
     public String toString() {
         return text;

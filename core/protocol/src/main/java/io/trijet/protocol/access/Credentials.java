@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /// Name and secret of a user (RocketMQ: `SessionCredentials`). The secret is never printed.
 public record Credentials(String user, String secret) {
-    /// The environment variable with the name of a file.
+    /// The environment variable that names a credentials file.
     public static final String FILE = "TRIJET_CREDENTIALS";
 
     private static final String USER = "accesskey";
@@ -22,8 +22,8 @@ public record Credentials(String user, String secret) {
         if (user.isBlank() || secret.isBlank()) throw new IllegalArgumentException("expected a user and a secret");
     }
 
-    /// Reads the lines `accessKey: name` and `secretKey: secret`, as RocketMQ's `conf/tools.yml` has them; `=` will do,
-    /// too. Throws `IllegalArgumentException`, without the text, if one is missing.
+    /// Parses the lines `accessKey: name` and `secretKey: secret`, as in RocketMQ's `conf/tools.yml`; `=` is also
+    /// accepted. If one is missing, throws an `IllegalArgumentException` that does not quote the text.
     public static Credentials parse(String text) {
         var values = new HashMap<String, String>();
         for (var line : text.lines().map(String::strip).toList()) {
@@ -42,8 +42,8 @@ public record Credentials(String user, String secret) {
         String read(String path) throws IOException;
     }
 
-    /// Those that the environment names: `TRIJET_ACCESS_KEY` and `TRIJET_SECRET_KEY`, or a file of the lines above in
-    /// `TRIJET_CREDENTIALS`. Empty if it names none.
+    /// Reads credentials from the variables `TRIJET_ACCESS_KEY` and `TRIJET_SECRET_KEY`, or else parses the file
+    /// named by `TRIJET_CREDENTIALS`. Returns empty if neither is set.
     public static Optional<Credentials> of(Map<String, String> environment, FileReader files) throws IOException {
         var user = environment.getOrDefault("TRIJET_ACCESS_KEY", "");
         if (!user.isBlank())
@@ -52,17 +52,17 @@ public record Credentials(String user, String secret) {
         return file.isBlank() ? Optional.empty() : Optional.of(parse(files.read(file)));
     }
 
-    /// The lines that `parse` reads.
+    /// Returns the credentials in the format that `parse` reads.
     public String toLines() {
         return "accessKey: " + user + "\nsecretKey: " + secret + "\n";
     }
 
-    /// For the header `Authorization` of HTTP's basic authentication.
+    /// Returns the `Authorization` header value for HTTP basic authentication.
     public String basic() {
         return BASIC + Base64.getEncoder().encodeToString((user + ":" + secret).getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Those in such a header; empty if it has none.
+    /// Parses an `Authorization` header value. Returns empty unless it has well-formed basic credentials.
     public static Optional<Credentials> ofBasic(String authorization) {
         if (!authorization.startsWith(BASIC)) return Optional.empty();
         try {

@@ -16,14 +16,14 @@ public record OperatorAccess(Action onCluster, Optional<List<RequiredAccess.ToRe
         return new OperatorAccess(action, Optional.empty());
     }
 
-    /// `onCluster`, or one of `onGroup` on the consumer group.
+    /// Requires either `onCluster` on the cluster, or one of `onGroup` on the consumer group.
     public static OperatorAccess toGroup(Action onCluster, String group, Action... onGroup) {
         var ofGroup = new RequiredAccess.ToResource(
                 new Resource(Resource.Type.GROUP, group), EnumSet.copyOf(List.of(onGroup)));
         return new OperatorAccess(onCluster, Optional.of(List.of(ofGroup)));
     }
 
-    /// Who has no rights on the cluster needs this on these topics, too.
+    /// Returns a copy in which a user without the cluster permission also needs `action` on each of the topics.
     public OperatorAccess andTopics(Collection<String> topics, Action action) {
         var ofTopics = topics.stream()
                 .map(topic -> new RequiredAccess.ToResource(Resource.ofTopic(topic), EnumSet.of(action)));

@@ -13,14 +13,14 @@ public record PolicyEntry(
         sources = List.copyOf(sources);
     }
 
-    /// Whether it decides about any of these actions on the resource for a client at `host`.
+    /// Returns whether this entry applies to any of the actions on the resource, for a client at `host`.
     boolean matches(Resource wanted, Set<Action> anyOf, String host) {
         return resource.matches(wanted)
                 && actions.stream().anyMatch(action -> action == Action.ALL || anyOf.contains(action))
                 && (sources.isEmpty() || sources.stream().anyMatch(range -> range.contains(host)));
     }
 
-    /// As RocketMQ's tools write it.
+    /// Returns `Allow` or `Deny`, as RocketMQ's tools spell the decision.
     public String decision() {
         return isAllowed ? "Allow" : "Deny";
     }

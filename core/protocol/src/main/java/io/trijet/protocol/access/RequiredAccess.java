@@ -7,16 +7,16 @@ import java.util.stream.Collectors;
 
 /// A permission that a request requires. Super users have all permissions.
 public sealed interface RequiredAccess {
-    /// One of these actions on the resource.
+    /// Permission for at least one of the actions on the resource.
     record ToResource(Resource resource, Set<Action> anyOf) implements RequiredAccess {
-        /// For logs: `Topic:orders Create`.
+        /// Returns the form used in logs, such as `Topic:orders Create`.
         @Override
         public String toString() {
             return resource + " " + anyOf.stream().map(Action::text).collect(Collectors.joining("|"));
         }
     }
 
-    /// To change this user: only super users change super users, or make one.
+    /// Permission to change a user. Only a super user may change a super user or grant that status.
     record ToUser(String name, boolean isMadeSuper) implements RequiredAccess {
         @Override
         public String toString() {
@@ -24,7 +24,7 @@ public sealed interface RequiredAccess {
         }
     }
 
-    /// To change the settings of this scope (`SettingScope`): only super users do.
+    /// Permission to change the settings of a `SettingScope`, which only super users have.
     record ToSettings(String scope) implements RequiredAccess {
         @Override
         public String toString() {

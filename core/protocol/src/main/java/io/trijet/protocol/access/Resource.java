@@ -22,12 +22,12 @@ public record Resource(Type type, String name) {
         }
     }
 
-    /// The topic; for a retry topic its consumer group, to which the messages in it belong.
+    /// Returns the resource for a topic. A retry topic maps to its consumer group, which owns its messages.
     public static Resource ofTopic(String topic) {
         return Names.isRetryTopic(topic) ? ofGroup(topic) : new Resource(Type.TOPIC, topic);
     }
 
-    /// The consumer group, which may be named by its retry topic.
+    /// Returns the resource for a consumer group, given its name or the name of its retry topic.
     public static Resource ofGroup(String group) {
         return new Resource(
                 Type.GROUP, Names.isRetryTopic(group) ? group.substring(Names.RETRY_PREFIX.length()) : group);
@@ -37,12 +37,12 @@ public record Resource(Type type, String name) {
         return new Resource(Type.CLUSTER, cluster);
     }
 
-    /// Every topic: only a policy for all topics matches it.
+    /// Returns a wildcard topic resource, which only a policy for all topics matches.
     public static Resource anyTopic() {
         return new Resource(Type.TOPIC, "");
     }
 
-    /// As in policies: `Topic:orders`.
+    /// Returns the form used in policies, such as `Topic:orders`.
     @Override
     public String toString() {
         return type.text() + ":" + (name.isEmpty() ? "*" : name);

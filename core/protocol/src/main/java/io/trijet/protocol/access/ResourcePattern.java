@@ -18,7 +18,7 @@ public record ResourcePattern(Resource.@Nullable Type type, Match match, String 
 
     private static final String ANY = "*";
 
-    /// Empty if it is not written as above.
+    /// Parses a pattern such as `Topic:orders*`. Returns empty if it is malformed.
     public static Optional<ResourcePattern> of(String text) {
         var key = text.strip();
         if (key.equals(ANY)) return Optional.of(new ResourcePattern(null, Match.ANY, ""));
@@ -48,7 +48,8 @@ public record ResourcePattern(Resource.@Nullable Type type, Match match, String 
         };
     }
 
-    /// The narrower one first: with a type, then literal, then the longer prefix.
+    /// Sorts the more specific pattern first: typed before untyped, literal before prefix, and longer before
+    /// shorter.
     @Override
     public int compareTo(ResourcePattern other) {
         int byType = Boolean.compare(type == null, other.type == null);

@@ -8,17 +8,17 @@ public final class RoleName {
 
     private RoleName() {}
 
-    /// Whether a user that is named so is a role; in any letter case.
+    /// Returns whether the name has the prefix `Role:`, in any letter case.
     public static boolean isRole(String user) {
         return user.regionMatches(true, 0, PREFIX, 0, PREFIX.length()) && user.length() > PREFIX.length();
     }
 
-    /// `developers` for `Role:developers`.
+    /// Strips the role prefix: `Role:developers` becomes `developers`.
     public static String of(String user) {
         return isRole(user) ? user.substring(PREFIX.length()) : user;
     }
 
-    /// `Role:developers` for `developers`.
+    /// Adds the role prefix: `developers` becomes `Role:developers`.
     public static String asUser(String role) {
         return PREFIX + role;
     }

@@ -8,11 +8,12 @@ import java.util.regex.Pattern;
 /// Such text is usually in a repository that anyone can read, so it must not become a password. Error messages never
 /// quote the text, because it may be a real secret after all.
 public final class SecretPlaceholders {
-    /// Ends the error message about a file.
+    /// The end of the error message for a file that contains a placeholder.
     public static final String NOT_A_SECRET = "contains a placeholder (a variable or template expression)"
             + " instead of a secret: replace it with the secret itself";
 
-    /// Shells and Compose; Jinja, Go templates and GitHub Actions; ERB and Ruby; SOPS and Ansible Vault.
+    /// The placeholder syntax of shells and Compose; Jinja, Go templates and GitHub Actions; ERB and Ruby; SOPS and
+    /// Ansible Vault.
     private static final String EXPRESSION = "\\$\\{[A-Za-z_].*|\\$\\([A-Za-z_<].*\\)|\\$?\\{\\{.*}}|\\{%.*%}|<%.*%>"
             + "|#\\{\\w.*}|ENC\\[.*]|\\$ANSIBLE_VAULT;.*";
 
@@ -22,12 +23,14 @@ public final class SecretPlaceholders {
 
     private SecretPlaceholders() {}
 
-    /// True if the whole text is a placeholder. For files that hold one secret, which may contain any character.
+    /// Returns whether the whole text is a placeholder. Used for files that hold one secret, which may contain any
+    /// character.
     public static boolean isPlaceholder(String secret) {
         return WHOLE.matcher(secret.strip()).matches();
     }
 
-    /// True if any part of the text looks like a placeholder. For secrets that people write into a document.
+    /// Returns whether any part of the text looks like a placeholder. Used for secrets written inline in a
+    /// document.
     public static boolean hasPlaceholder(String secret) {
         return isPlaceholder(secret) || PART.matcher(secret.strip()).find();
     }

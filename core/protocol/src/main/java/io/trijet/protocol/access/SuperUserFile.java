@@ -12,7 +12,7 @@ package io.trijet.protocol.access;
 public sealed interface SuperUserFile {
     String NAME = "super-user";
 
-    /// This user is to be a super user with this secret.
+    /// A request to make this user a super user with this secret.
     record Wanted(Credentials user) implements SuperUserFile {
         @Override
         public String text() {
@@ -20,7 +20,7 @@ public sealed interface SuperUserFile {
         }
     }
 
-    /// The node is asking its cluster.
+    /// The node has read the request and is submitting it to the cluster.
     record Taken() implements SuperUserFile {
         @Override
         public String text() {
@@ -28,7 +28,7 @@ public sealed interface SuperUserFile {
         }
     }
 
-    /// It was not done.
+    /// The request was rejected for the given reason.
     record Rejected(String why) implements SuperUserFile {
         @Override
         public String text() {

@@ -6,13 +6,13 @@ import java.util.Optional;
 /// Validation rules for users and roles that apply in every cluster. Nodes enforce them, and `trijet apply` checks
 /// files against them.
 public final class UserRules {
-    /// Longest list of policy entries of one user or role.
+    /// The maximum number of policy entries of one user or role.
     public static final int MAX_POLICY_ENTRIES = 1000;
 
-    /// Of the cluster.
+    /// The maximum number of roles in a cluster.
     public static final int MAX_ROLES = 1000;
 
-    /// Of one user.
+    /// The maximum number of roles of one user.
     public static final int MAX_ROLES_OF_USER = 32;
 
     private static final int MAX_NAME_CHARS = 128;
@@ -20,7 +20,7 @@ public final class UserRules {
 
     private UserRules() {}
 
-    /// What is wrong with the name of a user or role; empty if nothing is.
+    /// Validates a user or role name, and returns an error message or empty.
     public static Optional<String> nameFault(String name) {
         boolean isName = !name.isEmpty()
                 && name.length() <= MAX_NAME_CHARS

@@ -25,7 +25,7 @@ public record Account(
         long undecided,
         long deadLettered,
         int pendingResets) {
-    /// The messages that the group has yet to consume.
+    /// Returns the number of messages that the group has yet to consume.
     public long owed() {
         return unread + inFlight + retrying + delayed + undecided;
     }

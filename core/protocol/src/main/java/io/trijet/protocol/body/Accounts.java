@@ -5,12 +5,12 @@ import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import java.util.List;
 
-/// The accounts of a consumer group or of a topic on one broker name, and the drops that may concern them. Those of a
-/// topic begin with one for the group `Drop.ANY`, which has only the delayed and undecided messages.
+/// The accounts of a consumer group or topic on one broker name, and the drops that may affect them. A topic's list
+/// starts with an account for the group `Drop.ANY`, which has only the delayed and undecided messages.
 ///
-/// Unless `isComplete`, the replica is still counting the messages that wait outside the queues, and they are missing.
-/// Unless `countsDrops`, an upgrade is not finished, and most drops are missing. The leader lists the `resets` of a
-/// group that is named. With `omitsGroups`, the topic has further groups, which the user may not see.
+/// If `isComplete` is false, the replica is still counting the messages that wait outside the queues, and omits them.
+/// If `countsDrops` is false, an upgrade is unfinished and most drops are missing. The leader fills in `resets` if the
+/// request names a group. `omitsGroups` means that the topic has further groups that the user may not see.
 public record Accounts(
         List<Account> accounts,
         List<Drop> drops,

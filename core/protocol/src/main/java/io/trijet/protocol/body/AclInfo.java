@@ -26,12 +26,12 @@ public record AclInfo(Acl acl, List<Acl> ofRoles) implements JsonBody {
         ofRoles = List.copyOf(ofRoles);
     }
 
-    /// Those of a user or role by itself.
+    /// Wraps the policies of a user or role, with none inherited.
     public AclInfo(Acl acl) {
         this(acl, List.of());
     }
 
-    /// The user in a subject, `User:name`; for `Role:name` that (`RoleName`).
+    /// Returns the user name in a subject `User:name`. A subject `Role:name` keeps its prefix (see `RoleName`).
     public static String userOf(String subject) {
         if (RoleName.isRole(subject)) return RoleName.asUser(RoleName.of(subject));
         boolean isUser = subject.regionMatches(true, 0, USER, 0, USER.length()) && subject.length() > USER.length();
@@ -44,14 +44,15 @@ public record AclInfo(Acl acl, List<Acl> ofRoles) implements JsonBody {
         return RoleName.isRole(user) ? user : USER + user;
     }
 
-    /// True for the policies that decide only where no other does; without a type it is one of the others.
+    /// Returns whether the policy type is `Default`, which applies only where no custom policy matches. A blank
+    /// type means `Custom`.
     public static boolean isDefault(String policyType) {
         if (policyType.isBlank() || policyType.equalsIgnoreCase(CUSTOM)) return false;
         if (policyType.equalsIgnoreCase(DEFAULT)) return true;
         throw new MalformedJsonException("policyType must be Custom or Default, was '" + policyType + "'");
     }
 
-    /// The user's own policies among those in an answer; maybe none.
+    /// Decodes the user's own policies from a response, skipping inherited ones. The result may be empty.
     public static Acl own(String user, JsonValue value) {
         return read(user, value, true);
     }
@@ -81,7 +82,7 @@ public record AclInfo(Acl acl, List<Acl> ofRoles) implements JsonBody {
                 entry.text("decision", ""));
     }
 
-    /// The entry that is written so. Throws `MalformedJsonException` with the expected form.
+    /// Parses a policy entry. Throws `MalformedJsonException` with the expected form if it is invalid.
     public static PolicyEntry entry(String resource, List<String> actions, List<String> sources, String decision) {
         var pattern = ResourcePattern.of(resource)
                 .orElseThrow(
@@ -126,7 +127,7 @@ public record AclInfo(Acl acl, List<Acl> ofRoles) implements JsonBody {
         for (var role : ofRoles)
             for (var entry : part.apply(role))
                 entries.add(write(entry).put(ROLE, RoleName.of(role.user())).build());
-        // A tool that copies the entries, as `copyAcl` does, keeps the last one for each resource.
+        // The user's own entries go last: a tool such as `copyAcl` keeps the last entry for each resource.
         for (var entry : part.apply(acl)) entries.add(write(entry).build());
         if (!entries.isEmpty())
             policies.add(JsonObject.builder()

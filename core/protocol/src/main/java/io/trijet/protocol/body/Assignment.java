@@ -16,7 +16,8 @@ public record Assignment(List<MessageQueue> queues, RequestMode mode) implements
         queues = List.copyOf(queues);
     }
 
-    /// An answer without a result: the client keeps its queues. An empty result would make it give them up.
+    /// Returns a response body without an assignment, so that the client keeps its queues. An empty assignment
+    /// would make it release them.
     public static JsonBody none() {
         return JsonObject.builder()::build;
     }

@@ -23,7 +23,7 @@ public record CatalogLimits(String node, Map<String, Integer> counts, boolean au
     private static final String AUTHENTICATES = PREFIX + "authenticates";
     private static final String UNAVAILABLE = PREFIX + "unavailable";
 
-    /// What needs a feature level.
+    /// The features that require a minimum feature level.
     public enum Gated {
         USERS,
         ROLES,
@@ -37,7 +37,7 @@ public record CatalogLimits(String node, Map<String, Integer> counts, boolean au
         unavailable = Set.copyOf(unavailable);
     }
 
-    /// What is missing or unknown here is left out.
+    /// Reads the limits from a broker's configuration, skipping missing or unrecognized values.
     public static CatalogLimits of(Map<String, String> brokerConfig) {
         var counts = new TreeMap<String, Integer>();
         for (var key : List.of(MAX_TOPICS, MAX_QUEUES, MAX_GROUPS, MAX_USERS)) {

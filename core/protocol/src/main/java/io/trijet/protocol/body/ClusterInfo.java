@@ -25,7 +25,7 @@ public record ClusterInfo(List<BrokerAddresses> brokers, Set<String> foreign) im
         this(brokers, Set.of());
     }
 
-    /// Those of the cluster that was asked.
+    /// Returns the brokers of the queried cluster itself, without the foreign ones.
     public List<BrokerAddresses> ownBrokers() {
         return brokers.stream()
                 .filter(broker -> !foreign.contains(broker.brokerName()))
@@ -38,7 +38,7 @@ public record ClusterInfo(List<BrokerAddresses> brokers, Set<String> foreign) im
                 object.values("brokerAddrTable", BrokerAddresses::fromJson), Set.copyOf(object.texts(FOREIGN)));
     }
 
-    /// Broker names by cluster.
+    /// Returns the broker names by cluster.
     public SortedMap<String, List<String>> clusters() {
         var clusters = new TreeMap<String, List<String>>();
         for (var broker : brokers)

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 public record ConsumeStats(SortedMap<MessageQueue, Progress> queues, double consumeTps) implements JsonBody {
     /// Progress in one queue. `lastTimestamp` is the store time of the message before `consumerOffset`.
     ///
-    /// The last three are Trijet's, for groups that pop, which acknowledge in any order: the offset of the oldest
-    /// message that is not consumed, how many of those in flight were popped more than once, and where RocketMQ's
-    /// tools see those.
+    /// The last three components are Trijet extensions for POP groups, which acknowledge in any order.
+    /// `oldestOffset` is the offset of the oldest unconsumed message, `retried` counts the in-flight messages that
+    /// were popped more than once, and `shown` says how RocketMQ's tools see those retries.
     public record Progress(
             long brokerOffset,
             long consumerOffset,
@@ -26,13 +26,13 @@ public record ConsumeStats(SortedMap<MessageQueue, Progress> queues, double cons
             this(brokerOffset, consumerOffset, pullOffset, lastTimestamp, consumerOffset, 0, ShownRetries.NONE);
         }
 
-        /// Messages that consumers have got and not finished.
+        /// Returns the number of messages that consumers have received but not finished.
         public long inFlight() {
             return Math.max(0, pullOffset - consumerOffset);
         }
 
-        /// The messages from one of the group's offsets on. An offset beyond the end is from before a loss, so any
-        /// message may be unread: the result is then an upper bound.
+        /// Returns the number of messages from one of the group's offsets to the end of the queue. An offset beyond
+        /// the end predates a data loss, so any message may be unread, and the result is an upper bound.
         public long countFrom(long offset) {
             return offset > brokerOffset ? brokerOffset : brokerOffset - offset;
         }
@@ -51,10 +51,12 @@ public record ConsumeStats(SortedMap<MessageQueue, Progress> queues, double cons
         }
     }
 
-    /// RocketMQ moves a failed message to a retry topic, and its tools take every message below `consumerOffset` for
-    /// consumed. Trijet retries a popped message in its own queue, and shows it to them as if it had been moved:
-    /// `inRetryTopic` raises the offset of a topic's queue, and `fromTopics` the end of the retry topic's queue.
-    /// Only the JSON has the raised values.
+    /// Offset adjustments that present POP retries as RocketMQ's tools expect them.
+    ///
+    /// RocketMQ moves a failed message to a retry topic, and its tools treat every message below `consumerOffset`
+    /// as consumed. Trijet retries a popped message in its own queue, but reports it as moved: `inRetryTopic`
+    /// raises the consumer offset of the topic's queue, and `fromTopics` the end of the retry topic's queue. Only
+    /// the JSON has the raised values.
     public record ShownRetries(long inRetryTopic, long fromTopics) {
         public static final ShownRetries NONE = new ShownRetries(0, 0);
     }

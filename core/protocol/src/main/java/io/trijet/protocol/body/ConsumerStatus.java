@@ -13,7 +13,7 @@ public record ConsumerStatus(SortedMap<String, SortedMap<MessageQueue, Long>> cl
         clients = Collections.unmodifiableSortedMap(new TreeMap<>(clients));
     }
 
-    /// Reads one client's answer.
+    /// Decodes the offsets in one client's response.
     public static SortedMap<MessageQueue, Long> readOne(JsonValue value) {
         return QueueTables.read(
                 JsonObject.asObject("a consumer's status", value),

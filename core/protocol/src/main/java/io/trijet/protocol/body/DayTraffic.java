@@ -12,9 +12,9 @@ public record DayTraffic(List<Row> topics, List<Row> senders, List<Row> consumer
     private static final String SENDERS = "senders";
     private static final String CONSUMERS = "consumers";
 
-    /// Messages and their bytes, of one name.
+    /// The message and byte counts of one topic, sender or consumer group.
     public record Row(String name, long messages, long bytes) {
-        /// Both together.
+        /// Returns the sum of both rows, under this row's name.
         public Row plus(Row other) {
             return new Row(name, messages + other.messages, bytes + other.bytes);
         }

@@ -3,7 +3,7 @@ package io.trijet.protocol.body;
 
 import io.trijet.protocol.json.JsonObject;
 
-/// What a consumer's listener made of a message that a tool sent it (RocketMQ: `ConsumeMessageDirectlyResult`).
+/// The result of a consumer's listener for a message that a tool sent to it (RocketMQ: `ConsumeMessageDirectlyResult`).
 public record DirectConsumption(boolean isConsumed, long spentMillis) implements JsonBody {
     @Override
     public JsonObject toJson() {

@@ -5,23 +5,23 @@ import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.json.MalformedJsonException;
 
-/// The number of messages of a topic that were dropped for a consumer group for one reason, last at `lastMillis`.
-/// Unless `isExact`, an unknown number comes on top of `count`.
+/// The number of messages of a topic that were dropped for a consumer group for one reason, most recently at
+/// `lastMillis`. If `isExact` is false, `count` is a lower bound.
 public record Drop(String group, String topic, DropReason reason, long count, boolean isExact, long lastMillis) {
-    /// As a group or topic: the drop may concern each of them.
+    /// The wildcard name for a drop that may affect any group or any topic.
     public static final String ANY = "";
 
-    /// A drop that gets its time when it is recorded.
+    /// Creates a drop with an exact count. Its time is set when it is recorded.
     public static Drop of(String group, String topic, DropReason reason, long count) {
         return new Drop(group, topic, reason, count, true, 0);
     }
 
-    /// The same for an unknown number of messages.
+    /// Creates a drop of an unknown number of messages. Its time is set when it is recorded.
     public static Drop unknown(String group, String topic, DropReason reason) {
         return new Drop(group, topic, reason, 0, false, 0);
     }
 
-    /// The sum of both, under the names and the reason of this one.
+    /// Returns the sum of both drops, with the group, topic and reason of this one.
     public Drop plus(Drop other) {
         return new Drop(
                 group,

@@ -5,22 +5,22 @@ import java.util.Locale;
 
 /// Why messages will not reach a consumer group. The log stores the ordinal, so new reasons go at the end.
 public enum DropReason {
-    /// Retention deleted them before the group had committed or acknowledged them.
+    /// Retention deleted the messages before the group had committed or acknowledged them.
     RETENTION,
     /// Retention deleted the group's dead letters, whether they were redriven or not.
     DEAD_LETTER_RETENTION,
-    /// An operator moved the group past them.
+    /// An operator reset the group's offset past the messages.
     RESET,
-    /// An operator deleted their topic or the group.
+    /// An operator deleted the topic or the group.
     DELETION,
-    /// They failed in a group that has no retry queues.
+    /// Consumption failed in a group that has no retry queues.
     RETRIES_DISABLED,
-    /// No producer decided their transaction.
+    /// No producer committed or rolled back the transaction.
     TRANSACTION_GIVEN_UP,
-    /// An operator accepted their loss: in a forced recovery, in a restore, or by giving up corrupt records.
+    /// An operator accepted the loss: in a forced recovery, in a restore, or by discarding corrupt records.
     DATA_LOSS;
 
-    /// The name in JSON and in metrics.
+    /// Returns the name used in JSON and in metrics.
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -8,9 +8,10 @@ import java.util.List;
 /// What one replica of a broker name knows about a consumer group besides its offsets. The rates are messages per
 /// second over the last minute: sent to the group's topics, and delivered to the group.
 public record GroupActivity(double sentPerSecond, double deliveredPerSecond, List<Queue> queues) implements JsonBody {
-    /// `reader` is the address that pulled last, `readMillisAgo` ago; `lockOwner` is the client that consumes the
-    /// queue in order. Either may be empty. `standsMillis` is how long the group's offset has been stalled although
-    /// messages are waiting, or how long a POP consumer has been working on the oldest one if that `isHeld`.
+    /// The group's activity in one queue. `reader` is the address that pulled last, `readMillisAgo` ago;
+    /// `lockOwner` is the client that consumes the queue in order. Either may be empty. `standsMillis` is how long
+    /// the group's offset has been stalled although messages are waiting or, with `isHeld`, how long a POP consumer
+    /// has been processing the oldest message.
     public record Queue(
             String topic,
             int queueId,

@@ -8,16 +8,18 @@ import java.util.TreeMap;
 
 /// How the attempts of consumer groups to process messages ended in the last minute, as one replica counted them.
 public record GroupAttempts(SortedMap<String, Counts> byGroup) implements JsonBody {
-    /// The most groups that one request names.
+    /// The maximum number of groups in one request.
     public static final int MAX_GROUPS = 100;
 
-    /// `failed` may exceed `attempts`: a message may have been pulled earlier, or from another replica.
+    /// One group's attempts and failures. `failed` may exceed `attempts`, because a message may have been pulled
+    /// earlier or from another replica.
     public record Counts(long attempts, long failed) {
         public Counts plus(Counts other) {
             return new Counts(attempts + other.attempts, failed + other.failed);
         }
 
-        /// Nine in ten suffice, because the newest attempts have not ended yet.
+        /// Returns whether practically all attempts fail. 90% is enough, because the newest attempts have not ended
+        /// yet.
         public boolean onlyFails() {
             return failed > 0 && 10 * failed >= 9 * attempts;
         }

@@ -34,7 +34,7 @@ public record GroupConfig(
                 : Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
     }
 
-    /// A group with the official defaults.
+    /// Creates a group config with RocketMQ's defaults.
     public static GroupConfig named(String name) {
         return fromJson(JsonObject.builder().put("groupName", name).build());
     }

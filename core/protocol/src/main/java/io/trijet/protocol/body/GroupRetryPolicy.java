@@ -12,12 +12,12 @@ import java.util.Optional;
 
 /// A consumer group's custom delays before a failed message is redelivered (RocketMQ: `GroupRetryPolicy`).
 public sealed interface GroupRetryPolicy extends JsonBody {
-    /// A popped message stays invisible for 12 hours at most.
+    /// The longest retry delay, which is the maximum invisible time of a popped message.
     long MAX_MILLIS = Duration.ofHours(12).toMillis();
 
     int MAX_DELAYS = 100;
 
-    /// The delay before each retry, in order. The last one applies to all further retries.
+    /// Returns the delay before each retry, in order. The last one applies to all further retries.
     List<Long> delaysMillis();
 
     @Override
@@ -78,7 +78,7 @@ public sealed interface GroupRetryPolicy extends JsonBody {
         }
     }
 
-    /// Empty for RocketMQ's default, which is a customized policy without delays.
+    /// Decodes a policy. Returns empty for RocketMQ's default, which is a customized policy without delays.
     static Optional<GroupRetryPolicy> fromJson(JsonObject policy) {
         var type = policy.text("type", "CUSTOMIZED").toUpperCase(Locale.ROOT);
         if (type.equals("CUSTOMIZED"))

@@ -38,7 +38,7 @@ public record HaStatus(boolean leader, Self self, List<Replica> replicas, long l
         }
     }
 
-    /// The answering broker's own log: its end, its growth per second, and when it last grew.
+    /// The responding broker's own log: its end, its growth per second, and when it last grew.
     public record Self(long end, long bytesPerSecond, long grownMillis) {}
 
     public HaStatus {

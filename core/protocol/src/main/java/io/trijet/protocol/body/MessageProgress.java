@@ -4,19 +4,19 @@ package io.trijet.protocol.body;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 
-/// How far a consumer group is with one stored message, as one replica knows it.
+/// A consumer group's progress on one stored message, as seen by one replica.
 ///
-/// `ahead` is the number of unread messages before it in its queue, and `unacknowledgedAhead` that of popped ones.
-/// `attempt` is the number of times that it was popped, while it is not acknowledged.
+/// `ahead` counts the unread messages before it in its queue, and `unacknowledgedAhead` the popped but unacknowledged
+/// ones. While the message is unacknowledged, `attempt` is the number of times that it was popped.
 public record MessageProgress(Stage stage, long ahead, long unacknowledgedAhead, int attempt) implements JsonBody {
-    /// Where the message is.
+    /// The delivery state of the message.
     public enum Stage {
         UNREAD,
-        /// A POP consumer is working on it.
+        /// A POP consumer is processing the message.
         IN_FLIGHT,
-        /// It waits for its next pop, for its timer, or for the decision of its transaction.
+        /// The message is waiting for its next pop, its timer, or the outcome of its transaction.
         WAITING,
-        /// The group has finished it, or its wait is over.
+        /// The group has finished the message, or the message is no longer waiting for a timer or transaction.
         PASSED,
         UNKNOWN
     }

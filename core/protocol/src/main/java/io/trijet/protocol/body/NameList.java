@@ -11,17 +11,17 @@ public record NameList(String key, List<String> names) implements JsonBody {
         names = List.copyOf(names);
     }
 
-    /// RocketMQ: `GetConsumerListByGroupResponseBody`.
+    /// Creates a list of consumer ids (RocketMQ: `GetConsumerListByGroupResponseBody`).
     public static NameList consumerIds(List<String> ids) {
         return new NameList("consumerIdList", ids);
     }
 
-    /// RocketMQ: `TopicList`.
+    /// Creates a list of topics (RocketMQ: `TopicList`).
     public static NameList topics(List<String> topics) {
         return new NameList("topicList", topics);
     }
 
-    /// RocketMQ: `GroupList`.
+    /// Creates a list of groups (RocketMQ: `GroupList`).
     public static NameList groups(List<String> groups) {
         return new NameList("groupList", groups);
     }

@@ -13,16 +13,16 @@ public sealed interface NamedConfig<C extends NamedConfig<C>> extends JsonBody p
 
     C withAttributes(SortedMap<String, String> others);
 
-    /// Settings with this name and RocketMQ's defaults.
+    /// Returns a config with the same name and RocketMQ's defaults.
     C defaults();
 
     @Override
     JsonObject toJson();
 
-    /// A copy in which these JSON members replace the existing ones.
+    /// Returns a copy in which the given JSON members replace the existing ones.
     C with(JsonObject changes);
 
-    /// The members of both objects; the second's win.
+    /// Merges two objects. Members of `second` take precedence.
     static JsonObject join(JsonObject first, JsonObject second) {
         var members = new ArrayList<>(first.members());
         members.addAll(second.members());

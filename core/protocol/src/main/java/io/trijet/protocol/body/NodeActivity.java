@@ -8,7 +8,7 @@ import java.util.List;
 /// The events that one node has observed, and the entities that it currently throttles. Events are numbered from 1,
 /// starting at `startedMillis`.
 public record NodeActivity(long startedMillis, List<Event> events, List<Throttled> throttled) implements JsonBody {
-    /// `who` is empty unless somebody did it.
+    /// One event. `who` names the user who caused it, and is empty if no user did.
     public record Event(long number, long atMillis, String kind, String text, String who) {
         private static Event fromJson(JsonValue value) {
             var event = JsonObject.asObject("an event", value);
@@ -31,7 +31,7 @@ public record NodeActivity(long startedMillis, List<Event> events, List<Throttle
         }
     }
 
-    /// `who` was above its `quota` within the last minute, and these consumer groups waited for that.
+    /// An entity (`who`) that exceeded its `quota` in the last minute, and the consumer groups delayed as a result.
     public record Throttled(String who, String quota, String limit, List<String> groups) {
         public Throttled {
             groups = List.copyOf(groups);

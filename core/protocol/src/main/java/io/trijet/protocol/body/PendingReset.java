@@ -8,7 +8,7 @@ import java.util.Locale;
 
 /// An operator's reset of one queue that no consumer of the group has confirmed yet.
 public record PendingReset(String topic, int queueId, long queueOffset, Reason reason) implements JsonBody {
-    /// What the reset waits for.
+    /// The reason why the reset is still pending.
     public enum Reason {
         NO_CONSUMER("no consumer is connected; the next one starts at the new offset"),
         PAUSED("the group is paused; it continues at the new offset when it is resumed"),
@@ -31,7 +31,7 @@ public record PendingReset(String topic, int queueId, long queueOffset, Reason r
         }
     }
 
-    /// A reason of a later version reads as `NOT_FETCHED`.
+    /// Decodes a pending reset. An unknown reason, sent by a later version, becomes `NOT_FETCHED`.
     public static PendingReset fromJson(JsonValue value) {
         var object = JsonObject.asObject("a pending reset", value);
         var label = object.requiredText("reason");

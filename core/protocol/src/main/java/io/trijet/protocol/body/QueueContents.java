@@ -14,7 +14,7 @@ public record QueueContents(
         Optional<Subscription> subscription,
         Optional<String> filter)
         implements JsonBody {
-    /// One message. `matches`: the named group's subscription selects it.
+    /// The index entry of one message. `matches` is whether the requested group's subscription selects it.
     public record Entry(long physicalOffset, int size, int tagHash, boolean matches) {
         JsonObject toJson() {
             return JsonObject.builder()

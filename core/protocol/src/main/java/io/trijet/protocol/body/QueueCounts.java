@@ -12,7 +12,7 @@ public record QueueCounts(String brokerName, int readQueues, int writeQueues, in
                 brokerName, topic.readQueues(), topic.writeQueues(), topic.permission(), topic.sysFlag());
     }
 
-    /// With one permission less.
+    /// Returns a copy with the given permission bit cleared.
     public QueueCounts without(int right) {
         return new QueueCounts(brokerName, readQueues, writeQueues, permission & ~right, topicSysFlag);
     }

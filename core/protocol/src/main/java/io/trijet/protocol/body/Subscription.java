@@ -26,7 +26,7 @@ public record Subscription(
         tagHashes = Set.copyOf(tagHashes);
     }
 
-    /// A subscription by tag expression: `*`, or tags separated by `||` (RocketMQ:
+    /// Creates a subscription from a tag expression: `*`, or tags separated by `||` (RocketMQ:
     /// `FilterAPI.buildSubscriptionData`).
     public static Subscription ofTags(String topic, String expression, long version) {
         var tags = new LinkedHashSet<String>();
@@ -39,7 +39,7 @@ public record Subscription(
         return new Subscription(topic, everything ? ALL : expression, List.copyOf(tags), hashes, version, TAG, false);
     }
 
-    /// A subscription by any type of expression (RocketMQ: `FilterAPI.build`).
+    /// Creates a subscription from any type of expression (RocketMQ: `FilterAPI.build`).
     public static Subscription of(String topic, String type, String expression, long version) {
         return isTags(type)
                 ? ofTags(topic, expression, version)
@@ -64,7 +64,7 @@ public record Subscription(
                 object.bool("classFilterMode", false));
     }
 
-    /// Approximate memory use.
+    /// Returns the approximate memory use in bytes.
     public int roughBytes() {
         int bytes = 200 + 2 * (topic.length() + expression.length() + expressionType.length());
         for (var tag : tags) bytes += 48 + 2 * tag.length();
@@ -75,8 +75,8 @@ public record Subscription(
         return isTags(expressionType);
     }
 
-    /// Whether a message with this tag hash may match. False positives of tags are filtered by the client,
-    /// those of other expressions by the broker.
+    /// Returns whether a message with this tag hash may match. The client removes false positives for tag
+    /// expressions, and the broker for other expressions.
     public boolean matches(long tagHash) {
         return tagHashes.isEmpty() || tagHashes.contains((int) tagHash);
     }

@@ -27,32 +27,33 @@ public record TopicConfig(
                 : Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
     }
 
-    /// Readable and writable, without flags and attributes.
+    /// Creates a config with equal numbers of read and write queues, and no flags or attributes.
     public static TopicConfig of(String name, int queues, int permission) {
         return new TopicConfig(name, queues, queues, permission, 0, false, Collections.emptySortedMap());
     }
 
-    /// Whether the order of its messages matters: it has the type FIFO, or is an ordered topic.
+    /// Returns whether message order matters: the topic has the message type FIFO, or is marked as ordered.
     public boolean isFifo() {
         return ordered || messageType().equals("FIFO");
     }
 
-    /// Whether its queues stand for priorities, of which consumers that pop get the highest first.
+    /// Returns whether the topic's queues represent priorities. POP consumers receive the highest priority first.
     public boolean hasPriorities() {
         return messageType().equals("PRIORITY");
     }
 
-    /// Its attribute `message.type`; empty if it has none.
+    /// Returns the `message.type` attribute, or an empty string if it is not set.
     public String messageType() {
         return attributes.getOrDefault(MESSAGE_TYPE, "");
     }
 
-    /// Whether a topic with these settings on its broker names is a FIFO topic.
+    /// Returns whether a topic is FIFO on any of its broker names, given its config on each.
     public static boolean isAnyFifo(Collection<TopicConfig> onEach) {
         return onEach.stream().anyMatch(TopicConfig::isFifo);
     }
 
-    /// With this many queues for producers. Consumers go on reading the queues that producers no longer fill.
+    /// Returns a copy with `count` write queues. The read queues are never reduced, so consumers keep reading the
+    /// queues that producers no longer fill.
     public TopicConfig withWriteQueues(int count) {
         return new TopicConfig(name, Math.max(count, readQueues), count, permission, sysFlag, ordered, attributes);
     }

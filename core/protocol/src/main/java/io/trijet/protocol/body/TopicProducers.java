@@ -7,8 +7,8 @@ import java.util.List;
 
 /// The producers that have sent to a topic on one replica of a broker name within the last day.
 public record TopicProducers(List<Producer> producers) implements JsonBody {
-    /// `sender` is a user or, without users, a producer group. `perSecond` are messages of the last minute, `messages`
-    /// those of the last day.
+    /// One producer. `sender` is its user or, without authentication, its producer group. `perSecond` is its
+    /// message rate over the last minute, and `messages` its count for the last day.
     public record Producer(String sender, String host, double perSecond, long messages) {
         private static Producer fromJson(JsonValue value) {
             var one = JsonObject.asObject("a producer", value);

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 
 /// Offset ranges of a topic's queues, and its messages per second (RocketMQ: `TopicStatsTable`).
 public record TopicStats(SortedMap<MessageQueue, QueueRange> queues, double putTps) implements JsonBody {
-    /// A field of ours. If the request has it, the response has it with an estimate of the bytes that the messages
-    /// take.
+    /// A Trijet-specific header field. If a request includes it, the response uses it to return the estimated size
+    /// of the topic's messages.
     public static final String ESTIMATED_BYTES_FIELD = "trijetEstimatedBytes";
 
     /// Offsets of one queue, `[minOffset, maxOffset)`, and the store time of the last message.

@@ -8,7 +8,7 @@ import java.util.List;
 /// A part of one list of transactions (see `TransactionRequest.Stage`). The list continues at the index `next`, or
 /// ends there if `isLast`. `corruptCount` entries, of any topic, could not be read.
 public record TransactionPage(List<Entry> entries, long next, boolean isLast, int corruptCount) implements JsonBody {
-    /// What an entry says about its transaction.
+    /// The state of a transaction, as recorded in one entry.
     public enum State {
         UNDECIDED,
         GIVEN_UP,
@@ -16,7 +16,7 @@ public record TransactionPage(List<Entry> entries, long next, boolean isLast, in
         ROLLED_BACK
     }
 
-    /// `halfOffset`, the physical offset of the half message, identifies the transaction in all lists.
+    /// One listed transaction. `halfOffset`, the physical offset of its half message, identifies it in all lists.
     public record Entry(
             long index,
             long halfOffset,

@@ -16,7 +16,7 @@ public record UserAccount(UserInfo info, List<String> roles, Optional<Rotation> 
         roles = List.copyOf(roles);
     }
 
-    /// Two secrets are valid: until when the former one is, and when each was last used.
+    /// A secret rotation in progress: when the previous secret expires, and when each secret was last used.
     public record Rotation(long untilMillis, SecretUse use) {}
 
     public static UserAccount fromJson(JsonValue value) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// A user as tools write and read it (RocketMQ: `UserInfo`). In an update, empty fields are left unchanged.
 public record UserInfo(String name, Optional<String> password, Optional<Boolean> isSuper, Optional<Boolean> isEnabled)
         implements JsonBody {
-    /// `name` is the one in the request's header, which counts.
+    /// Decodes a user. `name` comes from the request's header and overrides any name in the body.
     public static UserInfo fromJson(String name, JsonValue value) {
         var object = JsonObject.asObject("a user", value);
         return new UserInfo(
@@ -37,7 +37,7 @@ public record UserInfo(String name, Optional<String> password, Optional<Boolean>
                 .build();
     }
 
-    /// Never shows the password.
+    /// Returns a description that omits the password.
     @Override
     public String toString() {
         return "User " + name + (isSuper.orElse(false) ? ", super" : "") + (isEnabled.orElse(true) ? "" : ", disabled");

@@ -19,7 +19,8 @@ import java.util.TreeMap;
 /// port. Throws `IllegalArgumentException` for a value that is not an address; all other validation is left to the
 /// node.
 public record ClusterAddresses(List<Address> nameServers, String http, List<String> otherHttp) {
-    /// The file that is read where none is named, if it is there: packages have it here.
+    /// The default configuration file, where the packages install it. It is read if it exists and no other is
+    /// given.
     public static final String USUAL_FILE = "/etc/trijet/trijet.conf";
 
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]", "*");
@@ -30,7 +31,8 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
         otherHttp = List.copyOf(otherHttp);
     }
 
-    /// `written` are the lines of the file by their names; a variable `TRIJET_KEY` wins, as for the node.
+    /// Derives the addresses from the file's values by key. As on the node, a `TRIJET_KEY` environment variable
+    /// overrides the file.
     public static ClusterAddresses of(Map<String, String> written, Map<String, String> environment) {
         var values = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         written.forEach((name, value) -> values.put(name, WrittenValue.plain(value)));
@@ -58,7 +60,7 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
         var brokers = addresses(values.getOrDefault("brokers", ""));
         var given = Optional.ofNullable(values.get("namesrv-listen"));
         boolean isNone = given.filter(text -> text.equalsIgnoreCase("none")).isPresent();
-        // Brokers answer for routes, too.
+        // The broker port also serves route requests.
         var listen = isNone
                 ? Address.parse(values.getOrDefault("broker-listen", "127.0.0.1:10911"))
                 : given.filter(text -> !text.isBlank()).map(Address::parse).orElse(new Address(LOOPBACK, 9876));
@@ -71,7 +73,7 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
         return new ArrayList<>(found);
     }
 
-    /// `n0@host:port,...` by the nodes' names.
+    /// Parses `n0@host:port,...` into addresses by node name.
     private static Map<String, Address> addresses(String text) {
         var addresses = new LinkedHashMap<String, Address>();
         for (var entry : text.split(",", -1)) {
@@ -84,7 +86,7 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
         return addresses;
     }
 
-    /// As a program on the same machine reaches it.
+    /// Returns the address at which a program on the same machine can connect to a listener.
     private static Address reached(Address listen) {
         return isWildcard(listen) ? new Address(LOOPBACK, listen.port()) : listen;
     }

@@ -16,15 +16,15 @@ import java.util.TreeSet;
 /// The lines of a configuration file: Java properties as editors save them, in UTF-8 or UTF-16, with or without a
 /// byte-order mark.
 public record ConfigText(List<Line> lines) {
-    /// Stands where bytes are no character.
+    /// The Unicode replacement character, which marks bytes that cannot be decoded.
     public static final char REPLACEMENT = '\uFFFD';
 
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
-    /// One line, or several of which each but the last ends with a backslash.
+    /// A logical line: one line, or several joined by trailing backslashes.
     public sealed interface Line {}
 
-    /// A comment with its sign, or an empty line.
+    /// A comment including its `#` or `!`, or an empty line.
     public record Remark(String text) implements Line {}
 
     /// A name and its value as written, without surrounding whitespace.
@@ -34,7 +34,7 @@ public record ConfigText(List<Line> lines) {
         lines = List.copyOf(lines);
     }
 
-    /// Throws `IllegalArgumentException` for an escape that is none.
+    /// Parses a file's content. Throws `IllegalArgumentException` for a malformed escape sequence.
     public static ConfigText of(byte[] bytes) {
         var lines = new ArrayList<Line>();
         var whole = new StringBuilder();
@@ -57,7 +57,7 @@ public record ConfigText(List<Line> lines) {
         return new ConfigText(lines);
     }
 
-    /// An odd number of backslashes at its end: the last one escapes the end.
+    /// Returns whether the line is continued, that is, ends with an odd number of backslashes.
     private static boolean goesOn(String line) {
         int end = line.length();
         while (end > 0 && line.charAt(end - 1) == '\\') end--;
@@ -84,7 +84,8 @@ public record ConfigText(List<Line> lines) {
                 .toList();
     }
 
-    /// The values by their names. Adds to `problems` a name with two values, and text that is not UTF-8.
+    /// Returns the values by name. Adds a message to `problems` for each name with conflicting values, and for
+    /// invalid UTF-8.
     public Map<String, String> values(List<String> problems) {
         var found = new TreeSet<String>();
         var values = new TreeMap<String, String>();
@@ -99,13 +100,14 @@ public record ConfigText(List<Line> lines) {
         return values;
     }
 
-    /// A text file as editors save it. Bytes that are no character become `REPLACEMENT`.
+    /// Decodes UTF-8 or UTF-16 text and strips any byte-order mark. Invalid bytes become `REPLACEMENT`.
     public static String text(byte[] bytes) {
         var text = new String(bytes, charset(bytes));
         return text.indexOf(BYTE_ORDER_MARK) == 0 ? text.substring(1) : text;
     }
 
-    /// A file begins with an ASCII character, so in UTF-16 one of its first two bytes is 0.
+    /// Detects the encoding. A file starts with an ASCII character, so in UTF-16 without a byte-order mark one of
+    /// its first two bytes is 0.
     private static Charset charset(byte[] bytes) {
         if (bytes.length < 2) return StandardCharsets.UTF_8;
         int first = bytes[0] & 0xff;

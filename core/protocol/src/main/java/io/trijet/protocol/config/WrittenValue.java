@@ -13,7 +13,7 @@ public final class WrittenValue {
 
     private WrittenValue() {}
 
-    /// The value without quotes around it and without a comment after it.
+    /// Returns the value without surrounding quotes or a trailing comment.
     public static String plain(String text) {
         var trimmed = trim(text);
         var quoted = QUOTED.matcher(trimmed);
@@ -52,7 +52,7 @@ public final class WrittenValue {
         return false;
     }
 
-    /// Also removes the Unicode spaces of word processors and web pages, which `strip` keeps.
+    /// Trims whitespace, including the Unicode spaces of word processors and web pages, which `strip` keeps.
     private static String trim(String text) {
         int from = 0;
         int to = text.length();

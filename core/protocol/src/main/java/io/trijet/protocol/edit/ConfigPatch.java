@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 /// Fields have the names of RocketMQ's JSON members. Topics also have `QUEUES` and `READ_WRITE`, which are applied
 /// first. Attributes are removed, then set.
 public record ConfigPatch(SortedMap<String, JsonValue> fields, SettingsChange attributes) {
-    /// Sets the number of write queues, and raises the number of read queues to at least that.
+    /// A field that sets the number of write queues, and raises the number of read queues to at least that.
     public static final String QUEUES = "queues";
 
-    /// Sets the read and write bits of the permission, and keeps its other bits.
+    /// A field that sets the read and write bits of the permission, and keeps its other bits.
     public static final String READ_WRITE = "readWrite";
 
     public static final ConfigPatch NONE =
@@ -39,8 +39,8 @@ public record ConfigPatch(SortedMap<String, JsonValue> fields, SettingsChange at
         fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
     }
 
-    /// Returns the patch that RocketMQ's requests mean: it sets every field of `config`, removes the attributes
-    /// named `-name`, and sets those named `+name` or `name`.
+    /// Returns the patch equivalent to a RocketMQ update request: it sets every field of `config`, removes the
+    /// attributes named `-name`, and sets those named `+name` or `name`.
     public static ConfigPatch allOf(NamedConfig<?> config) {
         var set = new TreeMap<String, String>();
         var removed = new ArrayList<String>();
@@ -111,7 +111,7 @@ public record ConfigPatch(SortedMap<String, JsonValue> fields, SettingsChange at
         }
     }
 
-    /// Returns the patched config. The patch must have no `fault`.
+    /// Returns the patched config. The patch must be valid for it.
     public <C extends NamedConfig<C>> C applyTo(C config) {
         var named = fieldsAsJson();
         var members = config instanceof TopicConfig topic ? NamedConfig.join(derived(topic, named), named) : named;

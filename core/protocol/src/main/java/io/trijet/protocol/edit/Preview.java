@@ -3,8 +3,8 @@ package io.trijet.protocol.edit;
 
 import java.util.List;
 
-/// What a list of edits would do: one difference for each edited resource, in the order of the edits. `brokerNames`
-/// are all of the cluster.
+/// The effect that a list of edits would have: one difference for each edited resource, in the order of the edits.
+/// `brokerNames` lists every broker name of the cluster.
 public record Preview(
         List<String> brokerNames, List<Difference> differences, List<Warning> warnings, ExpectedState expected)
         implements EditResult {
@@ -18,6 +18,6 @@ public record Preview(
         MOVES_KEYS
     }
 
-    /// Has no message counts, because only each broker name's leader knows them.
+    /// A risk to one topic. It has no message counts, because only each broker name's leader knows them.
     public record Warning(String topic, Risk risk) {}
 }

@@ -26,7 +26,8 @@ final class Conversions {
         };
     }
 
-    /// A number, or one written as text, without its fraction. True is 1; false, null and the empty text are 0.
+    /// Converts a number or numeric string to a long, dropping any fraction. True is 1; false, null and the empty
+    /// string are 0.
     static long asLong(String name, JsonValue value) {
         var text = numberText(name, value);
         try {
@@ -65,7 +66,8 @@ final class Conversions {
         };
     }
 
-    /// True and false are also 1 and 0, Y and N, and texts in any letter case. Null and the empty text are false.
+    /// Converts a value to a Boolean. Also accepts 1 and 0, Y and N, and strings in any letter case. Null and the
+    /// empty string are false.
     static boolean asBool(String name, JsonValue value) {
         return switch (value) {
             case Bool flag -> flag.value();

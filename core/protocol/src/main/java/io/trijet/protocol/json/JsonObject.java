@@ -24,7 +24,7 @@ public record JsonObject(List<Member> members) implements JsonValue {
         members = MappedList.immutable(members);
     }
 
-    /// An object with a member for each of these immutable entries, which is built only when it is read.
+    /// Creates an object with one member per entry. Members are built lazily, so the entries must be immutable.
     public static <T> JsonObject of(Collection<T> entries, Function<T, JsonValue> key, Function<T, JsonValue> value) {
         return new JsonObject(new MappedList<>(entries, entry -> new Member(key.apply(entry), value.apply(entry))));
     }
@@ -33,7 +33,7 @@ public record JsonObject(List<Member> members) implements JsonValue {
         return new Builder();
     }
 
-    /// The member's value; empty if it is absent or null.
+    /// Returns the member's value, or empty if it is absent or null.
     public Optional<JsonValue> get(String name) {
         return Optional.ofNullable(find(name));
     }
@@ -71,14 +71,16 @@ public record JsonObject(List<Member> members) implements JsonValue {
         return value == null ? otherwise : Conversions.asBool(name, value);
     }
 
-    /// The constant with the name or place in this member; `otherwise` if the member is absent or names none.
+    /// Returns the enum constant whose name or ordinal the member holds, or `otherwise` if the member is absent or
+    /// the name is unknown.
     public <E extends Enum<E>> E constant(String name, E otherwise) {
         return get(name)
                 .flatMap(value -> Conversions.asConstant(name, value, otherwise.getDeclaringClass()))
                 .orElse(otherwise);
     }
 
-    /// An object that maps texts to texts, without those that are null; empty if it is absent or null.
+    /// Returns an object member as a map of strings, omitting null values. The map is empty if the member is absent
+    /// or null.
     public SortedMap<String, String> table(String name) {
         var table = new TreeMap<String, String>();
         for (var member : object(name).map(JsonObject::members).orElse(List.of()))
@@ -86,8 +88,8 @@ public record JsonObject(List<Member> members) implements JsonValue {
         return table;
     }
 
-    /// The elements of an array, without those that are null. A single value counts as an array of one, an
-    /// empty text as none.
+    /// Returns the non-null elements of an array member. A single value counts as a one-element array, and an empty
+    /// string as an empty array.
     public List<JsonValue> array(String name) {
         return switch (find(name)) {
             case null -> List.of();
@@ -100,7 +102,7 @@ public record JsonObject(List<Member> members) implements JsonValue {
         };
     }
 
-    /// The elements of an array, each as `read` reads it.
+    /// Returns the elements of an array member, each converted by `read`.
     public <T> List<T> list(String name, Function<JsonValue, T> read) {
         return array(name).stream().map(read).toList();
     }
@@ -113,7 +115,8 @@ public record JsonObject(List<Member> members) implements JsonValue {
         return list(name, value -> asObject(name, value));
     }
 
-    /// The values of an object's members, each as `read` reads it; none if the object is absent or null.
+    /// Returns the values of a nested object, each converted by `read`. The list is empty if the object is absent
+    /// or null.
     public <T> List<T> values(String name, Function<JsonValue, T> read) {
         return object(name).stream()
                 .flatMap(object -> object.members().stream())
@@ -121,20 +124,20 @@ public record JsonObject(List<Member> members) implements JsonValue {
                 .toList();
     }
 
-    /// The member's value as an object; empty if it is absent, null or an empty text.
+    /// Returns the member's value as an object, or empty if it is absent, null or an empty string.
     public Optional<JsonObject> object(String name) {
         return get(name)
                 .filter(value -> !(value instanceof Text(var text) && text.isEmpty()))
                 .map(value -> asObject(name, value));
     }
 
-    /// The value as an object; `name` is for the error message.
+    /// Casts the value to an object. `name` is used in the error message.
     public static JsonObject asObject(String name, JsonValue value) {
         if (value instanceof JsonObject object) return object;
         throw Conversions.wrong(name, "an object", value);
     }
 
-    /// The value as text: what is not text as it was written.
+    /// Returns a string value as it is, and any other value as its JSON text.
     public static String asText(String name, JsonValue value) {
         return Conversions.asText(name, value);
     }
@@ -185,19 +188,19 @@ public record JsonObject(List<Member> members) implements JsonValue {
             return put(name, new Bool(value));
         }
 
-        /// Adds an array with each of these immutable elements. `write` converts one only when it is read.
+        /// Adds an array member. `write` converts the elements lazily, so they must be immutable.
         public <T> Builder put(String name, Collection<T> elements, Function<? super T, ? extends JsonValue> write) {
             return put(name, new Array(new MappedList<>(elements, write)));
         }
 
-        /// Adds an object that maps texts to texts.
+        /// Adds a map of strings as an object member.
         public Builder put(String name, Map<String, String> table) {
             var object = builder();
             table.forEach(object::put);
             return put(name, object.build());
         }
 
-        /// Adds nothing for an empty value.
+        /// Adds a string member if the value is present.
         public Builder putIfPresent(String name, Optional<String> value) {
             return value.isPresent() ? put(name, value.get()) : this;
         }

@@ -54,7 +54,7 @@ final class JsonReader {
         return new JsonObject(members);
     }
 
-    /// A string, a bare number, or an object.
+    /// Reads a key, which may be a string, a bare number or an object.
     private JsonValue readKey() {
         return switch (readValue()) {
             case JsonValue.Text text -> text;

@@ -33,7 +33,7 @@ public sealed interface JsonValue
             return new Numeric(Long.toString(value));
         }
 
-        /// NaN and infinity cannot be written and become 0.
+        /// Creates a number. NaN and infinity, which JSON cannot represent, become 0.
         public static Numeric of(double value) {
             return new Numeric(Double.isFinite(value) ? Double.toString(value) : "0.0");
         }

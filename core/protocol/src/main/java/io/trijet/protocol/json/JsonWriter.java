@@ -10,7 +10,8 @@ import java.util.List;
 
 /// Writes JSON without whitespace and with all control characters escaped.
 final class JsonWriter {
-    /// A long text is kept in pieces: growing one buffer and encoding it would take up to four times its size.
+    /// The size of the chunks in which long output is kept. Growing and encoding a single buffer would take up to
+    /// four times the output's size.
     private static final int PIECE_CHARS = 64 << 10;
 
     private final List<byte[]> pieces = new ArrayList<>();

@@ -13,13 +13,13 @@ final class MappedList<S, T> extends AbstractList<T> implements RandomAccess {
     private final List<S> sources;
     private final Function<? super S, ? extends T> convert;
 
-    /// The sources must be immutable, and `convert` pure.
+    /// Creates the list. The sources must be immutable, and `convert` must be pure.
     MappedList(Collection<S> sources, Function<? super S, ? extends T> convert) {
         this.sources = List.copyOf(sources);
         this.convert = convert;
     }
 
-    /// Like `List.copyOf`, but converts nothing.
+    /// Returns an immutable copy, or the list itself if it is a `MappedList`, so that it stays lazy.
     static <T> List<T> immutable(List<T> list) {
         return list instanceof MappedList ? list : List.copyOf(list);
     }

@@ -7,7 +7,7 @@ import java.util.function.IntConsumer;
 
 /// Encodes a large JSON value in steps. The result equals `Json.writeBytes`.
 public final class StepwiseEncoder {
-    /// An object or array that is begun and not yet closed.
+    /// An object or array that has been opened and not yet closed.
     private static final class Container {
         private final int size;
         private final IntConsumer beginElement;
@@ -28,7 +28,7 @@ public final class StepwiseEncoder {
         begin(body);
     }
 
-    /// Writes at most so many members and elements, at any depth. Returns true once everything is written.
+    /// Writes at most `maxCount` members and elements, at any depth. Returns true once everything is written.
     public boolean writeValues(int maxCount) {
         int count = 0;
         while (!open.isEmpty()) {
@@ -44,7 +44,7 @@ public final class StepwiseEncoder {
         return true;
     }
 
-    /// Call it once everything is written.
+    /// Returns the encoded bytes. May be called only after everything is written.
     public MemorySegment finish() {
         assert open.isEmpty() : open.size() + " objects or arrays are incomplete";
         return writer.toSegment();

@@ -55,7 +55,7 @@ public final class BatchBody {
                 buffer.getInt(at + 12), batch.asSlice(at + 20, bodyBytes), MessageProperties.ofEncoded(properties));
     }
 
-    /// Size of the result of `encode`.
+    /// Returns the encoded size of a batch in bytes.
     public static long size(List<Part> parts) {
         long size = 0;
         for (var part : parts)

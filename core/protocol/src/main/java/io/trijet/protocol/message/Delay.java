@@ -10,19 +10,19 @@ import java.util.Optional;
 public sealed interface Delay {
     Delay NONE = new None();
 
-    /// At once.
+    /// Immediate delivery.
     record None() implements Delay {}
 
-    /// After what the broker's table has for this level, which is at least 1.
+    /// Delivery after the time that the broker has configured for this delay level, which is at least 1.
     record Level(int number) implements Delay {}
 
-    /// At a time that is still to come, by the broker's clock.
+    /// Delivery at a time that is in the future by the broker's clock.
     record Until(long dueMillis) implements Delay {}
 
-    /// Invalid delay. `why` says what is wrong.
+    /// An invalid delay, with the reason.
     record Illegal(String why) implements Delay {}
 
-    /// `nowMillis` is the time of the broker's clock.
+    /// Reads the delay from a message's properties. `nowMillis` is the broker's current time.
     static Delay of(MessageProperties properties, long nowMillis) {
         try {
             long level = number(properties, PropertyNames.DELAY_LEVEL).orElse(0L);

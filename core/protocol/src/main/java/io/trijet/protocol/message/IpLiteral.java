@@ -10,7 +10,8 @@ public final class IpLiteral {
 
     private IpLiteral() {}
 
-    /// The 4 or 16 bytes of an address, or of `localhost`. Throws `IllegalArgumentException` for other text.
+    /// Parses a literal IP address, or `localhost`, into 4 or 16 bytes. Throws `IllegalArgumentException` for other
+    /// text.
     public static byte[] parse(String host) {
         if (host.equals("localhost")) return new byte[] {127, 0, 0, 1};
         var bare = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
@@ -50,7 +51,7 @@ public final class IpLiteral {
         return ip;
     }
 
-    /// The 16-bit groups of a part without `::`; the last may be written as an IPv4 address.
+    /// Parses the 16-bit groups of an IPv6 address part without `::`. The part may end with an IPv4 address.
     private static List<Integer> groups(String part, String whole) {
         var groups = new ArrayList<Integer>();
         if (part.isEmpty()) return groups;

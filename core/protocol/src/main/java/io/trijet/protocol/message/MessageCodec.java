@@ -39,12 +39,12 @@ public final class MessageCodec {
     static final int SYS_FLAG = 36;
     private static final int BORN_TIMESTAMP = 40;
     static final int BORN_HOST = 48;
-    /// Size without the two addresses, the topic with its length, the body and the properties.
+    /// The size of a message without its two IP addresses, its topic and topic length, its body and its properties.
     private static final int FIXED_BYTES = 82;
 
     private MessageCodec() {}
 
-    /// Size of the result of `encode`.
+    /// Returns the encoded size of a message in bytes.
     public static int size(MessageDraft message, WireHost storeHost) {
         int topicBytes = message.topic().length();
         return FIXED_BYTES
@@ -63,8 +63,8 @@ public final class MessageCodec {
         return at + buffer.position();
     }
 
-    /// The same at a buffer's position, which advances. Until the optimizing compiler has run, a buffer is several
-    /// times faster than a segment, and a batch is encoded without yielding.
+    /// Writes the message at the buffer's position, and advances it. Until the optimizing compiler has run, a
+    /// buffer is several times faster than a segment, which matters because a batch is encoded without yielding.
     public static void encode(ByteBuffer target, MessageDraft message, MessagePlacement placement) {
         assert message.properties().encodedBytes() <= MessageProperties.MAX_BYTES : "properties too long";
         int at = target.position();
@@ -109,7 +109,7 @@ public final class MessageCodec {
 
     // ---- single fields of a message at `at`
 
-    /// Size of the whole message.
+    /// Returns the size of the whole message in bytes.
     public static int storedBytes(MemorySegment bytes, long at) {
         return bytes.get(INT, at);
     }
@@ -155,8 +155,9 @@ public final class MessageCodec {
         copy.set(INT, bodyLengthAt(copy, at) - 12, reconsumeTimes(copy, at) + times);
     }
 
-    /// The position or physical offset of an earlier message that this one follows; 0 if it follows none. What that
-    /// means, the flags say: those of a transaction, or none for a message that had waited for its time.
+    /// Returns the position or physical offset of the earlier message that this one refers to, or 0 if there is
+    /// none. With a transaction flag, that is the half message; without one, it is the delayed message that became
+    /// due.
     public static long preparedTransactionOffset(MemorySegment bytes, long at) {
         return bytes.get(LONG, bodyLengthAt(bytes, at) - 8);
     }
@@ -174,7 +175,7 @@ public final class MessageCodec {
         return new String(topic, StandardCharsets.UTF_8);
     }
 
-    /// True if the message's topic is this one; compares without creating a string.
+    /// Returns whether the message has this topic, without creating a string.
     public static boolean hasTopic(MemorySegment bytes, long at, String topic) {
         long lengthAt = topicLengthAt(bytes, at);
         if (topicBytes(bytes, at, lengthAt) != topic.length()) return false;
@@ -188,7 +189,7 @@ public final class MessageCodec {
         return MessageProperties.ofEncoded(bytes.asSlice(lengthAt + 2, bytes.get(SHORT, lengthAt)));
     }
 
-    /// See `TagHash`.
+    /// Returns the `TagHash` of the message's tag.
     public static long tagHash(MemorySegment bytes, long at) {
         return properties(bytes, at).tagHash();
     }
@@ -217,7 +218,7 @@ public final class MessageCodec {
                 storedBytes(bytes, at));
     }
 
-    /// Decodes consecutive messages, as in the answer to a pull.
+    /// Decodes consecutive messages, as in a pull response.
     public static List<StoredMessage> decodeAll(MemorySegment bytes) {
         var messages = new ArrayList<StoredMessage>();
         for (long at = 0; at < bytes.byteSize(); ) {

@@ -21,7 +21,7 @@ public final class MessageCursor {
         bytes = messages.asByteBuffer();
     }
 
-    /// Moves to the first or next message. False if there is none.
+    /// Moves to the first or next message. Returns false if there is none.
     public boolean next() {
         at += storedBytes;
         if (at >= bytes.limit()) return false;
@@ -40,7 +40,7 @@ public final class MessageCursor {
         return MessageCodec.ipBytes(sysFlag, ipv6Flag) + 4;
     }
 
-    /// Where the message begins.
+    /// Returns the byte index at which the current message starts.
     public int at() {
         return at;
     }
@@ -69,7 +69,7 @@ public final class MessageCursor {
         return bytes.getLong(bodyLengthAt - 8);
     }
 
-    /// The topic's name in UTF-8.
+    /// Returns the topic's name in UTF-8.
     public byte[] encodedTopic() {
         return copy(topicAt, topicBytes);
     }

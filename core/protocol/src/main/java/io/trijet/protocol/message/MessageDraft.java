@@ -16,7 +16,7 @@ public record MessageDraft(
         long preparedTransactionOffset,
         MessageProperties properties,
         MemorySegment body) {
-    /// The same message for another queue, with other properties.
+    /// Returns a copy with a different topic, queue and properties.
     public MessageDraft movedTo(String otherTopic, int otherQueueId, MessageProperties others) {
         return new MessageDraft(
                 otherTopic,

@@ -6,13 +6,14 @@ import java.util.HexFormat;
 /// Address and position of a stored message as text, which clients call the offset message id (RocketMQ:
 /// `MessageDecoder.createMessageId`). Upper-case hex of IP address, port (32 bit) and physical offset.
 public record MessageId(WireHost storeHost, long physicalOffset) {
-    /// A physical offset has the number of the broker name above so many bits, and the position in its log below.
+    /// The number of low bits of a physical offset that hold the log position. The high bits hold the broker name's
+    /// number.
     public static final int POSITION_BITS = 48;
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
     private static final int PORT_AND_OFFSET_BYTES = 12;
 
-    /// Where the message begins in the log of its broker name.
+    /// Returns the message's position in the log of its broker name.
     public long position() {
         return physicalOffset & ((1L << POSITION_BITS) - 1);
     }
@@ -21,7 +22,7 @@ public record MessageId(WireHost storeHost, long physicalOffset) {
         return storeHost.toHexWithPort() + HEX.toHexDigits(physicalOffset);
     }
 
-    /// Throws `IllegalArgumentException` if the text is no such id.
+    /// Parses an offset message id. Throws `IllegalArgumentException` if it is malformed.
     public static MessageId parse(String text) {
         int ipBytes = text.length() / 2 - PORT_AND_OFFSET_BYTES;
         boolean knownLength = ipBytes == WireHost.IPV4_BYTES || ipBytes == WireHost.IPV6_BYTES;

@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 /// be ASCII.
 public final class MessageProperties {
     public static final MessageProperties NONE = new MessageProperties(new byte[0]);
-    /// Limited by the 16-bit length in a stored message.
+    /// The maximum encoded size, set by the 16-bit length field of a stored message.
     public static final int MAX_BYTES = Short.MAX_VALUE;
 
     private static final byte AFTER_NAME = 1;
@@ -46,7 +46,7 @@ public final class MessageProperties {
         return ofEncoded(encoded.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Copies the bytes.
+    /// Creates properties from a copy of the encoded bytes.
     public static MessageProperties ofEncoded(MemorySegment encoded) {
         return ofEncoded(encoded.toArray(ValueLayout.JAVA_BYTE));
     }
@@ -61,12 +61,12 @@ public final class MessageProperties {
         return ofEncoded(Editor.checked(name) + (char) AFTER_NAME + Editor.checked(value) + (char) AFTER_VALUE);
     }
 
-    /// Size of the encoded form.
+    /// Returns the size of the encoded form.
     public int encodedBytes() {
         return encoded.length;
     }
 
-    /// The encoded form as text, as in a header field.
+    /// Returns the encoded form as a string, as used in a header field.
     public String encodedText() {
         return new String(encoded, StandardCharsets.UTF_8);
     }
@@ -87,7 +87,7 @@ public final class MessageProperties {
         return find(name) != ABSENT;
     }
 
-    /// The hash by which consumers filter (`TagHash`); 0 without tags.
+    /// Returns the `TagHash` by which consumers filter, or 0 if there is no tag.
     public long tagHash() {
         return TagHash.of(get(PropertyNames.TAGS).orElse(""));
     }
@@ -96,7 +96,8 @@ public final class MessageProperties {
         forEachPair((from, nameEnd, to) -> each.accept(text(from, nameEnd), text(nameEnd + 1, to)));
     }
 
-    /// These properties followed by `added`, in one copy; brokers add some to every message.
+    /// Returns these properties followed by `added`. It copies only once, because brokers add properties to every
+    /// message.
     public MessageProperties plus(MessageProperties added) {
         boolean terminated = encoded.length == 0 || encoded[encoded.length - 1] == AFTER_VALUE;
         var sum = Arrays.copyOf(encoded, encoded.length + (terminated ? 0 : 1) + added.encoded.length);
@@ -105,7 +106,7 @@ public final class MessageProperties {
         return ofEncoded(sum);
     }
 
-    /// True if any of these names (ASCII) occurs, in one pass.
+    /// Returns whether any of the given ASCII names occurs, in a single pass.
     public boolean containsAny(String... names) {
         for (int at = 0; at < encoded.length; ) {
             int valueEnd = valueEnd(at);
@@ -117,7 +118,7 @@ public final class MessageProperties {
         return false;
     }
 
-    /// True if a pair lacks its name or value. An edit drops such a pair, whereas `plus` keeps it.
+    /// Returns whether any pair lacks its name or value. An edit drops such a pair, whereas `plus` keeps it.
     public boolean hasIncompletePair() {
         for (int at = 0; at < encoded.length; ) {
             int valueEnd = valueEnd(at);
@@ -127,7 +128,7 @@ public final class MessageProperties {
         return false;
     }
 
-    /// Begins a series of changes that together cost one copy.
+    /// Returns an editor that applies several changes with a single copy.
     public Editor edit() {
         return new Editor(this);
     }
@@ -156,7 +157,8 @@ public final class MessageProperties {
         return text.append('}').toString();
     }
 
-    /// Start of the value in the upper and end in the lower half.
+    /// Locates a property's value. Returns its start index in the high 32 bits and its end in the low 32 bits, or
+    /// `ABSENT`.
     private long find(String name) {
         long found = ABSENT;
         for (int at = 0; at < encoded.length; ) {
@@ -174,7 +176,7 @@ public final class MessageProperties {
         return true;
     }
 
-    /// As in RocketMQ, a pair without a name or without a value is ignored.
+    /// Returns whether a pair has both a name and a value. As in RocketMQ, other pairs are ignored.
     private static boolean isPair(int from, int nameEnd, int valueEnd) {
         return from < nameEnd && nameEnd < valueEnd - 1;
     }
@@ -192,15 +194,16 @@ public final class MessageProperties {
         }
     }
 
-    /// Stays within the pair: searching on from each pair that lacks the separator would take quadratic time.
+    /// Returns the end of a pair's name. The search stops at `valueEnd`; otherwise pairs without a separator would
+    /// take quadratic time.
     private int nameEnd(int at, int valueEnd) {
         int i = at;
         while (i < valueEnd && encoded[i] != AFTER_NAME) i++;
         return i;
     }
 
-    /// Index of the next \2 at or after `at`, or the end. It compares eight bytes at a time, because each
-    /// replica looks up several properties of every message.
+    /// Returns the index of the next \2 at or after `at`, or the length if there is none. Compares eight bytes at a
+    /// time, because each replica looks up several properties of every message.
     private int valueEnd(int at) {
         int i = at;
         for (; i <= encoded.length - Long.BYTES; i += Long.BYTES) {
@@ -230,8 +233,8 @@ public final class MessageProperties {
             return setFromClient(name, checked(value));
         }
 
-        /// Sets a value that a client chose, such as that of another property, without throwing. A \1 in it is kept,
-        /// since only the first of a pair separates; a \2 would begin another pair, and is replaced.
+        /// Sets a client-supplied value, such as one copied from another property, without throwing. A \1 in it is
+        /// kept, since only the first one in a pair is a separator; a \2 would start another pair, and is replaced.
         public Editor setFromClient(String name, String value) {
             remove(name);
             added.writeBytes(checked(name).getBytes(StandardCharsets.UTF_8));
@@ -246,7 +249,7 @@ public final class MessageProperties {
             return original.contains(name) ? this : set(name, value);
         }
 
-        /// Removes a property of the original. One set by this editor stays.
+        /// Removes a property of the original. A value set through this editor is not removed.
         public Editor remove(String name) {
             if (original.contains(name)) changed.add(name);
             return this;

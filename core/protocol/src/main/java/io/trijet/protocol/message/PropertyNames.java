@@ -14,7 +14,7 @@ public final class PropertyNames {
     public static final String TIMER_DELAY_SECONDS = "TIMER_DELAY_SEC";
     public static final String TIMER_DELAY_MILLIS = "TIMER_DELAY_MS";
     public static final String TIMER_DELIVER_MILLIS = "TIMER_DELIVER_MS";
-    /// When a message that the broker keeps is due.
+    /// The time at which a delayed message held by the broker is due.
     public static final String TIMER_DUE_MILLIS = "TIMER_OUT_MS";
     /// Unique key of a message that was recalled.
     public static final String TIMER_RECALLED_KEY = "TIMER_DEL_UNIQKEY";
@@ -22,10 +22,11 @@ public final class PropertyNames {
     /// Messages with the same sharding key are kept in order.
     public static final String SHARDING_KEY = "__SHARDINGKEY";
     public static final String PRIORITY = "_SYS_MSG_PRIORITY_";
-    /// The light queues in which RocketMQ indexes a message as well.
+    /// The light message queues (LMQ) in which RocketMQ also indexes a message.
     public static final String MULTI_DISPATCH = "INNER_MULTI_DISPATCH";
 
-    /// Ours, on a half message: the id of the client that sent it, which is asked about it first.
+    /// A Trijet extension: the id of the client that sent a half message, which is the first choice for its
+    /// transaction checks.
     public static final String SENDER = "TRIJET_SENDER";
 
     public static final String TRACE_CONTEXT = "TRACE_CONTEXT";
@@ -45,7 +46,7 @@ public final class PropertyNames {
     public static final String PRODUCER_GROUP = "PGROUP";
     public static final String TRANSACTION_ID = "__transactionId__";
     public static final String CHECK_IMMUNITY_SECONDS = "CHECK_IMMUNITY_TIME_IN_SECONDS";
-    /// Trijet's own: positions of half messages whose producers were asked for the outcome.
+    /// A Trijet extension: the positions of half messages for which a transaction check was sent.
     public static final String CHECKED_HALF_MESSAGES = "CHECKED_HALF_MESSAGES";
     public static final String TRANSACTION_CHECK_TIMES = "TRANSACTION_CHECK_TIMES";
 

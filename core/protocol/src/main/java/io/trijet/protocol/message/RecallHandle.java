@@ -15,7 +15,7 @@ public record RecallHandle(String topic, String brokerName, long dueMillis, Stri
         return Base64.getUrlEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Empty if it is none.
+    /// Decodes a handle. Returns empty if it is malformed.
     public static Optional<RecallHandle> decode(String encoded) {
         try {
             var parts = new String(Base64.getUrlDecoder().decode(encoded), StandardCharsets.UTF_8).split(" ", -1);

@@ -12,14 +12,14 @@ import java.util.Optional;
 /// Clients build it from the pop response. `poppedMillis` distinguishes one delivery of a message from the next.
 public record ReceiptHandle(
         long firstOffset, long poppedMillis, long invisibleMillis, String broker, int queueId, long queueOffset) {
-    /// RocketMQ's brokers note in one of these queues what they popped; Trijet's have none.
+    /// The revive queue id in every handle. RocketMQ records pops in revive queues; Trijet has none.
     public static final int REVIVE_QUEUE = 0;
-    /// Not from a retry topic.
+    /// The retry mark in every handle, which means that the message is not from a retry topic.
     public static final String RETRY_MARK = "0";
 
     private static final int PARTS = 8;
 
-    /// Empty if the text is no handle.
+    /// Parses a handle. Returns empty if it is malformed.
     public static Optional<ReceiptHandle> read(String text) {
         var parts = text.split(" ", -1);
         if (parts.length < PARTS) return Optional.empty();

@@ -23,12 +23,12 @@ public record StoredMessage(
         MessageProperties properties,
         int storedBytes) {
 
-    /// The id that encodes where the message is stored (`MessageId`).
+    /// Returns the `MessageId` text, which encodes where the message is stored.
     public String offsetMessageId() {
         return MessageId.encode(storeHost, physicalOffset);
     }
 
-    /// The same message with other properties.
+    /// Returns a copy with different properties.
     public StoredMessage with(MessageProperties others) {
         return new StoredMessage(
                 topic,
@@ -49,7 +49,7 @@ public record StoredMessage(
                 storedBytes);
     }
 
-    /// The same message without its position, to be stored again.
+    /// Returns this message without its position, so that it can be stored again.
     public MessageDraft toDraft() {
         return new MessageDraft(
                 topic,
@@ -64,7 +64,7 @@ public record StoredMessage(
                 body);
     }
 
-    /// The bytes of `draft` as if it had been stored in this message's place.
+    /// Encodes `draft` with this message's offsets, store time and store host.
     public MemorySegment encodeAs(MessageDraft draft) {
         var bytes = MemorySegment.ofArray(new byte[MessageCodec.size(draft, storeHost)]);
         var placement = new MessagePlacement(queueOffset, physicalOffset, storeTimestamp, storeHost);

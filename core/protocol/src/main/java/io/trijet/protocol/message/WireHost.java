@@ -17,7 +17,8 @@ public final class WireHost {
 
     private final byte[] ip;
     private final int port;
-    /// Null until it is needed. Threads that race compute the same text.
+    /// The cached result of `toHexWithPort`; null until first used. A race is harmless, since all threads compute
+    /// the same string.
     private @Nullable String hexWithPort;
 
     WireHost(byte[] ip, int port) {
@@ -26,8 +27,8 @@ public final class WireHost {
         this.port = port;
     }
 
-    /// Accepts literal IP addresses (IPv6 with or without brackets) and `localhost`. Other names must be
-    /// resolved before.
+    /// Converts an address whose host is an IP literal (IPv6 with or without brackets) or `localhost`. Other host
+    /// names must be resolved first.
     public static WireHost of(Address address) {
         return new WireHost(IpLiteral.parse(address.host()), address.port());
     }
@@ -40,7 +41,7 @@ public final class WireHost {
         return port;
     }
 
-    /// 4 or 16.
+    /// Returns the length of the IP address: 4 or 16 bytes.
     int ipBytes() {
         return ip.length;
     }
@@ -63,7 +64,7 @@ public final class WireHost {
         return 31 * Arrays.hashCode(ip) + port;
     }
 
-    /// `host:port`; an IPv6 address in brackets.
+    /// Returns `host:port`, with an IPv6 address in brackets.
     @Override
     public String toString() {
         return toAddress().toString();
@@ -73,7 +74,7 @@ public final class WireHost {
         return HEX.formatHex(ip);
     }
 
-    /// The start of every message id of this store host.
+    /// Returns the address and port in hex, which is the prefix of every message id of this store host.
     String toHexWithPort() {
         var known = hexWithPort;
         if (known == null) hexWithPort = known = toHex() + HEX.toHexDigits(port);

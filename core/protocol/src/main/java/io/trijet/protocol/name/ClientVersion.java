@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /// The version of a RocketMQ client as encoded in requests (RocketMQ: `MQVersion`). From 4.0.0 on, each release with
 /// single-digit components has two numbers: one for its snapshot, and the next for the release itself. Pure.
 public final class ClientVersion {
-    /// Of a client that does not say.
+    /// The version number of a client that reports none.
     public static final int UNKNOWN = 0;
 
     private static final int FIRST_NUMBER = 212;
@@ -17,14 +17,14 @@ public final class ClientVersion {
 
     private ClientVersion() {}
 
-    /// Such as `5.3.1`; empty if the number stands for no release from 4.0.0 on.
+    /// Returns the release for a version number, such as `5.3.1`, or empty if it is not a release from 4.0.0 on.
     public static Optional<String> release(int number) {
         int release = FIRST_RELEASE + Math.floorDiv(number - FIRST_NUMBER, 2);
         if (release < FIRST_RELEASE || release > LAST_RELEASE) return Optional.empty();
         return Optional.of(release / 100 + "." + release / 10 % 10 + "." + release % 10);
     }
 
-    /// `UNKNOWN` for a text that has no number.
+    /// Returns the version number of a release such as `5.3.1`, or `UNKNOWN` if it has none.
     public static int number(String release) {
         var digits = RELEASE.matcher(release);
         if (!digits.lookingAt()) return UNKNOWN;

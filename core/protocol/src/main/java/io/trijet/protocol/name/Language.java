@@ -32,7 +32,7 @@ public enum Language {
         return wireCode;
     }
 
-    /// `OTHER` for an unknown code.
+    /// Returns the language with this wire code, or `OTHER` if the code is unknown.
     public static Language ofWireCode(int code) {
         return code >= 0 && code < BY_CODE.size() ? BY_CODE.get(code) : OTHER;
     }

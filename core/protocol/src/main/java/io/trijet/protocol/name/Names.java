@@ -14,9 +14,10 @@ public final class Names {
     public static final String SELF_TEST_TOPIC = "SELF_TEST_TOPIC";
     public static final String BENCHMARK_TOPIC = "BenchmarkTest";
     public static final String SCHEDULE_TOPIC = "SCHEDULE_TOPIC_XXXX";
-    /// Messages with a time of their own wait here, those with a delay level in the one above.
+    /// The topic that holds messages with a delivery time. Messages with a delay level are held in
+    /// `SCHEDULE_TOPIC`.
     public static final String TIMER_TOPIC = "rmq_sys_wheel_timer";
-    /// Trijet's own: one message for each redrive of a dead letter.
+    /// A Trijet-specific topic with one message for each redrive of a dead letter.
     public static final String REDRIVE_TOPIC = "rmq_sys_trijet_redrives";
 
     public static final String HALF_TOPIC = "RMQ_SYS_TRANS_HALF_TOPIC";
@@ -28,7 +29,8 @@ public final class Names {
     public static final String TRANSACTION_CHECK_TOPIC = "TRANS_CHECK_MAX_TIME_TOPIC";
     public static final String OFFSET_MOVED_TOPIC = "OFFSET_MOVED_EVENT";
     public static final String REPLY_SUFFIX = "_REPLY_TOPIC";
-    /// The consumer group by which the source shows how far a mirror is has this before the mirror's name.
+    /// The name prefix of the consumer group that shows a mirror's progress on the source cluster. The mirror's
+    /// name follows it.
     public static final String MIRROR_GROUP_PREFIX = "trijet-mirror-";
 
     public static final String TOOLS_GROUP = "TOOLS_CONSUMER";
@@ -80,7 +82,7 @@ public final class Names {
         return topic.startsWith(DEAD_LETTER_PREFIX);
     }
 
-    /// The group of a retry or dead-letter topic.
+    /// Returns the consumer group of a retry or dead-letter topic, or empty for any other topic.
     public static Optional<String> groupOf(String topic) {
         if (isRetryTopic(topic)) return Optional.of(topic.substring(RETRY_PREFIX.length()));
         if (isDeadLetterTopic(topic)) return Optional.of(topic.substring(DEAD_LETTER_PREFIX.length()));
@@ -91,7 +93,7 @@ public final class Names {
         return SYSTEM_TOPICS.contains(topic) || topic.startsWith(SYSTEM_PREFIX);
     }
 
-    /// Topics that only the broker itself writes.
+    /// Returns whether only the broker itself may write to the topic.
     public static boolean isForbiddenForProducers(String topic) {
         return NOT_FOR_PRODUCERS.contains(topic);
     }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 public enum QuotaKind {
     MESSAGES_IN("in", Unit.MESSAGES_A_SECOND),
     BYTES_IN("in-bytes", Unit.BYTES_A_SECOND),
-    /// An empty response counts as one message.
+    /// Messages delivered per second. An empty response counts as one message.
     MESSAGES_OUT("out", Unit.MESSAGES_A_SECOND),
     BYTES_OUT("out-bytes", Unit.BYTES_A_SECOND),
     CONNECTIONS("connections", Unit.COUNT);
@@ -30,7 +30,7 @@ public enum QuotaKind {
         }
     }
 
-    /// The value of a quota that limits nothing, for who is exempt from the one of `*`.
+    /// The value that sets no limit, which exempts an entity from the default (`*`) quota.
     public static final long UNLIMITED = Long.MAX_VALUE;
 
     private static final String UNLIMITED_TEXT = "unlimited";
@@ -45,22 +45,22 @@ public enum QuotaKind {
         this.unit = unit;
     }
 
-    /// Its name on the command line, without dashes.
+    /// Returns the name of the command-line option, without leading dashes.
     public String option() {
         return option;
     }
 
-    /// Its key in the replicated settings.
+    /// Returns the quota's key in the replicated settings.
     public String key() {
         return "quota-" + option;
     }
 
-    /// Whether it limits so much a second, not so many at a time.
+    /// Returns whether the quota is a rate per second rather than a concurrent count.
     public boolean isRate() {
         return unit != Unit.COUNT;
     }
 
-    /// Why the scope cannot have this quota; empty if it can.
+    /// Returns an error message if this quota does not apply to the scope, and otherwise empty.
     public Optional<String> faultFor(SettingScope scope) {
         boolean isOfProducers = this == MESSAGES_IN || this == BYTES_IN;
         return isOfProducers && scope.kind() == SettingScope.Kind.GROUP
@@ -72,7 +72,7 @@ public enum QuotaKind {
         return Arrays.stream(values()).filter(kind -> kind.key().equals(key)).findFirst();
     }
 
-    /// What is wrong with a value, and what is expected; empty if `parse` reads it.
+    /// Validates a quota value. Returns an error message with the expected form, or empty if `parse` accepts it.
     public Optional<String> fault(String text) {
         try {
             var _ = parse(text);
@@ -82,7 +82,7 @@ public enum QuotaKind {
         }
     }
 
-    /// Throws `IllegalArgumentException` with what is expected.
+    /// Parses a quota value. Throws `IllegalArgumentException` with the expected form if it is invalid.
     public long parse(String text) {
         if (text.equals(UNLIMITED_TEXT)) return UNLIMITED;
         var parts = VALUE.matcher(text);

@@ -30,9 +30,9 @@ public record SettingScope(Kind kind, String name) {
         }
     }
 
-    /// The name that stands for all others.
+    /// The wildcard name, which sets the default for entities without a value of their own.
     public static final String ALL = "*";
-    /// As many as a client's id may have.
+    /// The maximum length of a name, equal to that of a client id.
     public static final int MAX_NAME_CHARS = 255;
 
     public static final SettingScope CLUSTER = new SettingScope(Kind.CLUSTER, "");
@@ -47,7 +47,7 @@ public record SettingScope(Kind kind, String name) {
         return new SettingScope(Kind.NODE, node);
     }
 
-    /// Empty if nothing is written so.
+    /// Parses the text form of a scope. Returns empty if it is malformed.
     public static Optional<SettingScope> parse(String text) {
         if (text.equals(CLUSTER.toString())) return Optional.of(CLUSTER);
         int colon = text.indexOf(':');

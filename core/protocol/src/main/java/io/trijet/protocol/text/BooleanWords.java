@@ -8,7 +8,7 @@ import java.util.Optional;
 public final class BooleanWords {
     private BooleanWords() {}
 
-    /// In any letter case; empty if the text is none of the words.
+    /// Parses true/yes/on or false/no/off in any letter case. Returns empty for any other text.
     public static Optional<Boolean> read(String text) {
         return switch (text.strip().toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> Optional.of(true);
@@ -17,7 +17,7 @@ public final class BooleanWords {
         };
     }
 
-    /// Throws `IllegalArgumentException` with what is expected.
+    /// Parses a Boolean like `read`, but throws `IllegalArgumentException` for invalid text.
     public static boolean parse(String text) {
         return read(text).orElseThrow(() -> new IllegalArgumentException("expected true or false"));
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 public final class NearestName {
     private NearestName() {}
 
-    /// The candidate with the fewest edits, if that is few for a name of this length.
+    /// Returns the candidate with the smallest edit distance, or empty if none is close for a name of this length.
     public static Optional<String> of(String name, Iterable<String> candidates) {
         var wanted = name.toLowerCase(Locale.ROOT);
         int best = Math.max(2, wanted.length() / 3) + 1;
@@ -24,14 +24,14 @@ public final class NearestName {
         return nearest;
     }
 
-    /// Says what was meant, or else what there is.
+    /// Returns a "did you mean" suggestion or, if no name is close, a list of the known names.
     public static String hint(String name, Collection<String> known) {
         return of(name, known)
                 .map(nearest -> "did you mean '" + nearest + "'?")
                 .orElseGet(() -> "there are " + String.join(", ", known));
     }
 
-    /// Levenshtein distance.
+    /// Returns the Levenshtein distance.
     static int edits(String a, String b) {
         var row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) row[j] = j;

@@ -11,12 +11,12 @@ import java.util.function.IntPredicate;
 public final class PlainLine {
     private PlainLine() {}
 
-    /// Returns the same object if there is nothing to escape.
+    /// Escapes text for display in one line. Returns the same object if there is nothing to escape.
     public static String of(String text) {
         return shown(text, PlainLine::isPlain);
     }
 
-    /// Escapes several lines: line feeds stay.
+    /// Escapes multi-line text, keeping its line feeds.
     public static String linesOf(String text) {
         return shown(text, code -> code == '\n' || isPlain(code));
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Looks at each cell once, when its row is added, so that a long table costs no more than its text.
 public final class TextTable {
     private static final String GAP = "  ";
-    /// A longer cell shifts only its own row.
+    /// The maximum column width. A longer cell shifts only its own row.
     private static final int WIDEST = 64;
 
     private static final Pattern NUMBER = Pattern.compile("-|[-+]?[0-9][0-9.,]*( ?[kMGT]?i?B)?");
@@ -53,7 +53,7 @@ public final class TextTable {
         return rows.isEmpty();
     }
 
-    /// All lines, each with a newline.
+    /// Formats the whole table. Each line ends with a newline.
     @Override
     public String toString() {
         if (rows.isEmpty()) return "(none)\n";
@@ -63,7 +63,7 @@ public final class TextTable {
         return text.toString();
     }
 
-    /// One line with its newline, at the current widths.
+    /// Formats one row at the current column widths, with a trailing newline.
     public String line(List<String> cells) {
         var line = new StringBuilder();
         for (int column = 0; column < cells.size(); column++) {

@@ -25,7 +25,7 @@ public final class Units {
             new Unit("TiB", 1L << 40), new Unit("GiB", 1L << 30), new Unit("MiB", 1L << 20), new Unit("KiB", 1L << 10));
     private static final List<Unit> DECIMAL =
             List.of(new Unit("GB", 1_000_000_000), new Unit("MB", 1_000_000), new Unit("KB", 1_000));
-    /// Read and never printed. A single letter is a power of two, as in the JVM's options.
+    /// Size units that are parsed but never printed. A single letter is a power of two, as in the JVM's options.
     private static final List<Unit> OTHER_SIZES = List.of(
             new Unit("TB", 1_000_000_000_000L),
             new Unit("Ti", 1L << 40),
@@ -54,7 +54,7 @@ public final class Units {
         this.units = List.of(units);
     }
 
-    /// The order of the units is the preference of `format`.
+    /// Creates a parser of sizes. `format` prefers the units in the order given.
     private static Units sizes(List<Unit> first, List<Unit> second, List<Unit> third) {
         return new Units(
                 "a size such as 4096, 64KiB, 500MB or 1.5GiB",
@@ -63,7 +63,7 @@ public final class Units {
                         .toArray(Unit[]::new));
     }
 
-    /// For an option whose bare number counts `bareUnit`: `5` and `5s` are the same if that is a second.
+    /// Parses a duration in which a number without a unit means `bareUnit`. For seconds, `5` equals `5s`.
     public static Duration duration(String text, ChronoUnit bareUnit) {
         return text.strip().matches("[0-9]{1,12}")
                 ? Duration.of(Long.parseLong(text.strip()), bareUnit)
@@ -78,7 +78,8 @@ public final class Units {
         return BYTES.parse(text);
     }
 
-    /// Takes units in either case, and up to three decimals. Throws `IllegalArgumentException` with what is expected.
+    /// Parses a number with up to three decimals and a case-insensitive unit. Throws `IllegalArgumentException`
+    /// with the expected form if it is invalid.
     public long parse(String text) {
         var parts = NUMBER_AND_UNIT.matcher(text.strip());
         boolean isNumber = parts.matches();
@@ -100,7 +101,7 @@ public final class Units {
         }
     }
 
-    /// In the first unit that leaves no fraction.
+    /// Formats the amount in the first unit that divides it evenly.
     public String format(long amount) {
         var unit = units.stream()
                 .filter(each -> amount % each.factor == 0)

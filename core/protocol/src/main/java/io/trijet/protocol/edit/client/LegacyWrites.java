@@ -67,8 +67,8 @@ record LegacyWrites(LegacyCalls calls) {
         return toBroker(first, RequestCode.UPDATE_AND_CREATE_TOPIC, fields, Response.NO_BODY);
     }
 
-    /// Also writes the `created` topics, because RocketMQ has created them on the first broker only, and a send may
-    /// have created them first with other settings.
+    /// Writes the changed topics to one broker name. This includes the `created` ones, because RocketMQ has created
+    /// them on the first broker only, and a send may have auto-created them with other settings.
     private CompletableFuture<Void> putTopics(
             String broker, List<Difference.OfTopic> topics, List<Difference.OfTopic> created) {
         boolean isFirst = broker.equals(calls.brokers().getFirst());
