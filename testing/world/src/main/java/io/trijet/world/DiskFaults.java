@@ -31,37 +31,39 @@ public final class DiskFaults {
         this.whenStallMoved = whenStallMoved;
     }
 
-    /// The next `count` fsyncs of matching files fail; the bytes that they should have made durable are dropped.
+    /// Makes the next `count` fsyncs of matching files fail. The bytes that they should have made durable are
+    /// dropped.
     public void failFsyncs(Predicate<String> files, int count) {
         failingFsyncs = files;
         fsyncsToFail = count;
     }
 
-    /// The next `count` writes to such files fail, some after a part was written.
+    /// Makes the next `count` writes to matching files fail, possibly after a partial write.
     public void failWrites(Predicate<String> files, int count) {
         failingWrites = files;
         writesToFail = count;
     }
 
-    /// The next `count` reads of such files fail.
+    /// Makes the next `count` reads of matching files fail.
     public void failReads(Predicate<String> files, int count) {
         failingReads = files;
         readsToFail = count;
     }
 
-    /// The next `count` writes to such files succeed but have no effect: a later read finds the old bytes.
+    /// Makes the next `count` writes to matching files succeed without reaching the medium. Once the cache is
+    /// dropped, reads return the old bytes.
     public void loseWrites(Predicate<String> files, int count) {
         lostWrites = files;
         writesToLose = count;
     }
 
-    /// The next `count` writes of any file land `bytes` further on.
+    /// Shifts the position of the next `count` writes, to any file, by `bytes`.
     public void misdirectWrites(int count, long bytes) {
         writesToMisdirect = count;
         misdirectedBytes = bytes;
     }
 
-    /// An fsync that begins before the world's time `nanos` takes `longerNanos` longer.
+    /// Adds `longerNanos` to each fsync that starts before the simulated time `nanos`.
     public void slowUntil(long nanos, long longerNanos) {
         slowUntilNanos = nanos;
         slowerNanos = longerNanos;
@@ -71,21 +73,22 @@ public final class DiskFaults {
         return nowNanos < slowUntilNanos ? slowerNanos : 0;
     }
 
-    /// No fsync completes before the world's time `nanos`. A blocking fsync keeps its lane busy until then.
+    /// Delays the completion of all fsyncs until the simulated time `nanos`. A blocking fsync keeps its lane busy
+    /// until then.
     public void stallUntil(long nanos) {
         stalledUntilNanos = nanos;
         whenStallMoved.run();
     }
 
-    /// No changing call returns before the world's time `nanos`, as on a frozen file system. The caller
-    /// blocks, and with it every lane of its process, because they share a thread.
+    /// Blocks all mutating calls until the simulated time `nanos`, like a frozen file system. This blocks the
+    /// caller and every lane that shares its thread.
     public void hangUntil(long nanos) {
         hungUntilNanos = nanos;
         stallUntil(nanos);
     }
 
-    /// The process dies in the `call`-th changing call from now (0: the next), in the way that `how` says: usually
-    /// `node::kill` or `node::cutPower`. Sweeping `call` kills at every step of an operation.
+    /// Crashes the process in the `call`-th mutating call from now (0 is the next) by running `how`, usually
+    /// `node::kill` or `node::cutPower`. Iterating over `call` tests a crash at every step of an operation.
     public void crashAtCall(long call, Runnable how) {
         crashAtCall = call;
         howToCrash = how;
@@ -127,7 +130,7 @@ public final class DiskFaults {
         return hungUntilNanos;
     }
 
-    /// Counts down the changing calls. True for the one in which the process dies.
+    /// Counts one mutating call, and returns whether the process must crash in it.
     boolean crashesNow() {
         if (crashAtCall == Long.MAX_VALUE) return false;
         if (crashAtCall-- > 0) return false;

@@ -13,7 +13,7 @@ public final class DiskSnapshot {
 
     private DiskSnapshot() {}
 
-    /// The state that a process would find if it started now.
+    /// Captures the files that a process would see if it started now.
     public static DiskSnapshot of(SimulatedDisk disk) {
         var copy = new DiskSnapshot();
         for (var name : disk.names()) copy.files.put(name, disk.bytes(name));
@@ -21,7 +21,7 @@ public final class DiskSnapshot {
         return copy;
     }
 
-    /// Replaces the disk's content by the copy, durably. No process may use the disk.
+    /// Durably replaces the disk's content with this snapshot. No process may be using the disk.
     public void restoreTo(SimulatedDisk disk) throws IOException {
         for (var name : disk.names()) disk.delete(name);
         for (var file : files.entrySet()) disk.replace(file.getKey(), MemorySegment.ofArray(file.getValue()));

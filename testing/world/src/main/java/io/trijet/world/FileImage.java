@@ -27,7 +27,7 @@ final class FileImage {
     private final BitSet allocated = new BitSet();
     // Sectors that cannot be read until they are written as a whole.
     private final BitSet unreadable = new BitSet();
-    // Older images that mappings still show, although the file has grown past them.
+    // Earlier cache buffers that the file has outgrown, but that memory mappings still refer to.
     private final List<MemorySegment> outgrown = new ArrayList<>();
     private final List<Snapshot> fsyncing = new ArrayList<>();
 
@@ -54,7 +54,7 @@ final class FileImage {
         return !dirty.isEmpty() || !fsyncing.isEmpty() || length != durableLength;
     }
 
-    /// Number of sectors that a write of `[position, position + size)` must allocate.
+    /// Returns the number of sectors that a write of `[position, position + size)` must allocate.
     int newSectors(long position, long size) {
         int to = sectorOf(position + size + SECTOR - 1);
         int count = 0;
@@ -63,7 +63,7 @@ final class FileImage {
         return count;
     }
 
-    /// `listener` receives each change of `allocatedSectors`.
+    /// Sets the listener that receives each change in the number of allocated sectors.
     void whenResized(IntConsumer listener) {
         whenResized = listener;
     }
@@ -72,13 +72,14 @@ final class FileImage {
         return allocatedSectors;
     }
 
-    /// False if some of these bytes cannot be read.
+    /// Returns whether every sector in the range is readable.
     boolean canRead(long position, long size) {
         int bad = unreadable.nextSetBit(sectorOf(position));
         return size == 0 || bad < 0 || bad >= sectorOf(position + size + SECTOR - 1);
     }
 
-    /// A partly written sector is read first: false if it cannot be read.
+    /// Returns whether the range can be written. A partially written sector must be readable, because it is read
+    /// first.
     boolean canWrite(long position, long size) {
         long end = position + size;
         boolean isWholeAtEnd = end % SECTOR == 0 || end >= length;
@@ -118,7 +119,7 @@ final class FileImage {
         length = size;
     }
 
-    /// The page cache itself, read-only, until `arena` closes.
+    /// Returns a read-only mapping of the page cache, valid until `arena` closes.
     MemorySegment map(long size, Arena arena) {
         if (!cached.isNative()) {
             var paged = Arena.ofAuto().allocate(Math.max(SECTOR, cached.byteSize()), 8);
@@ -130,7 +131,7 @@ final class FileImage {
         return shown.reinterpret(size, arena, _ -> shown.isMapped()).asReadOnly();
     }
 
-    /// Begins an fsync of the sectors that are dirty now.
+    /// Starts an fsync of the currently dirty sectors.
     Snapshot beginFsync() {
         var sectors = new int[dirty.cardinality()];
         var content = new byte[sectors.length * SECTOR];
@@ -173,7 +174,8 @@ final class FileImage {
         for (var snapshot : List.copyOf(fsyncing)) endFsync(snapshot);
     }
 
-    /// The kernel writes back the sector at `position` on its own. With `isLost` the write has no effect.
+    /// Simulates the kernel's background writeback of the sector at `position`. With `isLost`, the write has no
+    /// effect.
     void writeBack(long position, boolean isLost) {
         int sector = sectorOf(position);
         if (!dirty.get(sector) || isFsyncing(sector)) return;
@@ -181,8 +183,8 @@ final class FileImage {
         if (!isLost) settle(sector);
     }
 
-    /// Power cut: each sector without a completed fsync independently survives or is lost, and so does the length.
-    /// Afterwards the cache equals the medium. Returns how many sectors were lost.
+    /// Simulates a power cut: each sector without a completed fsync independently survives or is lost, and so does
+    /// the length. Afterwards the cache equals the medium. Returns the number of lost sectors.
     int losePower(RandomGenerator chance, double survival) {
         int lost = 0;
         for (var snapshot : fsyncing) {
@@ -214,20 +216,19 @@ final class FileImage {
         }
     }
 
-    /// Bit rot: the bytes on the medium and in the cache change without notice.
+    /// Simulates bit rot by silently flipping one bit, on the medium and in the cache.
     void rot(long position, int bit) {
         byte flipped = (byte) (cached.get(ValueLayout.JAVA_BYTE, position) ^ (1 << bit));
         change(position, MemorySegment.ofArray(new byte[] {flipped}));
     }
 
-    /// Makes the sector at `position` as if it had never been written.
+    /// Zeroes the sector at `position`, as if it had never been written.
     void forget(long position) {
         long start = startOf(position);
         change(start, MemorySegment.ofArray(new byte[sizeAt(start)]));
     }
 
-    /// Makes the sector at `position` unreadable. Code that reads its bytes all the same gets others than were
-    /// written.
+    /// Makes the sector at `position` unreadable, and fills it with garbage for code that reads it anyway.
     void spoil(long position) {
         long start = startOf(position);
         var garbage = new byte[sizeAt(start)];
@@ -236,7 +237,7 @@ final class FileImage {
         unreadable.set(sectorOf(start));
     }
 
-    /// Gives the sector at `to` the bytes of the one at `from`.
+    /// Overwrites the sector at `to` with the content of the sector at `from`.
     void misplace(long from, long to) {
         long target = startOf(to);
         int size = Math.min(sizeAt(startOf(from)), sizeAt(target));
@@ -244,7 +245,7 @@ final class FileImage {
         change(target, MemorySegment.ofArray(bytes));
     }
 
-    /// Changes bytes within one sector, in the cache and, if the sector is there, on the medium.
+    /// Changes bytes within one sector in the cache and, unless the sector is dirty, on the medium.
     private void change(long position, MemorySegment bytes) {
         boolean wasDirty = dirty.get(sectorOf(position));
         write(position, bytes);
@@ -259,7 +260,7 @@ final class FileImage {
         return (int) Math.min(SECTOR, length - start);
     }
 
-    /// Removes the end of the file from the medium.
+    /// Truncates the file durably.
     void shorten(long size) {
         resize(size);
         endFsync(beginFsync());

@@ -55,8 +55,8 @@ final class Link {
         return quality.repeat() > 0 && repeat.nextDouble() < quality.repeat();
     }
 
-    /// Arrival time of a message of this size if it is sent now. Messages arrive in order, except for those
-    /// that are reordered.
+    /// Returns the arrival time of a message of this size that is sent now. Messages arrive in order unless a
+    /// reordering fault is injected.
     long arrivalNanos(long bytes) {
         long arrival = leaves(bytes) + travel();
         boolean overtakes = quality.reorder() > 0 && reorder.nextDouble() < quality.reorder();
@@ -65,7 +65,7 @@ final class Link {
         return lastArrivalNanos;
     }
 
-    /// Arrival time for a byte stream, which is never reordered.
+    /// Returns the arrival time of a chunk of a byte stream, which is never reordered.
     long streamArrivalNanos(long bytes, long lastArrival) {
         return Math.max(lastArrival, leaves(bytes) + travel());
     }

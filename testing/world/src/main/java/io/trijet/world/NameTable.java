@@ -19,12 +19,12 @@ final class NameTable {
     private final TreeMap<String, FileImage> seen = new TreeMap<>();
     private final TreeMap<String, FileImage> durable = new TreeMap<>();
     private final Deque<Change> unsynced = new ArrayDeque<>();
-    /// After a power cut, a file that was renamed may have more than one name.
+    /// The number of names of each file. After a power cut, a renamed file may have more than one.
     private final Map<FileImage, Integer> nameCounts = new HashMap<>();
 
     private long settled;
 
-    /// Sum over the files that processes see, which every write asks for.
+    /// The total sectors of all visible files, cached because every write needs it.
     private long allocatedSectors;
 
     private sealed interface Change {
@@ -62,7 +62,7 @@ final class NameTable {
         if (nameCounts.merge(file, -1, Integer::sum) == 0) nameCounts.remove(file);
     }
 
-    /// All files that could exist after a power cut, each once.
+    /// Returns all distinct files that could exist after a power cut.
     Collection<FileImage> allFiles() {
         Set<FileImage> all = new LinkedHashSet<>(seen.values());
         all.addAll(durable.values());
@@ -98,17 +98,17 @@ final class NameTable {
         unsynced.add(new Change.Drop(name));
     }
 
-    /// Number of changes so far.
+    /// Returns the number of directory changes so far.
     long changes() {
         return settled + unsynced.size();
     }
 
-    /// Makes the first `count` changes durable, in their order.
+    /// Makes the given number of changes durable, counted from the first, in order.
     void fsync(long changes) {
         for (; settled < changes; settled++) apply(unsynced.removeFirst());
     }
 
-    /// Power cut. Returns how many changes were lost.
+    /// Simulates a power cut, and returns the number of lost changes.
     int losePower(RandomGenerator chance, double survival) {
         int lost = 0;
         for (var change : unsynced) {

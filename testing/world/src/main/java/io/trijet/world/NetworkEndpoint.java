@@ -24,7 +24,7 @@ final class NetworkEndpoint implements Network {
     private final Map<String, Channel> channels = new TreeMap<>();
     private final TreeSet<NodeId> connected = new TreeSet<>();
     private final List<Runnable> heldWhilePaused = new ArrayList<>();
-    // A cache of the network's sorted table, by the name of the peer.
+    // The outgoing links by peer name, cached to avoid lookups in the network's sorted map.
     private final Map<String, Link> links = new HashMap<>();
     private boolean isPaused;
     private long endedNanos = Long.MAX_VALUE;
@@ -65,7 +65,8 @@ final class NetworkEndpoint implements Network {
         return link;
     }
 
-    /// All machines of the world are already connected: those that did not know the member receive from it again.
+    /// Signals a reconnect to the member. All simulated machines are already connected, but receivers that did not
+    /// know the member need a new notification.
     @Override
     public void admit(NodeId member, Address address) {
         if (!isConnected(member)) return;
@@ -80,15 +81,15 @@ final class NetworkEndpoint implements Network {
         return endedNanos == Long.MAX_VALUE;
     }
 
-    /// True if the process was alive then. A message that a task sends after its process's death counts as
-    /// never sent.
+    /// Returns whether the process was alive at that time. A message that a task sends after its process's death
+    /// counts as never sent.
     boolean wasAliveAt(long nanos) {
         return nanos <= endedNanos;
     }
 
     void end(long nanos) {
         endedNanos = nanos;
-        // They have no receiver any more, but must still leave the senders' queues.
+        // Held messages no longer have a receiver, but must still leave the senders' queues.
         resume();
     }
 
@@ -127,7 +128,7 @@ final class NetworkEndpoint implements Network {
         return isPaused;
     }
 
-    /// A process that has ended holds nothing back.
+    /// Starts holding back incoming messages, unless the process has ended.
     void pause() {
         isPaused = isAlive();
     }

@@ -16,13 +16,13 @@ import java.util.Set;
 /// and ignores those that no longer support it.
 public final class OlderMember {
     private static final byte OLD = 1;
-    // In the hello of a shard's members.
+    // Byte offsets in the hello message that a shard's members exchange.
     private static final long KIND = 1, ANSWER = 24, MIN_VERSION = 25, MAX_VERSION = 26;
     private static final byte HELLO = 1;
 
     private OlderMember() {}
 
-    /// The environment for such a process, which is a member of these shards.
+    /// Wraps an environment so that its process appears as version 0.1.0 in the given shards.
     public static Environment of(Environment environment, Set<String> shards) {
         var network = environment.network();
         return new Environment(

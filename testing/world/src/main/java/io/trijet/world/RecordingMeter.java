@@ -41,23 +41,23 @@ public final class RecordingMeter implements Meter {
         add(metric, 1);
     }
 
-    /// The counter's sum, 0 if never touched. For a histogram the number of observations.
+    /// Returns a counter's sum, or a histogram's number of observations; 0 if it was never updated.
     public long count(Metric metric) {
         return counter(metric).sum;
     }
 
-    /// Returns `count` without a look-up, for callers that ask after every event.
+    /// Returns a supplier of the metric's `count` that needs no lookup, for callers that poll after every event.
     public LongSupplier reader(Metric metric) {
         var counter = counter(metric);
         return () -> counter.sum;
     }
 
-    /// The gauge's last value, 0 if never set.
+    /// Returns the gauge's last value, or 0 if it was never set.
     public long gauge(Metric metric) {
         return gauges.getOrDefault(metric, 0L);
     }
 
-    /// Every counter that was ever touched, by name.
+    /// Returns the sums of all counters that were ever updated, by name.
     public SortedMap<String, Long> counts() {
         var byName = new TreeMap<String, Long>(Comparator.naturalOrder());
         counters.forEach((metric, counter) -> {

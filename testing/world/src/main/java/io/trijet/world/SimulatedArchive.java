@@ -31,31 +31,31 @@ public final class SimulatedArchive implements ObjectStorage {
         chance = world.random("archive");
     }
 
-    /// Calls take up to so long, and this share of them fails, in one way or another.
+    /// Sets the maximum latency of a call, and the fraction of calls that fail.
     public void wearOut(long newMostNanos, double share) {
         maxNanos = newMostNanos;
         trouble = share;
     }
 
-    /// Rejects all calls for this long.
+    /// Rejects all calls for the next `nanos`.
     public void breakDown(long nanos) {
         downUntilNanos = world.nanos() + nanos;
     }
 
-    /// Works well from now on.
+    /// Clears all faults and restores normal latency.
     public void heal() {
         wearOut(MILLI, 0);
         downUntilNanos = Long.MIN_VALUE;
     }
 
-    /// An archive in another world with the objects that this one has now.
+    /// Creates an archive in another world with a copy of the current objects.
     public SimulatedArchive copyIn(World other) {
         var copy = new SimulatedArchive(other);
         objects.forEach((name, bytes) -> copy.objects.put(name, bytes.clone()));
         return copy;
     }
 
-    /// The names of all objects.
+    /// Returns the names of all objects.
     public List<String> names() {
         return List.copyOf(objects.keySet());
     }
@@ -65,7 +65,7 @@ public final class SimulatedArchive implements ObjectStorage {
         Objects.requireNonNull(objects.get(name))[at] ^= 1;
     }
 
-    /// Removes an object that somebody needs.
+    /// Deletes an object to simulate data loss.
     public void lose(String name) {
         objects.remove(name);
     }
@@ -109,7 +109,7 @@ public final class SimulatedArchive implements ObjectStorage {
         var _ = work.get();
     }
 
-    /// `work` gives null if there is no such object.
+    /// Runs an operation with simulated latency and faults. `work` returns null if the object does not exist.
     private <T> void call(Lane lane, Answer<T> answer, Supplier<@Nullable T> work) {
         boolean fails = chance.nextDouble() < trouble;
         boolean isDone = !fails || chance.nextBoolean();

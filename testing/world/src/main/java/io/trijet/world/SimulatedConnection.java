@@ -36,7 +36,7 @@ public final class SimulatedConnection implements Connection {
 
     /// The node's end: receives pieces of the stream, on the lane of the connection.
     public interface Server {
-        /// The bytes are valid during the call only.
+        /// Called for each chunk that arrives. The bytes are valid only during the call.
         void received(SimulatedConnection from, MemorySegment bytes);
     }
 
@@ -44,7 +44,7 @@ public final class SimulatedConnection implements Connection {
     public interface Client {
         void received(MemorySegment bytes);
 
-        /// The other end closed it, or died.
+        /// Called when the node has closed the connection or died.
         void closed();
     }
 
@@ -75,14 +75,14 @@ public final class SimulatedConnection implements Connection {
         toServer.add(NetworkEndpoint.copy(bytes, MemorySegment.NULL), this::atServer);
     }
 
-    /// The client closes its end.
+    /// Closes the client's end.
     public void hangUp() {
         if (isClosedAtClient) return;
         isClosedAtClient = true;
         toServer.add(new byte[0], _ -> closeServerEnd());
     }
 
-    /// The client's machine loses power, possibly in the middle of a send. The node is not notified.
+    /// Simulates a power cut on the client's machine, possibly in the middle of a send. The node is not notified.
     public void vanish() {
         toServer.forget();
         hasVanished = true;
@@ -144,8 +144,7 @@ public final class SimulatedConnection implements Connection {
     private void atServer(byte[] piece) {
         if (isClosedAtServer) return;
         if (serverEndedNanos != Long.MAX_VALUE) {
-            // A machine that came back does not know this connection and resets it; one without power does not
-            // answer.
+            // A restarted machine resets the unknown connection; one without power does not respond.
             if (node.isUp()) toClient.add(new byte[0], _ -> closeClientEnd());
             return;
         }

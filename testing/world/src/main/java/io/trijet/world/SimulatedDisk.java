@@ -32,7 +32,7 @@ public final class SimulatedDisk implements Disk {
         this(world, "disk");
     }
 
-    /// `name` selects the disk's random numbers within the world's seed.
+    /// Creates an empty disk. Its random numbers derive from `name` and the world's seed.
     public SimulatedDisk(World world, String name) {
         this(new SimulatedMedium(world, name), "");
     }
@@ -181,17 +181,17 @@ public final class SimulatedDisk implements Disk {
         return true;
     }
 
-    /// Faults that tests can turn on.
+    /// Returns the faults that tests can turn on.
     public DiskFaults faults() {
         return medium.faults();
     }
 
-    /// Registers a callback that gets the end of each hang (`DiskFaults.hangUntil`).
+    /// Registers a callback that receives the end time of each hang (`DiskFaults.hangUntil`).
     void whenHung(LongConsumer listener) {
         medium.whenHung(listener);
     }
 
-    /// Lets a process outside of the world take or release the lock of this directory.
+    /// Simulates an unrelated process acquiring or releasing this directory's lock.
     public void lockElsewhere(boolean isLocked) {
         isLockedByOther = isLocked;
     }
@@ -201,12 +201,12 @@ public final class SimulatedDisk implements Disk {
         medium.fsync(minNanos, maxNanos);
     }
 
-    /// From now on overwriting needs free space too, as on btrfs and ZFS.
+    /// Makes overwrites need free space too, as on btrfs and ZFS.
     public void copyOnWrite() {
         medium.copiesOnWrite();
     }
 
-    /// Sets the time for reading a KiB, from the page cache or the medium. Zero at first.
+    /// Sets the time to read one KiB, from the page cache or the medium. The default is zero.
     public void readTakes(long nanosPerKib) {
         medium.readTakes(nanosPerKib);
     }
@@ -220,42 +220,42 @@ public final class SimulatedDisk implements Disk {
         medium.leave(bytes);
     }
 
-    /// Removes the other data that filled the disk.
+    /// Frees the space that `leave` filled with unrelated data.
     public void leaveAll() {
         medium.leaveAll();
     }
 
-    /// The process that uses the disk dies.
+    /// Simulates the death of the process that uses the disk.
     public void kill() {
         medium.kill();
     }
 
-    /// The machine loses power.
+    /// Simulates a power cut.
     public void losePower() {
         medium.losePower();
     }
 
-    /// Starts the next process after a death in the middle of a call (`DiskFaults.crashAtCall`).
+    /// Makes the disk usable by the next process after a crash in the middle of a call (`DiskFaults.crashAtCall`).
     public void revive() {
         medium.revive();
     }
 
-    /// Number of changing calls so far: the upper bound for a sweep over `crashAtCall`.
+    /// Returns the number of mutating calls so far, which is the upper bound when iterating over `crashAtCall`.
     public long calls() {
         return medium.calls();
     }
 
-    /// The files that the process has open, by the paths under which it opened them.
+    /// Returns the paths of the process's open files, as they were when opened.
     public List<String> openPaths() {
         return List.copyOf(medium.openPaths());
     }
 
-    /// Number of sectors lost in power cuts.
+    /// Returns the number of sectors lost in power cuts.
     public long lostSectors() {
         return medium.lostSectors();
     }
 
-    /// Number of names lost or brought back by power cuts.
+    /// Returns the number of file creations, renames and deletions undone by power cuts.
     public long lostNames() {
         return medium.lostNames();
     }
@@ -265,7 +265,7 @@ public final class SimulatedDisk implements Disk {
         present(name).rot(position, bit);
     }
 
-    /// Makes a sector of a file as if it had never been written: the disk forgot a write.
+    /// Simulates a lost write by zeroing one sector of a file.
     public void forget(String name, long position) {
         present(name).forget(position);
     }
@@ -275,13 +275,13 @@ public final class SimulatedDisk implements Disk {
         present(name).spoil(position);
     }
 
-    /// True if a sector of the file was spoiled and has not been written since.
+    /// Returns whether a sector of the file was made unreadable and has not been rewritten since.
     public boolean hasUnreadableSector(String name) {
         var file = present(name);
         return !file.canRead(0, file.length());
     }
 
-    /// Gives a sector of a file the bytes of another one: a write landed in the wrong place.
+    /// Simulates a misdirected write by copying one sector of a file over another.
     public void misplace(String name, long from, long to) {
         present(name).misplace(from, to);
     }
@@ -291,24 +291,24 @@ public final class SimulatedDisk implements Disk {
         present(name).shorten(size);
     }
 
-    /// The content that a process would read.
+    /// Returns the file's content as a process would read it.
     public byte[] bytes(String name) {
         return present(name).cachedBytes();
     }
 
-    /// The content on the medium; empty if the name is not there.
+    /// Returns the file's content on the medium, or an empty array if its directory entry is not durable.
     public byte[] durableBytes(String name) {
         return table.durableFile(name).map(FileImage::durableBytes).orElseGet(() -> new byte[0]);
     }
 
-    /// This directory and all below it, this one first.
+    /// Returns this directory, followed by all its descendants.
     public List<SimulatedDisk> tree() {
         List<SimulatedDisk> all = new ArrayList<>(List.of(this));
         for (var directory : below.values()) all.addAll(directory.tree());
         return all;
     }
 
-    /// Names of the direct subdirectories.
+    /// Returns the names of the direct subdirectories.
     public List<String> directories() {
         return List.copyOf(below.keySet());
     }

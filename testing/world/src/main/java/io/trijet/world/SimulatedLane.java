@@ -20,12 +20,12 @@ public final class SimulatedLane implements Lane {
     private int offered;
     private boolean isEnded;
 
-    /// A lane without a process, for tests: a task that throws fails the test.
+    /// Creates a lane without a process, for tests. A task that throws fails the test.
     public SimulatedLane(World world) {
         this(world, new VirtualClock(world), DEFAULT_CAPACITY, SimulatedLane::rethrow);
     }
 
-    /// A lane with an event loop of its own.
+    /// Creates a lane with its own event loop.
     public SimulatedLane(World world, VirtualClock clock, int capacity, Consumer<Throwable> whenFailed) {
         this(new SimulatedLoop(world, clock), clock, capacity, whenFailed);
     }
@@ -79,7 +79,8 @@ public final class SimulatedLane implements Lane {
         whenRequestFailed.accept(fault);
     }
 
-    /// For tests of what a server does after such a fault. By default it is thrown again, and ends the lane.
+    /// Sets the handler for exceptions that fail a request, so that tests can check what a server does afterwards.
+    /// The default rethrows them, which ends the lane.
     public void whenRequestFailed(Consumer<Throwable> changed) {
         whenRequestFailed = changed;
     }
@@ -89,13 +90,13 @@ public final class SimulatedLane implements Lane {
         return world.current() == this;
     }
 
-    /// Runs `task` at once as a pass of its own, for tests that call what this lane owns.
+    /// Runs `task` immediately in its own event loop pass, for tests that call objects owned by this lane.
     public void run(Runnable task) {
         if (isEnded) throw new IllegalStateException("the lane has ended");
         loop.runNow(this, task);
     }
 
-    /// Reads what this lane owns, between its tasks. `reader` must change nothing.
+    /// Reads state owned by this lane, between its tasks. `reader` must not modify anything.
     public <T> T read(Supplier<T> reader) {
         var outer = world.current();
         world.current(this);
@@ -106,8 +107,8 @@ public final class SimulatedLane implements Lane {
         }
     }
 
-    /// The time by which everything that `read` shows has happened. It lies ahead while the lane's last pass, which is
-    /// executed at once, still takes virtual time.
+    /// Returns the virtual time by which all effects visible to `read` have happened. It can be in the future,
+    /// because a pass is executed instantly but consumes virtual time.
     public long settledNanos() {
         return Math.max(world.nanos(), loop.busyUntilNanos());
     }
@@ -138,12 +139,12 @@ public final class SimulatedLane implements Lane {
         loop.resume();
     }
 
-    /// Keeps this lane's event loop from running until that time.
+    /// Blocks this lane's event loop until the simulated time `nanos`.
     public void stallUntil(long nanos) {
         loop.stallUntil(nanos);
     }
 
-    /// The process has ended: drops waiting tasks.
+    /// Called when the process has ended. Drops the waiting tasks.
     public void end() {
         isEnded = true;
     }

@@ -61,7 +61,7 @@ final class SimulatedLoop {
         schedule();
     }
 
-    /// Begins no pass before that time, while the process's other loops go on.
+    /// Blocks this loop until the simulated time `nanos`. The process's other loops keep running.
     void stallUntil(long nanos) {
         busyUntilNanos = Math.max(busyUntilNanos, nanos);
     }
@@ -102,7 +102,7 @@ final class SimulatedLoop {
             }
             runDeferred();
         } finally {
-            // What was posted meanwhile waits for this moment.
+            // Tasks posted during this pass must wait until it ends.
             busyUntilNanos = world.nanos();
             isScheduled = false;
             schedule();

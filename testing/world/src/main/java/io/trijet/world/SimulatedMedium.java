@@ -23,7 +23,7 @@ final class SimulatedMedium {
     private long capacity = DEFAULT_CAPACITY;
     private long foreignBytes;
     private boolean copiesOnWrite;
-    // Number of the current process. Files and locks of an earlier process are void.
+    // The sequence number of the current process. Open files and locks of an earlier process are invalid.
     private long process;
     private final List<String> openPaths = new ArrayList<>();
     private long powerCuts;
@@ -77,13 +77,13 @@ final class SimulatedMedium {
         directories.add(directory);
     }
 
-    /// A call that changes nothing. Fails if the calling process is dead.
+    /// Accounts for a read-only call. Throws `NodeDied` if the calling process is dead.
     void touch(String what) {
         if (isDead) throw new NodeDied(what);
         world.spend(MICRO);
     }
 
-    /// Registers a callback that gets the end of each hang.
+    /// Registers a callback that receives the end time of each hang.
     void whenHung(LongConsumer listener) {
         whenHung = listener;
     }
@@ -95,7 +95,7 @@ final class SimulatedMedium {
         world.spend(until - world.nanos());
     }
 
-    /// A call that changes something. True if the process dies in the call: the caller then does part of its
+    /// Accounts for a mutating call. Returns true if the process must crash in it; the caller then does part of its
     /// work and calls `die`.
     boolean change(String what, long bytes) {
         touch(what);
@@ -106,7 +106,7 @@ final class SimulatedMedium {
         return faults.crashesNow();
     }
 
-    /// Takes the time for reading so many bytes.
+    /// Spends the virtual time needed to read `bytes`.
     void read(String what, long bytes) {
         touch(what);
         world.spend(bytes * readNanosPerKib / 1024);
@@ -131,10 +131,10 @@ final class SimulatedMedium {
         maxFsyncNanos = maxNanos;
     }
 
-    /// The completion time of an fsync that begins now, without stalls.
+    /// Returns the completion time of an fsync that starts now, ignoring stalls.
     long fsyncEndNanos() {
         long took = minFsyncNanos + latency.nextLong(Math.max(1, maxFsyncNanos - minFsyncNanos));
-        // One in fifty is slow, as on real disks.
+        // One fsync in fifty is slow, as on real disks.
         if (minFsyncNanos < maxFsyncNanos && latency.nextInt(50) == 0) took *= 10;
         return world.nanos() + took + faults.slowerNanos(world.nanos());
     }
@@ -145,7 +145,7 @@ final class SimulatedMedium {
         world.spend(end - world.nanos());
     }
 
-    /// Runs `end` at `dueNanos`, later while the disk stalls, never after a power cut.
+    /// Schedules an fsync's completion for `dueNanos`. A disk stall delays it, and a power cut cancels it.
     void endFsyncAt(long dueNanos, Runnable end) {
         pending.add(new Pending(dueNanos, end));
         world.at(dueNanos, this::endFsyncs);
@@ -168,7 +168,7 @@ final class SimulatedMedium {
         foreignBytes = 0;
     }
 
-    /// One for each file that the process has open. Mutable.
+    /// Returns the mutable list of paths, with one entry per open file.
     List<String> openPaths() {
         return openPaths;
     }
@@ -190,7 +190,7 @@ final class SimulatedMedium {
         if (needed > 0 && needed > usableBytes()) throw new IOException(path + ": No space left on device");
     }
 
-    /// The process dies. Written bytes stay in the page cache; clean pages may be dropped.
+    /// Simulates the death of the process. Written bytes stay in the page cache; clean pages may be dropped.
     void kill() {
         process++;
         openPaths.clear();
@@ -199,7 +199,7 @@ final class SimulatedMedium {
         }
     }
 
-    /// Power cut: each unforced sector and name survives or not, on its own.
+    /// Simulates a power cut: each sector and file name that was not fsynced independently survives or is lost.
     void losePower() {
         process++;
         openPaths.clear();

@@ -39,7 +39,7 @@ public final class SimulatedNetwork {
         chance = world.random("network");
     }
 
-    /// Starts a process's endpoint on this machine; an earlier process's endpoint is gone.
+    /// Creates the endpoint of a new process on this machine, replacing that of the previous process.
     public Network join(NodeId self) {
         var old = endpoints.get(self);
         if (old != null && old.isAlive()) throw new IllegalStateException(self + " already runs");
@@ -49,8 +49,8 @@ public final class SimulatedNetwork {
         return endpoint;
     }
 
-    /// The process of this machine died. Peers notice after one delay if the link is not cut; never if the
-    /// machine went `silently`.
+    /// Ends the endpoint of this machine's process. Peers notice after one link delay, unless the link is cut or
+    /// `silently` is set.
     public void leave(NodeId self, boolean silently) {
         var endpoint = endpoints.get(self);
         if (endpoint == null || !endpoint.isAlive()) return;
@@ -68,7 +68,7 @@ public final class SimulatedNetwork {
         var latest = endpoint(ended.self());
         if (latest != ended && latest.isConnected(peer.self())) return;
         peer.lost(ended.self());
-        // A successor that is paused may be about to take a connection which the peer has just given up.
+        // The restarted process, if paused, may be about to accept a connection that the peer has just dropped.
         if (latest != ended) connectLater(ended.self(), peer.self());
     }
 
@@ -91,13 +91,13 @@ public final class SimulatedNetwork {
         link(from, to).quality(changed);
     }
 
-    /// The probability that a cut, once healed, has broken the connection (`lost`, then `connected`) rather
-    /// than just lost what was sent in the meantime. 1 at first.
+    /// Sets the probability that a healed partition has broken the connection (`lost`, then `connected`) rather
+    /// than only dropped messages. The default is 1.
     public void brokenByCut(double probability) {
         brokenByCut = probability;
     }
 
-    /// Cuts one direction.
+    /// Partitions the link in one direction only.
     public void cutOneWay(NodeId from, NodeId to) {
         link(from, to).cut(true);
     }
@@ -129,7 +129,7 @@ public final class SimulatedNetwork {
         return link(from, to).isCut();
     }
 
-    /// Breaks the connection between two processes; they make a new one if they can.
+    /// Breaks the connection between two processes. They reconnect if they can.
     public void breakConnection(NodeId one, NodeId other) {
         var first = endpoints.get(one);
         var second = endpoints.get(other);
@@ -158,7 +158,7 @@ public final class SimulatedNetwork {
                 if (link.isCut() || !sender.wasAliveAt(sentNanos)) return;
                 var receiver = endpoint(to);
                 var first = reached.compareAndExchange(null, receiver);
-                // What one process got, no later one gets again.
+                // A duplicate is never delivered to a later process than the one that received the original.
                 if (first == null || first == receiver) arrive(link, sender.self(), receiver, channel, bytes);
             });
         }

@@ -81,12 +81,12 @@ public final class SimulatedNode {
         disk.kill();
     }
 
-    /// Closes the process's connections to others while it goes on, as at the start of a graceful stop.
+    /// Closes the connections to peers while the process keeps running, as at the start of a graceful shutdown.
     public void hangUp() {
         network.leave(id, false);
     }
 
-    /// Cuts the machine's power: peers see nothing, and unforced data may be lost.
+    /// Cuts the machine's power. Peers are not notified, and data that was not fsynced may be lost.
     public void cutPower() {
         if (!isUp()) {
             disk.losePower();
@@ -96,7 +96,7 @@ public final class SimulatedNode {
         disk.losePower();
     }
 
-    /// Pauses the process (SIGSTOP): tasks and messages collect.
+    /// Pauses the process (SIGSTOP). Tasks and messages queue up meanwhile.
     public void pause() {
         if (!isUp() || isPaused) return;
         isPaused = true;
@@ -126,22 +126,22 @@ public final class SimulatedNode {
         tuning = next;
     }
 
-    /// Keeps one event loop, chosen by `number`, from running until that time.
+    /// Blocks one event loop, chosen by `number`, until `untilNanos`.
     public void stallLoop(int number, long untilNanos) {
         if (isUp()) loops.get(Math.floorMod(number, loops.size())).stallUntil(untilNanos);
     }
 
-    /// True until every stall of an event loop has ended.
+    /// Returns whether any event loop is still stalled or busy.
     public boolean isStalled() {
         return isUp() && loops.stream().anyMatch(loop -> loop.busyUntilNanos() > world.nanos());
     }
 
-    /// Registers a callback that gets the end of each hang of a disk call, which blocks the whole process.
+    /// Registers a callback that is called when a disk call hangs, with the time at which the hang ends.
     public void whenHung(LongConsumer changed) {
         whenHung = changed;
     }
 
-    /// The archive that processes of this machine use from now on.
+    /// Sets the object storage that later processes on this machine use.
     public void archive(ObjectStorage storage) {
         archive = Optional.of(storage);
     }
@@ -167,12 +167,12 @@ public final class SimulatedNode {
         return isPaused;
     }
 
-    /// Number of processes started here.
+    /// Returns the number of processes started on this machine.
     public int processes() {
         return processes;
     }
 
-    /// The running process's environment.
+    /// Returns the running process's environment.
     public Environment environment() {
         return environment.orElseThrow(() -> new IllegalStateException(id + " is down"));
     }
@@ -189,7 +189,7 @@ public final class SimulatedNode {
         return meter;
     }
 
-    /// The running process's lane of this name.
+    /// Returns the running process's lane with this name, creating it if needed.
     public SimulatedLane lane(String name) {
         if (!isUp()) throw new IllegalStateException(id + " is down");
         var known = lanes.get(name);
@@ -198,7 +198,7 @@ public final class SimulatedNode {
         return lanes.computeIfAbsent(name, _ -> new SimulatedLane(loop, clock, laneCapacity, this::failed));
     }
 
-    /// Registers a callback for the end of the running process. It learns whether the machine lost power.
+    /// Registers a callback for the end of the running process. Its argument is true if the machine lost power.
     void onEnd(Consumer<Boolean> silently) {
         if (!isUp()) throw new IllegalStateException(id + " is down");
         whenEnded.add(silently);

@@ -6,7 +6,7 @@ import io.trijet.environment.Clock;
 /// A simulated node's clock. Monotonic time has its own origin and speed and never jumps; the wall clock jumps when a
 /// test sets it.
 public final class VirtualClock implements Clock {
-    /// 2026-01-01T00:00:00Z.
+    /// The wall time at which a simulation starts: 2026-01-01T00:00:00Z.
     public static final long FIRST_WALL_MILLIS = 1_767_225_600_000L;
 
     private static final long MILLION = 1_000_000;
@@ -20,7 +20,7 @@ public final class VirtualClock implements Clock {
         this(world, 0, 0);
     }
 
-    /// `driftPerMillion`: how many microseconds a second the clock is too fast.
+    /// Creates a clock that starts at `originNanos` and gains `driftPerMillion` microseconds per second.
     public VirtualClock(World world, long originNanos, long driftPerMillion) {
         if (Math.abs(driftPerMillion) > MILLION / 2)
             throw new IllegalArgumentException("drift must be within 50 %, was " + driftPerMillion + " ppm");
@@ -40,22 +40,22 @@ public final class VirtualClock implements Clock {
         return FIRST_WALL_MILLIS + wallOffsetMillis + (nanos() - originNanos) / MILLION;
     }
 
-    /// Sets the wall clock.
+    /// Moves the wall clock by `millis`, backwards if negative.
     public void jumpWall(long millis) {
         wallOffsetMillis += millis;
     }
 
-    /// Sets the wall clock so far ahead of the right time, or behind.
+    /// Sets the wall clock's offset from the correct time; a negative offset puts it behind.
     public void setWall(long aheadMillis) {
         wallOffsetMillis = aheadMillis;
     }
 
-    /// True unless the wall clock was set wrong.
+    /// Returns whether the wall clock has no offset from the correct time.
     public boolean isWallRight() {
         return wallOffsetMillis == 0;
     }
 
-    /// The first moment of the world at which this clock shows `deadlineNanos` or more.
+    /// Returns the earliest simulated time at which this clock reaches `deadlineNanos`.
     long worldNanos(long deadlineNanos) {
         long passed = deadlineNanos - originNanos;
         if (passed <= 0) return 0;
@@ -65,7 +65,7 @@ public final class VirtualClock implements Clock {
         return guess;
     }
 
-    /// `value * numerator / denominator` without overflow.
+    /// Computes `value * numerator / denominator` without overflow.
     private static long scaled(long value, long numerator, long denominator) {
         return value / denominator * numerator + value % denominator * numerator / denominator;
     }

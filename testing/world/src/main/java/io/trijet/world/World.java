@@ -24,7 +24,8 @@ public final class World {
 
     private final long seed;
     private final PriorityQueue<ScheduledEvent> future = new PriorityQueue<>();
-    // Many events are due at once. They arrive in order, so they need no sorting.
+    // The events scheduled for the current instant. They are frequent and already in order, so they bypass the
+    // priority queue.
     private final ArrayDeque<ScheduledEvent> immediate = new ArrayDeque<>();
     private final List<Runnable> invariants = new ArrayList<>();
     private final List<Observer> observers = new ArrayList<>();
@@ -50,12 +51,13 @@ public final class World {
         return seed;
     }
 
-    /// Virtual time, including the time that the running task has spent on its disk.
+    /// Returns the virtual time, including the time that the running task has spent on disk I/O.
     public long nanos() {
         return nowNanos + spentNanos;
     }
 
-    /// A random generator for this name: drawing more numbers from one does not change another.
+    /// Creates a random generator from the seed and this name. Drawing numbers from one generator does not affect
+    /// another.
     public RandomGenerator random(String name) {
         long mixed = seed * 0x9E3779B97F4A7C15L + 0x632BE59BD9B4E019L;
         for (int i = 0; i < name.length(); i++) mixed = (mixed ^ name.charAt(i)) * FNV_PRIME;
@@ -132,7 +134,7 @@ public final class World {
         runUntil(nowNanos + nanos);
     }
 
-    /// Runs events until `condition` holds, at most `limitNanos` longer. False if it does not hold then.
+    /// Runs events until `condition` holds, for at most `limitNanos`. Returns false on timeout.
     public boolean runUntil(BooleanSupplier condition, long limitNanos) {
         long endNanos = nowNanos + limitNanos;
         while (!condition.getAsBoolean()) {
@@ -146,7 +148,7 @@ public final class World {
         return true;
     }
 
-    /// Lets the next thing happen. False if nothing will ever happen any more.
+    /// Runs the next event. Returns false if no event is left.
     public boolean step() {
         var next = earliest().poll();
         if (next == null) return false;
@@ -167,19 +169,19 @@ public final class World {
         return true;
     }
 
-    /// The queue that has the next event.
+    /// Returns the queue that holds the next event.
     private Queue<ScheduledEvent> earliest() {
         var first = immediate.peek();
         var other = future.peek();
         return first == null || (other != null && other.compareTo(first) < 0) ? future : immediate;
     }
 
-    /// Number of events so far.
+    /// Returns the number of events run so far.
     public long events() {
         return events;
     }
 
-    /// Two runs with the same hash were the same run.
+    /// Returns a hash of the run so far. Equal hashes indicate identical runs.
     public long traceHash() {
         return traceHash;
     }
@@ -190,15 +192,15 @@ public final class World {
         traceHash ^= traceHash >>> 32;
     }
 
-    /// Adds a checksum, which the processor computes much faster than a loop could mix the bytes. It is not CRC32C,
-    /// which is the same for all records that end with their own.
+    /// Adds the bytes to the trace hash as a CRC-32, which is much faster than mixing them in a loop. CRC32C would
+    /// be the same for all records that end with their own CRC32C.
     void trace(byte[] bytes) {
         checksum.reset();
         checksum.update(bytes);
         trace((long) bytes.length << 32 | checksum.getValue());
     }
 
-    /// The running task takes this long: everything that it does later happens later.
+    /// Charges virtual time to the running task, which delays everything that it does afterwards.
     public void spend(long nanos) {
         if (isRunning) spentNanos += nanos;
         else nowNanos += nanos;
