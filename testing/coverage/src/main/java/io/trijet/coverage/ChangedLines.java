@@ -31,7 +31,7 @@ final class ChangedLines {
         }
     }
 
-    /// Returns the module's changed lines of which nothing ran, each as `file:line: text`.
+    /// Returns the module's changed lines that never ran, each as `file:line: text`.
     List<String> missedIn(ModuleCoverage module) throws IOException {
         var missed = new ArrayList<String>();
         for (var source : module.sources().entrySet()) {

@@ -69,7 +69,8 @@ public final class Main {
         missed.forEach(out::println);
     }
 
-    /// Ignores real nodes, because what they run depends on timing.
+    /// Prints the methods of `core/` that no seed or unit test ran, and returns true if there are none. Ignores
+    /// real nodes, because their coverage depends on timing.
     boolean check() throws IOException {
         var missed = load("seeds", "tests").core().missedMethods(exempt());
         missed.forEach(out::println);

@@ -15,7 +15,7 @@ import org.jacoco.core.analysis.IClassCoverage;
 import org.jacoco.core.analysis.ISourceFileCoverage;
 import org.jacoco.core.data.ExecutionDataStore;
 
-/// What ran of the main classes of one module. `name` is its directory below `root`, such as `core/storage`.
+/// The coverage of one module's main classes. `name` is its directory below `root`, such as `core/storage`.
 record ModuleCoverage(Path root, String name, IBundleCoverage bundle) {
     private static final String CLASSES = "target/classes";
     private static final String SOURCES = "src/main/java";

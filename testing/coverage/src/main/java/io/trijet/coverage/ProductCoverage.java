@@ -12,7 +12,8 @@ import org.jacoco.report.DirectorySourceFileLocator;
 import org.jacoco.report.FileMultiReportOutput;
 import org.jacoco.report.html.HTMLFormatter;
 
-/// What a set of JVMs ran of the product: the modules in `core/`, `node/` and `cli/`, without generated code.
+/// The merged coverage of the product in a set of JVMs: the modules in `core/`, `node/` and `cli/`, without generated
+/// code.
 record ProductCoverage(List<ModuleCoverage> modules) {
     private static final List<String> FOLDERS = List.of("core", "node", "cli");
     private static final String GENERATED = "core/grpc";
@@ -49,7 +50,7 @@ record ProductCoverage(List<ModuleCoverage> modules) {
                 modules.stream().filter(ModuleCoverage::isCore).toList());
     }
 
-    /// Returns the methods that never ran, except those with these names.
+    /// Returns the methods that never ran, except those named in `exempt`.
     List<MissedMethod> missedMethods(Set<String> exempt) throws IOException {
         var missed = new ArrayList<MissedMethod>();
         for (var module : modules) missed.addAll(module.missedMethods());

@@ -86,7 +86,7 @@ public final class SimulatedBroker {
         machine.lane(NAME).post(() -> node().handle(frame, client));
     }
 
-    /// The answer; empty if the node closed the connection.
+    /// Sends a request and returns its response, or empty if the node closed the connection.
     public Optional<Frame> ask(int code, Fields fields, String body) {
         var answers = new ArrayList<Optional<Frame>>();
         var bytes = MemorySegment.ofArray(body.getBytes(StandardCharsets.UTF_8));

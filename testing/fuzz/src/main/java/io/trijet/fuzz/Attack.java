@@ -9,7 +9,8 @@ import java.lang.management.ManagementFactory;
 /// proportion to its size.
 public final class Attack {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    /// Number of tries; in each of them the JVM may also allocate for loading, linking or replacing code.
+    /// The maximum number of runs per input. In any one run, the JVM may also allocate to load, link or replace
+    /// code.
     private static final int RUNS = 5;
 
     private final Target target;
@@ -20,7 +21,7 @@ public final class Attack {
         this.reader = target.make();
     }
 
-    /// Throws the finding, if there is one. The lowest cost of all tries counts.
+    /// Runs the input, and throws if the target fails or exceeds its allocation limit in all `RUNS` attempts.
     void run(byte[] input) throws Exception {
         long min = cost(input);
         for (int run = 1; run < RUNS && min > target.allowedBytes(input.length); run++) {

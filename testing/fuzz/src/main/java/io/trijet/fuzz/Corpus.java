@@ -23,7 +23,7 @@ record Corpus(Path directory) {
         return directory.resolve(target.word() + ".txt");
     }
 
-    /// All inputs of the target; none if there is no file.
+    /// Returns the target's inputs, or an empty list if it has no corpus file.
     List<Kept> of(Target target) {
         var file = file(target);
         if (!Files.exists(file)) return List.of();

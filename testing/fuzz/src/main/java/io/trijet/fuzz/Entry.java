@@ -23,7 +23,7 @@ public final class Entry {
         return reader;
     }
 
-    /// Jazzer requires this name.
+    /// Runs one input against the target. Jazzer requires this method name.
     public static void fuzzerTestOneInput(byte[] input) throws Exception {
         READER.attack(input);
     }

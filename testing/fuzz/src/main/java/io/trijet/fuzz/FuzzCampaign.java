@@ -28,7 +28,8 @@ final class FuzzCampaign {
     private final Target target;
     private final Path inputs;
     private final Path findings;
-    /// Files that Jazzer leaves. If Jazzer was stopped by hand, that is only its last input and no finding.
+    /// The directory for Jazzer's crash files. If Jazzer was stopped manually, it holds only the last input, which
+    /// is not a finding.
     private final Path caught;
     private final Consumer<String> progress;
 
@@ -40,7 +41,8 @@ final class FuzzCampaign {
         this.progress = progress;
     }
 
-    /// Result of a run: `findings` are files with the inputs, `story` is the output about the last of them.
+    /// The result of a run. `findings` are the files with failing inputs, and `story` is the output that describes
+    /// the failure.
     record Result(
             Target target, long executions, int newInputs, Duration took, List<Path> findings, List<String> story) {
         boolean isClean() {
@@ -192,7 +194,7 @@ final class FuzzCampaign {
             return executions;
         }
 
-        /// Why the run ended, unless its time was over.
+        /// Returns the output lines that explain why the run failed, or an empty list if it reached its time limit.
         List<String> story(int exit) {
             return exit == 0 || !story.isEmpty() ? story : last;
         }

@@ -93,7 +93,7 @@ public enum Target {
         this.bytesBesides = bytesBesides;
     }
 
-    /// The target's name on the command line.
+    /// Returns the target's name on the command line.
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -106,7 +106,7 @@ public enum Target {
         return maker.get();
     }
 
-    /// How much memory an attack with an input of this length may allocate.
+    /// Returns the number of bytes that the target may allocate for an input of the given length.
     long allowedBytes(int inputBytes) {
         return bytesBesides + bytesPerByte * inputBytes;
     }

@@ -34,7 +34,7 @@ public final class FrameAttack implements FuzzTarget {
         RequestAttack.decode(frame);
     }
 
-    /// If the frame is rejected, the error response must reach its sender.
+    /// Checks that the separately decoded head matches the frame, so that an error response would reach the sender.
     private static void checkHead(Frame frame, Optional<Frame> head) {
         boolean isSame = head.isPresent()
                 && head.get().code() == frame.code()

@@ -12,7 +12,7 @@ import java.util.List;
 ///
 /// The first byte selects the side; then messages follow, each with a length byte.
 public final class HandshakeAttack implements FuzzTarget {
-    /// That of a connection without TLS.
+    /// The channel binding of a connection without TLS.
     private static final byte[] CHANNEL = {};
 
     private static final String CLUSTER = "c1";
@@ -53,7 +53,7 @@ public final class HandshakeAttack implements FuzzTarget {
         return List.of(seed(0, hello), seed(1, new byte[Handshake.NONCE_BYTES]));
     }
 
-    /// Two messages; the second one is no valid proof.
+    /// Returns an input with two messages: `first`, followed by an invalid proof.
     private static byte[] seed(int side, byte[] first) {
         var proof = new byte[Handshake.PROOF_BYTES];
         return ByteBuffer.allocate(3 + first.length + proof.length)

@@ -27,7 +27,7 @@ public final class MemberFrameAttack implements FuzzTarget {
         }
     }
 
-    /// For the first frame of a connection.
+    /// Returns the checksum that the frame needs as the first frame of a connection.
     private static int checksum(ByteBuffer frame) {
         var crc = new CRC32C();
         crc.update(ByteBuffer.allocate(2 * Long.BYTES).putLong(SEED).putLong(0).flip());

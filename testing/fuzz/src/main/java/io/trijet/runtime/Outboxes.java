@@ -10,7 +10,7 @@ public final class Outboxes {
 
     private Outboxes() {}
 
-    /// Nothing may be added to it.
+    /// Returns a writer for the channel. Callers must not write to it.
     public static SocketWriter of(Channel channel) {
         return new SocketWriter(channel, NEVER_ENDS, channel.eventLoop());
     }

@@ -55,7 +55,7 @@ public final class CallAttack implements FuzzTarget {
         answers(input);
     }
 
-    /// The parts of the last call's answer.
+    /// Runs the calls in the input against a new broker, and returns the response messages of the last call.
     private static List<MessageLite> answers(byte[] input) {
         var broker = new SimulatedBroker();
         var topic = Fields.builder()
@@ -107,7 +107,7 @@ public final class CallAttack implements FuzzTarget {
         return seeds;
     }
 
-    /// With the receipt handle that the broker really gives, which is the same in every run.
+    /// Returns the seeds for consumer calls. They use a real receipt handle, which is the same in every run.
     private static List<byte[]> consumerSeeds() {
         var send = GrpcRequests.send(system -> system);
         var receive = GrpcRequests.receive(GROUP.getName(), FilterType.SQL, "n > 0");

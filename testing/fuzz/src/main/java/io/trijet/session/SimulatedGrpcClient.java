@@ -32,7 +32,7 @@ public final class SimulatedGrpcClient {
         service = new MessagingService(broker.node().parts(), () -> true);
     }
 
-    /// The parts of the answer so far. A stream stays open.
+    /// Makes a call and returns the response messages received so far. A streaming call stays open.
     public List<MessageLite> call(Method method, byte[] request) {
         var answer = new Answer();
         boolean staysOpen = method.isStream() || method == Method.WATCH;
@@ -46,7 +46,7 @@ public final class SimulatedGrpcClient {
         private final List<MessageLite> parts = new ArrayList<>();
         private boolean isEnded;
 
-        /// As the client would read it.
+        /// Records the message after serializing and parsing it, as a client would receive it.
         @Override
         public void send(MessageLite message) {
             try {

@@ -41,7 +41,7 @@ public final class DiskImage {
             return new StorageContext(disk, node.lane("broker-a"), node.clock(), node.meter());
         }
 
-        /// Lets the disk finish all requests.
+        /// Advances time so that pending disk operations complete.
         public void settle() {
             world.runFor(1_000_000_000L);
         }
@@ -49,7 +49,7 @@ public final class DiskImage {
 
     private DiskImage() {}
 
-    /// All files of the machine's group.
+    /// Captures all files in the machine's shard directory.
     public static DiskImage of(Machine machine) {
         var image = new DiskImage();
         var shard = machine.node().disk().directory(SHARD);
@@ -73,7 +73,7 @@ public final class DiskImage {
         return contents.get(file);
     }
 
-    /// True if the files of these names are equal in both.
+    /// Returns true if all files whose names match the predicate are equal in both images.
     boolean isSame(DiskImage other, Predicate<String> name) {
         for (int i = 0; i < contents.size(); i++)
             if (name.test(name(i)) && !Arrays.equals(contents.get(i), other.contents.get(i))) return false;
@@ -84,7 +84,7 @@ public final class DiskImage {
         return names.get(file)[1];
     }
 
-    /// These files with the changes in the rest of `input`.
+    /// Returns a copy of this image with the changes encoded in the remaining bytes of `input`.
     public DiskImage changed(ByteBuffer input) {
         var image = new DiskImage();
         image.names.addAll(names);

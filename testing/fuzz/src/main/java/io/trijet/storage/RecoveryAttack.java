@@ -42,7 +42,7 @@ public final class RecoveryAttack implements FuzzTarget {
     private final DiskImage sound;
     private final long durableEnd;
 
-    /// A step that may fail like a disk, run on a lane.
+    /// An action that runs on a lane and may throw an `IOException`.
     private interface Step {
         void run() throws IOException;
     }
@@ -121,7 +121,7 @@ public final class RecoveryAttack implements FuzzTarget {
         });
     }
 
-    /// The texts of the messages up to the first damaged one.
+    /// Returns the message texts up to the first corrupt record.
     private static List<String> readSound(CommitLog log) throws IOException {
         var found = new ArrayList<String>();
         for (long at = log.startPosition(); at < log.writtenEnd(); ) {
@@ -139,8 +139,7 @@ public final class RecoveryAttack implements FuzzTarget {
         return found;
     }
 
-    /// Gives each record in each segment the checksum of its bytes, and the next one that checksum as its
-    /// predecessor's.
+    /// Recomputes the checksum of every record in every segment, and relinks the record chain.
     private static void repair(DiskImage image) {
         int previous = 0;
         boolean isFirst = true;

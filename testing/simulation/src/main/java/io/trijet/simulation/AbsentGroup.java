@@ -22,7 +22,7 @@ final class AbsentGroup {
     private final ClientHistory history;
     private final SimulatedProducer producer;
     private final PoppingConsumer consumer;
-    /// The broker names on which the group may skip no message; none until it has gone away.
+    /// The broker names on which the group must receive every message; empty until the group has gone offline.
     private List<String> owed = List.of();
 
     private boolean isFinishing;
@@ -52,7 +52,7 @@ final class AbsentGroup {
         else cluster.world().after(AGAIN_NANOS, () -> when(condition, then));
     }
 
-    /// One pop on each broker name, while the topic is empty.
+    /// Starts the group with one pop on each broker name, while the topic is still empty.
     private void startOn(List<String> brokers) {
         if (isFinishing) return;
         if (brokers.isEmpty()) {
@@ -67,7 +67,7 @@ final class AbsentGroup {
         }
         long started = cluster.world().nanos();
         caller.ask(leader.get(), PopProtocol.pop(PopGroup.RETURNING, brokers.getFirst(), 1, 1, 0), reply -> {
-            // It may still be carried out when the topic has messages.
+            // A lost pop may still be executed later, when the topic has messages.
             if (reply instanceof SimulatedClient.Reply.Lost) noteLost(started, leader.get(), brokers.getFirst());
             boolean hasStarted = reply instanceof SimulatedClient.Reply.Answered(var frame)
                     && frame.code() == ResponseCode.POLLING_TIMEOUT;
@@ -100,12 +100,12 @@ final class AbsentGroup {
         });
     }
 
-    /// The group returns once the last message is sent.
+    /// Stops the producer, and brings the group back online after the last send.
     void finish() {
         isFinishing = true;
         producer.stop();
         if (owed.isEmpty()) return;
-        // Where the loss of data is allowed, the topic itself may be lost.
+        // In runs that allow data loss, the topic itself may have been lost.
         setQueues(cluster.plan().queues(), () -> when(producer::isIdle, this::comeBack));
     }
 

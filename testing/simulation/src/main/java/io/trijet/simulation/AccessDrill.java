@@ -26,7 +26,7 @@ final class AccessDrill implements Drill {
     private final QueueId queue;
     private long admittedCount;
 
-    // The model. Secrets are numbered.
+    // Whether the user exists. This and the following fields model the user; secrets are numbered.
     private boolean exists;
     private boolean hasRole;
     private boolean isRotating;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class ApplicationScenario {
     private static final int EPISODE_COUNT = 3;
 
-    /// Each begins and ends with nothing owed.
+    /// One step of the scenario. Each episode starts and ends with no undelivered messages.
     private enum Episode {
         LEADER_CHANGE(Situation.CONSUMED_THROUGH_LEADER_CHANGE),
         RESTORE(Situation.CONSUMED_THROUGH_RESTORE),
@@ -64,7 +64,8 @@ final class ApplicationScenario {
         if (last != first) first.situations().addMetrics(last.counts());
     }
 
-    /// Consecutive seeds begin with consecutive episodes, so that a few seeds have them all.
+    /// Chooses the episodes of this run. Consecutive seeds start with consecutive episodes, so a few seeds cover
+    /// all of them.
     private List<Episode> drawEpisodes() {
         var all = new ArrayList<>(List.of(Episode.values()));
         if (first.members().size() < 3) all.remove(Episode.RECOVERY);
@@ -116,8 +117,8 @@ final class ApplicationScenario {
         applications.stage().awaitWhole();
     }
 
-    /// The producer dies before it has reported its commits. It returns on any one node, beside producers of the same
-    /// group that cannot answer.
+    /// Kills the producer before it sends its commits, then restarts it on a random node. Other producers of the
+    /// same group are connected, but cannot respond to transaction checks.
     private void restartProducer() {
         var publisher = applications.publisher;
         var strangers = Stream.generate(() -> applications.newProcess(true))

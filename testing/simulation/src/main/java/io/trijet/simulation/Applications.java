@@ -16,9 +16,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /// The applications of an `ApplicationScenario` and the cluster that currently serves them, with the steps that its
-/// episodes share. Every subscriber wants both topics.
+/// episodes share. Every subscriber consumes both topics.
 final class Applications {
-    /// A topic that outlives the log.
+    /// A topic with a longer retention than the log.
     static final String KEPT_TOPIC = "orders";
     /// A topic with the log's retention.
     static final String LOG_TOPIC = "events";
@@ -34,7 +34,7 @@ final class Applications {
     private final boolean arePinned;
     private ScenarioCluster stage;
     private BlockingClient operator;
-    /// Names of equal length get different addresses.
+    /// The number in the next process name. It starts at 10 because names of equal length get distinct addresses.
     private int processNumber = 10;
 
     Applications(ScenarioCluster stage, Consumer<Violation> violated) {
@@ -71,7 +71,7 @@ final class Applications {
     void configure(GroupConfig group) {
         var body = Json.writeBytes(group.toJson());
         onAllShards(ClientRequests.of(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.NONE, body));
-        // The other nodes apply it.
+        // Wait for the other nodes to apply the change.
         stage.pass(300);
     }
 
@@ -89,7 +89,7 @@ final class Applications {
                 stage.cluster, "app" + processNumber++, isPinned ? OptionalInt.of(node) : OptionalInt.empty());
     }
 
-    /// Lets every subscriber work, in a new process only if it has none.
+    /// Resumes every subscriber, starting a new process for each one that has none.
     void resumeAll() {
         subscribers.forEach(this::resume);
     }
@@ -99,7 +99,7 @@ final class Applications {
         if (subscriber.process().isEmpty()) subscriber.start(newProcess(), stage.cluster.shards());
     }
 
-    /// The applications keep running, and find the restored cluster at the old addresses.
+    /// Switches the running applications to a restored cluster at the same addresses.
     void moveTo(ScenarioCluster restored) {
         stage = restored;
         operator = new BlockingClient(stage, "operator");
@@ -118,7 +118,7 @@ final class Applications {
                 .orElseThrow();
     }
 
-    /// The subscribers whose progress the cluster keeps.
+    /// Returns the subscribers whose progress the cluster stores, which excludes broadcasting ones.
     List<Subscriber> clustered() {
         return subscribers.stream()
                 .filter(each -> each.kind != Subscriber.Kind.BROADCASTING)
@@ -133,7 +133,7 @@ final class Applications {
         for (var subscriber : subscribers) subscriber.ledger.drop(Publisher.ids(messages), excuse);
     }
 
-    /// Sends plain messages to any queues of the topic.
+    /// Sends plain messages to random queues of the topic.
     List<Publisher.Published> send(String topic, String prefix, int count) {
         return publish(count, then -> publisher.send(anyQueue(topic), prefix, 8, MessageProperties.NONE, then));
     }
@@ -142,7 +142,7 @@ final class Applications {
         return publish(count, then -> publisher.send(queue, prefix, 8, MessageProperties.NONE, then));
     }
 
-    /// Sends up to so many messages of all kinds to both topics.
+    /// Sends up to `maxCount` messages of all kinds to both topics.
     List<Publisher.Published> sendMixed(String prefix, int maxCount) {
         return publish(1 + chance.nextInt(maxCount), then -> {
             var queue = anyQueue(stage.any(TOPICS));

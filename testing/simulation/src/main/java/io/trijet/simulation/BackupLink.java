@@ -28,12 +28,13 @@ final class BackupLink implements SourceNode {
     private final World world;
     private final Conditions conditions;
 
-    /// What all links of one run of the command have in common.
+    /// The network behavior and state shared by all links of one `backup` run.
     interface Conditions {
-        /// Passes the time that a request takes on its way. Throws if it does not arrive.
+        /// Advances time by the network delay of one request. Throws if the request is lost.
         void travel(boolean isForKept) throws IOException;
 
-        /// A node could not ask the leader, so the backup promises no particular end.
+        /// Called when a node cannot confirm the log end with the leader, so the backup guarantees no particular
+        /// end.
         void unconfirmed();
     }
 

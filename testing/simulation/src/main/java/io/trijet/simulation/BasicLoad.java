@@ -5,10 +5,11 @@ import java.util.random.RandomGenerator;
 
 /// The basic load of a run: plain producers and consumers on one topic. `pauseNanos` spaces a producer's sends.
 record BasicLoad(int queues, int producers, int consumers, int maxBodyBytes, long pauseNanos, boolean hasTransactions) {
-    /// Few messages, but as large as in any run, so that retention still has something to delete.
+    /// A load with few messages of the maximum size, so that retention still has something to delete.
     static final BasicLoad LIGHT = new BasicLoad(1, 1, 1, 2048, 30 * RunPlan.MILLI, false);
 
-    /// With short retention there is enough load to delete what an absent member needs.
+    /// The longest pause between sends with short retention. It ensures enough load for retention to delete records
+    /// that an offline member still needs.
     private static final long MAX_SHORT_PAUSE_NANOS = 8 * RunPlan.MILLI;
 
     private static final int MIN_SHORT_BODY_BYTES = 512;
@@ -23,14 +24,14 @@ record BasicLoad(int queues, int producers, int consumers, int maxBodyBytes, lon
         return new BasicLoad(queues, producers, consumers, maxBodyBytes, pauseNanos, chance.nextBoolean());
     }
 
-    /// The load for a cluster without faults, on whose perfect links full speed would take most of a run's CPU time. It
-    /// is still enough for retention to delete.
+    /// Returns a slower load for a cluster without faults, where full speed would take most of a run's CPU time.
+    /// The load is still high enough to trigger retention.
     BasicLoad eased() {
         long longer = Math.max(pauseNanos, producers * MAX_SHORT_PAUSE_NANOS);
         return new BasicLoad(queues, producers, consumers, maxBodyBytes, longer, hasTransactions);
     }
 
-    /// The same messages from one producer, without transactions.
+    /// Returns this load with one producer, at most `maxQueues` queues and no transactions.
     BasicLoad reduced(int maxQueues, int itsConsumers) {
         return new BasicLoad(Math.min(queues, maxQueues), 1, itsConsumers, maxBodyBytes, pauseNanos, false);
     }

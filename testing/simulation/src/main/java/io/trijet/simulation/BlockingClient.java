@@ -57,7 +57,8 @@ final class BlockingClient {
                 .toList();
     }
 
-    /// A connection to a machine that has lost power looks open until a request fails on it.
+    /// Drops all connections if a node has restarted, because a connection to a machine that lost power looks open
+    /// until a request fails on it.
     private void reconnectAfterCrash() {
         if (recoveries == stage.cluster.recoveries()) return;
         recoveries = stage.cluster.recoveries();
@@ -69,7 +70,7 @@ final class BlockingClient {
         return call(stage.leader(shard), ClientRequests.with(ask, "bname", shard));
     }
 
-    /// The same for a request that must succeed.
+    /// Sends the request to the shard's leader, and requires a successful response.
     Frame succeed(String shard, SimulatedClient.Ask ask) {
         return expect("request " + ask.code() + " succeeds", ResponseCode.SUCCESS, shard, ask);
     }
@@ -107,7 +108,7 @@ final class BlockingClient {
         return send(queue, id, 8, MessageProperties.NONE);
     }
 
-    /// Sends enough to seal so many segments.
+    /// Sends enough filler messages to seal `segmentCount` segments.
     void fill(QueueId queue, int segmentCount) {
         int bytes = Math.toIntExact(stage.cluster.plan().segmentBytes() / FILLERS_PER_SEGMENT);
         for (int number = 0; number < FILLERS_PER_SEGMENT * segmentCount; number++)
@@ -127,7 +128,7 @@ final class BlockingClient {
         return SimulatedConsumer.number(succeed(queue.broker(), ask), "offset");
     }
 
-    /// All messages that the queue has.
+    /// Returns all messages in the queue.
     List<StoredMessage> read(QueueId queue) {
         return read(queue, Subscription.TAG, Subscription.ALL);
     }

@@ -18,13 +18,13 @@ import java.util.random.RandomGenerator;
 /// An asynchronous producer of either protocol that pipelines many small sends, once during the faults. Nobody consumes
 /// its topic, which keeps the burst cheap.
 final class BurstProducer {
-    /// The user of version 5 clients may send to topics with this prefix.
+    /// The topic of the burst. Its prefix allows the user of version 5 clients to send to it.
     static final String TOPIC = "v5-bursts";
 
     /// The initial capacity of a shard's ring of pending appends.
     private static final int RING_COUNT = 1_024;
     private static final int BURST_COUNT = 1_400;
-    /// Enough to fill a small heap's share for requests.
+    /// A burst size that is enough to fill the request memory budget of a node with a small heap.
     private static final int SMALL_BURST_COUNT = 500;
     private static final long WITHIN_NANOS = 90 * RunPlan.SECOND;
     private static final NodeId MACHINE = new NodeId("burst");
@@ -44,7 +44,7 @@ final class BurstProducer {
         else count = faults.contains(Fault.SMALL_HEAPS) ? SMALL_BURST_COUNT : 0;
     }
 
-    /// Before the faults.
+    /// Creates the topic and schedules the burst. Call before the faults start.
     void start() {
         if (count == 0) return;
         var caller = new SimulatedClient(cluster, MACHINE);
@@ -97,7 +97,7 @@ final class BurstProducer {
         if (sends.acknowledgedCount() > RING_COUNT) cluster.situations().met(Situation.BURST_ACKNOWLEDGED);
     }
 
-    /// Checks the log of a stopped member. `starts`: see `SimulatedLoad`.
+    /// Checks the burst against the log of a stopped member. See `SimulatedLoad` for `starts`.
     void check(Guarantee promise, Map<String, Long> starts, Consumer<Violation> violated) {
         if (count == 0) return;
         var stored = LogDump.of(cluster.members().getFirst(), TOPIC, starts::get);

@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
 ///
 /// It follows the routes, or is pinned to one node, as behind a load balancer, until that connection fails.
 final class ClientProcess {
-    /// The official client waits so long after a failed pull.
+    /// The official client's backoff after a failed pull.
     static final long BACKOFF_MILLIS = 3_000;
 
     private static final long HEARTBEAT_MILLIS = 30_000;
@@ -57,7 +57,7 @@ final class ClientProcess {
         return client;
     }
 
-    /// `listener` receives the requests of brokers.
+    /// Starts sending heartbeats for the given groups. `listener` receives requests from brokers.
     void register(List<String> producerGroups, List<ConsumerRegistration> consumers, Consumer<Frame> listener) {
         heartbeat = Optional.of(new Heartbeat(id, producerGroups, consumers, 0, false));
         whenAsked = listener;
@@ -71,7 +71,7 @@ final class ClientProcess {
         for (var node : pinned().map(List::of).orElse(caller.cluster().members())) ask(Optional.of(node), ask, _ -> {});
     }
 
-    /// The same addresses lead to this cluster from now on.
+    /// Reconnects to a restored cluster that has taken over the same addresses.
     void moveTo(SimulatedCluster restored) {
         caller.hangUp();
         caller = connect(restored);
@@ -79,7 +79,7 @@ final class ClientProcess {
         reconnect();
     }
 
-    /// While it is offline, it reaches no node.
+    /// Sets whether the process is offline, in which case it cannot reach any node.
     void isOffline(boolean offline) {
         isOffline = offline;
         if (offline) caller.hangUp();
@@ -91,7 +91,7 @@ final class ClientProcess {
         world.after(CLOSING_NANOS, caller::hangUp);
     }
 
-    /// The response is empty if none came.
+    /// Sends a request to the shard, and passes the response to `then`, or empty if none arrives.
     void ask(String shard, SimulatedClient.Ask ask, Consumer<Optional<Frame>> then) {
         ask(node(shard), ClientRequests.with(ask, "bname", shard), then);
     }

@@ -27,12 +27,12 @@ import java.util.OptionalInt;
 
 /// Builds the requests that several workloads send, and decodes the messages in their responses.
 final class ClientRequests {
-    /// The attributes of a topic that outlives every log.
+    /// The attributes of a topic whose retention exceeds any log retention.
     static final String KEPT = "+reserve.time=87600";
 
     private ClientRequests() {}
 
-    /// The correct wall-clock time.
+    /// Returns the true wall-clock time, without any node's clock skew.
     static long wallMillis(World world) {
         return VirtualClock.FIRST_WALL_MILLIS + world.nanos() / RunPlan.MILLI;
     }
@@ -54,7 +54,7 @@ final class ClientRequests {
         return new SimulatedClient.Ask(code, fields, body, SendProtocol.TIMEOUT_NANOS);
     }
 
-    /// The same request with one field added or replaced.
+    /// Returns a copy of the request with one field added or replaced.
     static SimulatedClient.Ask with(SimulatedClient.Ask ask, String name, String value) {
         var fields = Fields.builder().add(name, value);
         ask.fields().forEach((other, text) -> {
@@ -88,13 +88,13 @@ final class ClientRequests {
                 message.physicalOffset(), group, 0, Optional.of(topic), OptionalInt.of(maxRetries)));
     }
 
-    /// `code` says whether to lock or to unlock.
+    /// Builds a request that locks or unlocks a queue, depending on `code`.
     static SimulatedClient.Ask lock(int code, String group, String clientId, QueueId queue) {
         var queues = List.of(new MessageQueue(queue.topic(), queue.broker(), queue.queueId()));
         return of(code, Fields.NONE, new QueueLockRequest(group, clientId, queues).encode());
     }
 
-    /// The messages of a response; none if it is an error.
+    /// Returns the messages in a response, or an empty list for an error response.
     static List<StoredMessage> messages(Frame response) {
         if (response.code() != ResponseCode.SUCCESS) return List.of();
         var all = new ArrayList<StoredMessage>();

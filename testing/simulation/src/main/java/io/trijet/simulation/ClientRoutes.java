@@ -28,17 +28,18 @@ final class ClientRoutes {
         this.topic = topic;
     }
 
-    /// The leader of the shard; empty while no route names one.
+    /// Returns the shard's leader, or empty if the route names none.
     Optional<SimulatedMember> leader(String shard) {
         return Optional.ofNullable(leaders.get(shard));
     }
 
-    /// All nodes that have the shard; none while no route names it.
+    /// Returns the shard's replicas, or an empty list if the route lacks the shard.
     List<SimulatedMember> replicas(String shard) {
         return replicas.getOrDefault(shard, List.of());
     }
 
-    /// Asks one node after the other, from a random one on. `whenDone` runs whether or not one answered.
+    /// Requests the route from each node in turn, starting at a random one, until one succeeds. `whenDone` runs
+    /// even if all fail.
     void refresh(Runnable whenDone) {
         var members = caller.cluster().members();
         askFrom(caller.chance().nextInt(members.size()), members.size(), whenDone);

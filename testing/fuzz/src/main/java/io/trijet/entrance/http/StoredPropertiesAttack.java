@@ -39,7 +39,7 @@ public final class StoredPropertiesAttack implements FuzzTarget {
     private static final String GOOD = "good\1yes\2";
     private static final int HEAD_BYTES = 2;
     private static final int PULL_HAS_SUBSCRIPTION = 4;
-    /// The first check of a transaction comes within this time.
+    /// The time to wait for the first check of a transaction.
     private static final int WAIT_SECONDS = 8;
 
     @Override
@@ -139,7 +139,7 @@ public final class StoredPropertiesAttack implements FuzzTarget {
         broker.ask(RequestCode.CONSUMER_SEND_MSG_BACK, fields.build(), "");
     }
 
-    /// As the console does.
+    /// Converts the messages of a successful response to rows, as the console does.
     private static void show(Optional<Frame> answer) {
         if (answer.isEmpty() || answer.get().code() != ResponseCode.SUCCESS) return;
         for (var message : MessageCodec.decodeAll(answer.get().body()))

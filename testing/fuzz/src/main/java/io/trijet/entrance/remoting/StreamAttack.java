@@ -37,10 +37,10 @@ import org.slf4j.LoggerFactory;
 public final class StreamAttack implements FuzzTarget {
     private static final RemotingLimits LIMITS = RemotingLimits.DEFAULT;
 
-    /// Nobody lets its time pass.
+    /// A clock that never advances.
     private static final Clock STANDING = new VirtualClock(new World(1));
 
-    /// So short that every few requests have to wait for the loop's next pass.
+    /// Returns a scheduler whose time slices are so short that it yields to the event loop every few requests.
     private static FairScheduler shortTurns(EventLoop loop) {
         var eachLookTakesTime = new Clock() {
             private long now;

@@ -8,9 +8,9 @@ import java.util.List;
 /// An attack catches the exceptions that the decoder declares; any other exception is a finding. The result
 /// depends only on the input.
 public interface FuzzTarget {
-    /// Decodes these bytes.
+    /// Decodes the input, and throws if a property is violated.
     void attack(byte[] input) throws Exception;
 
-    /// Well-formed inputs, from which the search starts.
+    /// Returns well-formed inputs from which the fuzzer starts.
     List<byte[]> seeds() throws Exception;
 }

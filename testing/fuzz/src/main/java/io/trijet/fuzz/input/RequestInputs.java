@@ -24,10 +24,10 @@ import java.util.Map;
 /// of `name=value`, an empty line, and the body.
 public final class RequestInputs {
     private static final int HIGHEST_CODE = 1000;
-    /// Valid as a name and as a number.
+    /// A field value that is valid both as a name and as a number.
     private static final String ANY_VALUE = "1";
 
-    /// A client with a producer group and a consumer group.
+    /// The heartbeat body of a client with a producer group and a consumer group.
     public static final String HEARTBEAT =
             "{\"clientID\":\"c\",\"producerDataSet\":[{\"groupName\":\"pg\"}],\"consumerDataSet\":[{\"groupName\":\"g\","
                     + "\"consumeType\":\"CONSUME_PASSIVELY\",\"messageModel\":\"CLUSTERING\",\"consumeFromWhere\":"
@@ -64,7 +64,7 @@ public final class RequestInputs {
             RequestCode.UPDATE_BROKER_CONFIG,
             "autoCreateTopicEnable=true\nfileReservedTime=48");
 
-    /// Of a user, and of policies.
+    /// A body that is valid for both user requests and ACL requests.
     private static final String ACCESS =
             "{\"password\":\"p\",\"userType\":\"Super\",\"userStatus\":\"enable\",\"policies\":"
                     + "[{\"policyType\":\"Custom\",\"entries\":[{\"resource\":\"Topic:a*\",\"actions\":[\"Pub\"],"
@@ -86,7 +86,7 @@ public final class RequestInputs {
         return codes;
     }
 
-    /// The request for these bytes; any bytes give one.
+    /// Decodes a fuzz input into a request. Every input yields a request.
     public static Frame read(byte[] input) {
         if (input.length == 0) return frame(HIGHEST_CODE, Fields.NONE, Response.NO_BODY);
         int code = CODES.get((input[0] & 0xff) % CODES.size());
@@ -112,7 +112,7 @@ public final class RequestInputs {
         return new String(input, from, to - from, StandardCharsets.UTF_8);
     }
 
-    /// The bytes for which `read` gives this request.
+    /// Encodes a request as a fuzz input; the inverse of `read`.
     public static byte[] write(Frame request) {
         var out = new ByteArrayOutputStream();
         out.write(CODES.indexOf(request.code()));
@@ -123,7 +123,7 @@ public final class RequestInputs {
         return out.toByteArray();
     }
 
-    /// At least one request of each kind, with all required fields.
+    /// Returns at least one request of each kind, with all required fields.
     public static List<Frame> wellFormed() {
         var requests = new ArrayList<Frame>();
         for (int code : CODES) {
@@ -144,10 +144,10 @@ public final class RequestInputs {
                 List.of(new BatchBody.Part(0, body, properties), new BatchBody.Part(1, body, properties)));
     }
 
-    /// Finds the required fields by asking the decoder until none is missing.
+    /// Finds the required fields by running the decoder until it reports no missing field.
     private static Fields fieldsOf(int code) {
         var names = new ArrayList<String>();
-        // Each is optional, but the handler needs one.
+        // Both fields are optional, but the handler needs one of them.
         if (code == RequestCode.GET_ACCOUNTS) names.addAll(List.of("consumerGroup", "topic"));
         while (true) {
             var fields = Fields.builder();

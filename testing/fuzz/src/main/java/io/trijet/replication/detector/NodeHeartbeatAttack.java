@@ -14,7 +14,7 @@ public final class NodeHeartbeatAttack implements FuzzTarget {
         var beat = NodeHeartbeat.decode(MemorySegment.ofArray(input));
         if (beat.isEmpty()) return;
         var again = NodeHeartbeat.decode(beat.get().encode()).map(NodeHeartbeat::leads);
-        // Text that was not UTF-8 cannot be encoded as it came, and its replacement may be longer.
+        // Invalid UTF-8 does not survive a round trip, and its replacement may be longer.
         if (!again.equals(Optional.of(beat.get().leads())))
             throw new AssertionError("read " + beat + ", then " + again);
     }
