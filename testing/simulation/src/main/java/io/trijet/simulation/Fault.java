@@ -73,6 +73,8 @@ enum Fault {
     OTHER_FILES,
     /// An operator changes the retention of the cluster, of nodes and of the topic, and gives the topic more queues.
     EDIT_SETTINGS,
+    /// Two operators preview and apply edits of the same topic, group, user, quotas and settings.
+    OPERATORS,
     /// An operator takes backups, of which many are interrupted, and in the end restores one into a new cluster.
     BACKUP,
     /// A second cluster is formed with the same configuration and the same archive, where there is one.
@@ -180,6 +182,7 @@ enum Fault {
                     UPGRADE,
                     OTHER_FILES,
                     EDIT_SETTINGS,
+                    OPERATORS,
                     BACKUP,
                     SECOND_CLUSTER,
                     BURST,

@@ -33,6 +33,7 @@ final class FaultMix {
             Map.entry(Fault.LOST_MAJORITY, 13),
             Map.entry(Fault.LOW_LIMITS, 25),
             Map.entry(Fault.MIRROR, 15),
+            Map.entry(Fault.OPERATORS, 50),
             Map.entry(Fault.OTHER_FILES, 33),
             Map.entry(Fault.SECOND_CLUSTER, 33),
             Map.entry(Fault.SMALL_HEAPS, 17),
@@ -40,7 +41,7 @@ final class FaultMix {
             Map.entry(Fault.VERSION_5, 33),
             Map.entry(Fault.ZONES, 33));
 
-    /// These kinds would displace or starve what `--with` asks for, so they are not drawn beside it.
+    /// These kinds would displace, starve or slow down what `--with` asks for, so they are not drawn beside it.
     private static final Set<Fault> DOMINANT = Set.of(
             Fault.APPLICATIONS,
             Fault.BURST,
@@ -51,6 +52,7 @@ final class FaultMix {
             Fault.LOST_MAJORITY,
             Fault.LOW_LIMITS,
             Fault.MIRROR,
+            Fault.OPERATORS,
             Fault.SMALL_HEAPS);
 
     /// These kinds are not drawn beside `LIGHT_LOAD`.

@@ -88,6 +88,7 @@ final class FaultSchedule extends FaultSource {
                     ADD_SHARD,
                     OTHER_FILES,
                     EDIT_SETTINGS,
+                    OPERATORS,
                     BACKUP,
                     SECOND_CLUSTER,
                     VERSION_5,

@@ -54,6 +54,7 @@ final class SimulationRun {
     private final SimulatedGrpcLoad version5;
     private final BurstProducer burst;
     private final FailingConsumers failing;
+    private final ConcurrentOperators editors;
     private final MemoryPressure pressure;
     private final MemoryWatcher memory;
     private final FaultInjector faults;
@@ -81,12 +82,13 @@ final class SimulationRun {
         version5 = new SimulatedGrpcLoad(cluster, demands, this::violated);
         burst = new BurstProducer(cluster, demands);
         failing = new FailingConsumers(cluster, demands, this::violated);
+        editors = new ConcurrentOperators(cluster, demands, this::violated);
         pressure = new MemoryPressure(cluster, demands);
         memory = new MemoryWatcher(cluster, this::violated);
         faults = new FaultInjector(
                 cluster,
                 operator,
-                Stream.of(load.machines(), version5.machines(), failing.machines())
+                Stream.of(load.machines(), version5.machines(), failing.machines(), editors.machines())
                         .flatMap(List::stream)
                         .toList());
         backups = new SimulatedBackups(cluster, this::violated);
@@ -165,6 +167,7 @@ final class SimulationRun {
         voterChanges.start();
         addition.start();
         var finishEdits = SimulatedEdits.start(cluster, demands);
+        editors.start();
         fifo.start();
         began.accept(Phase.FAULTS);
         runFaults();
@@ -172,6 +175,7 @@ final class SimulationRun {
         faults.repair();
         load.ease();
         recover();
+        editors.finish();
         finishEdits.run();
         backups.finish();
         began.accept(Phase.SETTLE);
@@ -292,6 +296,7 @@ final class SimulationRun {
             demands.demand("replicas are equal after that", SETTLE_NANOS, convergence::logsEndTogether);
         }
         convergence.checkStates(this::violated);
+        editors.check(promise());
         recoveries = cluster.recoveries();
         for (var member : cluster.members()) {
             member.holdDown();

@@ -139,6 +139,13 @@ enum Situation {
     /// An operator changed the retention while the cluster ran.
     RETENTION_EDITED,
     TOPIC_EDITED,
+    EDIT_APPLIED,
+    /// An edit was rejected because the state had changed since its preview.
+    EDIT_CONFLICT,
+    /// A list of edits was rejected because one of them was invalid.
+    EDIT_INVALID,
+    /// An operator did not learn whether an edit was applied.
+    EDIT_UNKNOWN,
     /// What was due was deleted although nothing more was written.
     IDLE_LOG_DELETED,
     /// A broker asked what became of a transaction.
