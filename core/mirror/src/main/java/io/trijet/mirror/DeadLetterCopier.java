@@ -9,6 +9,9 @@ import io.trijet.protocol.Permission;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.name.Names;
@@ -123,15 +126,20 @@ public final class DeadLetterCopier {
     /// Creates the destination topic if necessary, and returns the queue for the copies. Also makes the source
     /// topic readable, which it is not in early versions of RocketMQ.
     private CompletableFuture<MessageQueue> prepare(String broker, TopicConfig topic) {
+        var access = ConfigPatch.NONE.with(ConfigPatch.READ_WRITE, Permission.READ_WRITE);
         var readable = Permission.isReadable(topic.permission())
-                ? completedFuture(true)
-                : new SiteCatalog(old.calls()).putTopic(broker, topic, "");
+                ? Steps.done()
+                : new SiteEdits(old.calls())
+                        .apply(new Edit.PutTopic(topic, access, Edit.Mode.ALTER, BrokerSelection.of(broker)));
         return readable.thenCompose(_ -> own.calls().brokerNames()).thenCompose(brokers -> {
             var to = new MessageQueue(topic.name(), brokers.getFirst(), 0);
             if (existing.getOrDefault(to.topic(), Map.of()).containsKey(to.brokerName())) return completedFuture(to);
-            return new SiteCatalog(own.calls())
-                    .putTopic(to.brokerName(), TopicConfig.of(to.topic(), 1, Permission.READ_WRITE), "")
-                    .thenApply(_ -> to);
+            var creation = new Edit.PutTopic(
+                    TopicConfig.of(to.topic(), 1, Permission.READ_WRITE),
+                    ConfigPatch.NONE,
+                    Edit.Mode.CREATE_IF_MISSING,
+                    BrokerSelection.of(to.brokerName()));
+            return new SiteEdits(own.calls()).apply(creation).thenApply(_ -> to);
         });
     }
 

@@ -4,8 +4,13 @@ package io.trijet.mirror;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,32 +109,38 @@ final class GroupSettingsCopier {
                 });
     }
 
-    /// Applies the source's changes at the destination. Returns false if they must wait for the group's consumers
-    /// to leave.
+    /// Applies the source's changes at the destination. Returns false if they must be tried again, because the group
+    /// has consumers there or was changed there meanwhile.
     private CompletableFuture<Boolean> apply(Sides sides, AgreedSettings base) {
-        var behind = sides.destination.entrySet().stream()
-                .filter(broker -> !base.merged(sides.source, broker.getValue()).equals(broker.getValue()))
-                .toList();
-        if (behind.isEmpty()) return completedFuture(true);
+        var edits = new ArrayList<Edit>();
+        var after = new TreeMap<String, GroupConfig>();
+        sides.destination.forEach((broker, there) -> {
+            var merged = base.merged(sides.source, there);
+            after.put(broker, merged);
+            if (!merged.equals(there))
+                edits.add(new Edit.PutGroup(
+                        there, ConfigPatch.between(there, merged), Edit.Mode.ALTER, BrokerSelection.of(broker)));
+        });
+        if (edits.isEmpty()) return completedFuture(true);
+        var planned = List.of(new Difference.OfGroup(sides.group(), sides.destination, after));
         return destination.hasConsumers(sides.group()).thenCompose(isActive -> {
             if (isActive) return completedFuture(false);
-            var put = Steps.inTurn(
-                    behind,
-                    broker -> destination.putGroup(
-                            broker.getKey(),
-                            base.merged(sides.source, broker.getValue()),
-                            broker.getValue().attributes().keySet()));
-            return orWarn(put, "warning: the destination rejects the settings of group " + sides.group())
-                    .thenApply(_ -> true);
+            return Steps.orElse(
+                    new SiteEdits(destination.calls()).applyIfUnchanged(edits, planned),
+                    failure -> warn(failure, "warning: the destination rejects the settings of group " + sides.group())
+                            .thenApply(_ -> true));
         });
     }
 
     private CompletableFuture<Void> orWarn(CompletableFuture<?> work, String warning) {
-        return Steps.orElse(work.thenAccept(_ -> {}), failure -> {
-            if (failure.isTransient()) throw failure;
-            parts.notes().once(warning + " (" + failure.why() + ")");
-            return Steps.done();
-        });
+        return Steps.orElse(work.thenAccept(_ -> {}), failure -> warn(failure, warning));
+    }
+
+    /// Turns a permanent failure into a warning, and rethrows a transient one.
+    private CompletableFuture<Void> warn(SiteException failure, String warning) {
+        if (failure.isTransient()) throw failure;
+        parts.notes().once(warning + " (" + failure.why() + ")");
+        return Steps.done();
     }
 
     private void report(Sides sides) {

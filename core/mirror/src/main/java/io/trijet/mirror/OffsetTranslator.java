@@ -6,6 +6,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Edit;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -142,13 +145,12 @@ final class OffsetTranslator {
     /// Returns the group's progress at the destination. A group without offsets there was never used, so it first
     /// gets all settings of the source.
     private CompletableFuture<SortedMap<MessageQueue, ConsumeStats.Progress>> known(GroupConfig config) {
-        return destination
-                .progress(group)
-                .thenCompose(there -> there.isEmpty()
-                        ? destination
-                                .onEach(broker -> destination.putGroup(broker, config, Set.of()))
-                                .thenApply(_ -> there)
-                        : completedFuture(there));
+        return destination.progress(group).thenCompose(there -> {
+            if (!there.isEmpty()) return completedFuture(there);
+            var edit = new Edit.PutGroup(
+                    config.defaults(), ConfigPatch.allOf(config), Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL);
+            return new SiteEdits(destination.calls()).apply(edit).thenApply(_ -> there);
+        });
     }
 
     private CompletableFuture<Void> copy(MirroredTopic topic, Seen seen, Round round) {

@@ -11,6 +11,7 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.BrokerAddresses;
 import io.trijet.protocol.body.ClusterInfo;
+import io.trijet.protocol.edit.client.AdminDialect;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.MalformedJsonException;
 import io.trijet.protocol.message.MalformedMessageException;
@@ -37,6 +38,7 @@ final class SiteCalls {
     private final SortedMap<String, Address> leaders = new TreeMap<>();
     private CompletableFuture<List<String>> asking = completedFuture(List.of());
     private int nameServer;
+    private AdminDialect dialect = AdminDialect.VERSION_4;
     /// Every broker name that was ever listed.
     private final Set<String> listed = new HashSet<>();
 
@@ -77,15 +79,19 @@ final class SiteCalls {
     }
 
     private CompletableFuture<List<String>> askNameServers(int left) {
-        var asked = nameServer(
-                currentNameServer(),
-                RequestCode.GET_BROKER_CLUSTER_INFO,
-                Fields.NONE,
-                answer -> learn(ClusterInfo.fromJson(Json.read(answer.body()))));
+        var asked = nameServer(currentNameServer(), RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE, answer -> {
+            dialect = AdminDialect.of(answer);
+            return learn(ClusterInfo.fromJson(Json.read(answer.body())));
+        });
         return Steps.orElse(asked, failure -> {
             turnToNextNameServer();
             return left > 1 ? askNameServers(left - 1) : CompletableFuture.failedFuture(failure);
         });
+    }
+
+    /// Returns the dialect of the name server that last responded to `brokerNames`.
+    AdminDialect dialect() {
+        return dialect;
     }
 
     /// Returns whether any name server response so far has listed the broker name.
@@ -161,11 +167,20 @@ final class SiteCalls {
     /// Sends a request to the leader of a broker name. Responses with one of the `expected` codes are decoded like
     /// a success.
     <T> CompletableFuture<T> leader(String broker, MirrorLink.Call call, Set<Integer> expected, Reading<T> reading) {
+        return toLeader(broker, leader -> ask(leader, call, expected, reading));
+    }
+
+    /// Sends a request to the leader of a broker name, and returns the response whatever its code.
+    CompletableFuture<Response> anyResponse(String broker, MirrorLink.Call call) {
+        return toLeader(broker, leader -> site.link().ask(leader, call).thenApply(Response::of));
+    }
+
+    private <T> CompletableFuture<T> toLeader(String broker, Function<Address, CompletableFuture<T>> request) {
         var known = leaders.containsKey(broker) ? Steps.done() : brokerNames();
         return known.thenCompose(_ -> {
             var leader = leaders.get(broker);
             if (leader == null) throw new SiteException(SiteException.Kind.BUSY, "no leader for " + broker);
-            return Steps.orElse(ask(leader, call, expected, reading), failure -> {
+            return Steps.orElse(request.apply(leader), failure -> {
                 if (failure.kind() != SiteException.Kind.NOT_FOUND) leaders.remove(broker, leader);
                 throw failure;
             });

@@ -3,7 +3,6 @@ package io.trijet.mirror;
 
 import io.trijet.protocol.CatalogPages;
 import io.trijet.protocol.Fields;
-import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -16,7 +15,6 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonValue;
-import io.trijet.protocol.name.Names;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/// Requests for the topics and consumer groups of one cluster. Each fails unless every broker name responds.
+/// Reads the topics and consumer groups of one cluster. Each read fails unless every broker name responds.
 record SiteCatalog(SiteCalls calls) {
     /// Returns the configuration of every topic, by topic and broker name.
     CompletableFuture<SortedMap<String, SortedMap<String, TopicConfig>>> topics() {
@@ -83,50 +81,6 @@ record SiteCatalog(SiteCalls calls) {
             pages.add(answer);
             return pages.isComplete() ? Optional.of(pages.entries(decode)) : Optional.empty();
         }));
-    }
-
-    /// Creates the topic there, with attributes as `+name=value,...`.
-    CompletableFuture<Boolean> putTopic(String broker, TopicConfig topic, String attributes) {
-        var open = new TopicConfig(
-                topic.name(),
-                topic.readQueues(),
-                topic.readQueues(),
-                Permission.READ_WRITE,
-                0,
-                topic.ordered(),
-                topic.attributes());
-        return changeTopic(broker, open, attributes);
-    }
-
-    /// The same with exactly these queues, permissions and flags.
-    CompletableFuture<Boolean> changeTopic(String broker, TopicConfig topic, String attributes) {
-        var fields = Fields.builder()
-                .add("topic", topic.name())
-                .add("defaultTopic", Names.TEMPLATE_TOPIC)
-                .add("readQueueNums", topic.readQueues())
-                .add("writeQueueNums", topic.writeQueues())
-                .add("perm", topic.permission())
-                .add("topicFilterType", "SINGLE_TAG")
-                .add("topicSysFlag", topic.sysFlag())
-                .add("order", topic.ordered())
-                .add("attributes", attributes);
-        return calls.leader(broker, RequestCode.UPDATE_AND_CREATE_TOPIC, fields, _ -> true);
-    }
-
-    /// `present` are the attributes that the group has there: a request states their changes.
-    CompletableFuture<Boolean> putGroup(String broker, GroupConfig group, Set<String> present) {
-        var changes = new TreeMap<String, String>();
-        for (var name : present) if (!group.attributes().containsKey(name)) changes.put("-" + name, "");
-        group.attributes().forEach((name, value) -> changes.put("+" + name, value));
-        return calls.leader(
-                broker,
-                new MirrorLink.Call(
-                        RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
-                        Fields.of("bname", broker),
-                        group.withAttributes(changes).encode(),
-                        SiteCalls.TIMEOUT_NANOS),
-                Set.of(),
-                _ -> true);
     }
 
     /// Returns the group's progress in every queue that a broker reports. A broker that does not know the group

@@ -5,6 +5,7 @@ import io.trijet.environment.Address;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.edit.EditResult;
 import java.util.Objects;
 
 /// A failed request to a cluster. It is the only failure that a mirror survives.
@@ -29,7 +30,26 @@ public final class SiteException extends RuntimeException {
 
     /// Returns the exception for an error response.
     static SiteException of(Address from, int request, Frame answer) {
-        var kind = switch (answer.code()) {
+        return of(
+                from + " responded to request " + request,
+                answer.code(),
+                Objects.requireNonNullElse(answer.remark(), ""));
+    }
+
+    /// Returns the exception for a failed edit. The response code decides its kind, because RocketMQ rejects an
+    /// unsupported attribute with `SYSTEM_ERROR`, which a retry does not cure.
+    static SiteException of(EditResult.Failed failed) {
+        return of("the edit failed", failed.code(), failed.remark());
+    }
+
+    private static SiteException of(String what, int code, String remark) {
+        return new SiteException(
+                kindOf(code),
+                what + " with code " + code + ": " + remark.lines().findFirst().orElse(""));
+    }
+
+    private static Kind kindOf(int code) {
+        return switch (code) {
             case ResponseCode.SYSTEM_BUSY,
                     ResponseCode.SERVICE_NOT_AVAILABLE,
                     ResponseCode.SLAVE_NOT_AVAILABLE,
@@ -42,12 +62,6 @@ public final class SiteException extends RuntimeException {
             case ResponseCode.NO_PERMISSION -> Kind.FORBIDDEN;
             default -> Kind.REFUSED;
         };
-        var remark = Objects.requireNonNullElse(answer.remark(), "")
-                .lines()
-                .findFirst()
-                .orElse("");
-        return new SiteException(
-                kind, from + " responded to request " + request + " with code " + answer.code() + ": " + remark);
     }
 
     /// Returns the exception for a queue whose messages have changed since an earlier request.

@@ -4,7 +4,13 @@ package io.trijet.mirror;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.trijet.protocol.Attributes;
+import io.trijet.protocol.EditRequest;
+import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.edit.Edit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 
 /// Creates the source's topics at the destination with their type and retention, and reports where these differ. An
 /// existing topic is changed only if it has no type, as when a producer has created it.
@@ -38,11 +45,53 @@ final class TopicCopier {
         String name() {
             return config.name();
         }
+
+        /// Returns the config of a new copy, without its attributes.
+        private TopicConfig initial() {
+            return new TopicConfig(
+                    name(),
+                    config.readQueues(),
+                    config.readQueues(),
+                    Permission.READ_WRITE,
+                    0,
+                    config.ordered(),
+                    new TreeMap<>());
+        }
+
+        private List<String> copiedAttributes() {
+            return ATTRIBUTES.stream()
+                    .filter(name -> config.attributes().containsKey(name))
+                    .toList();
+        }
+    }
+
+    /// A topic to create with the given attributes, on the broker names that lack it. If it has `copies` already, the
+    /// values come from the first of them.
+    private record Creation(Model topic, SortedMap<String, TopicConfig> copies, List<String> attributes) {
+        Edit.PutTopic edit(List<String> brokers) {
+            var patch = ConfigPatch.NONE;
+            for (var name : topic.copiedAttributes()) {
+                if (!attributes.contains(name)) patch = patch.withoutAttribute(name);
+                else if (copies.isEmpty())
+                    patch = patch.withAttribute(name, topic.config.attributes().getOrDefault(name, ""));
+            }
+            var selection = topic.isStrict ? BrokerSelection.of(brokers.getFirst()) : BrokerSelection.ALL;
+            return new Edit.PutTopic(topic.initial(), patch, Edit.Mode.CREATE_IF_MISSING, selection);
+        }
+
+        Difference difference(List<String> brokers) {
+            return new Difference.OfTopic(topic.name(), copies, edit(brokers).applyTo(copies, brokers));
+        }
+
+        Creation withoutLastAttribute() {
+            return new Creation(topic, copies, attributes.subList(0, attributes.size() - 1));
+        }
     }
 
     private final SiteCatalog destination;
+    private final SiteEdits edits;
     private final MirrorNotes notes;
-    /// The topics whose creation has failed, and which some broker names may therefore lack.
+    /// The topics whose creation has failed. RocketMQ creates a topic broker by broker, so some may lack it.
     private final Set<String> unfinished = new HashSet<>();
     /// The topics whose type was sent but has not appeared. A broker that ignores or rejects the type is not sent
     /// it again.
@@ -51,6 +100,7 @@ final class TopicCopier {
     TopicCopier(SiteCatalog destination, MirrorNotes notes) {
         this.destination = destination;
         this.notes = notes;
+        edits = new SiteEdits(destination.calls());
     }
 
     /// Creates the missing topics, sets missing types, and returns all topics of the destination. `whenMissing`
@@ -60,16 +110,7 @@ final class TopicCopier {
         return destination
                 .topics()
                 .thenCompose(there -> {
-                    unfinished.retainAll(there.keySet());
-                    typeSent.retainAll(there.keySet());
-                    var changes = new ArrayList<Supplier<CompletableFuture<Void>>>();
-                    for (var topic : topics) {
-                        var copies = there.getOrDefault(topic.name(), new TreeMap<>());
-                        if (copies.isEmpty()) whenMissing.accept(topic.name());
-                        if (copies.isEmpty() || unfinished.contains(topic.name())) changes.add(() -> create(topic));
-                        else if (untyped(topic, copies).isEmpty()) typeSent.remove(topic.name());
-                        else if (!typeSent.contains(topic.name())) changes.add(() -> setType(topic, copies));
-                    }
+                    var changes = plan(topics, there, whenMissing);
                     if (changes.isEmpty()) return completedFuture(there);
                     return Steps.inTurn(changes, Supplier::get).thenCompose(_ -> destination.topics());
                 })
@@ -79,52 +120,102 @@ final class TopicCopier {
                 });
     }
 
-    private CompletableFuture<Void> create(Model topic) {
-        unfinished.add(topic.name());
-        var attributes = ATTRIBUTES.stream()
-                .filter(name -> topic.config.attributes().containsKey(name))
-                .map(name -> "+" + name + "=" + topic.config.attributes().get(name))
-                .toList();
-        var created = destination
-                .calls()
-                .brokerNames()
-                .thenCompose(brokers -> Steps.all(
-                        topic.isStrict ? brokers.subList(0, 1) : brokers,
-                        broker -> put(broker, topic.config, attributes)))
-                .thenRun(() -> unfinished.remove(topic.name()));
-        return orReport(created, "topic " + topic.name() + " cannot be created");
+    private List<Supplier<CompletableFuture<Void>>> plan(
+            List<Model> topics, Map<String, SortedMap<String, TopicConfig>> there, Consumer<String> whenMissing) {
+        unfinished.retainAll(there.keySet());
+        typeSent.retainAll(there.keySet());
+        var changes = new ArrayList<Supplier<CompletableFuture<Void>>>();
+        var creations = new ArrayList<Creation>();
+        for (var topic : topics) {
+            var copies = there.getOrDefault(topic.name(), new TreeMap<>());
+            if (copies.isEmpty()) whenMissing.accept(topic.name());
+            if (copies.isEmpty() || isPartlyCreated(topic, copies))
+                creations.add(new Creation(topic, copies, topic.copiedAttributes()));
+            else if (untyped(topic, copies).isEmpty()) typeSent.remove(topic.name());
+            else if (!typeSent.contains(topic.name())) changes.add(() -> setType(topic, copies));
+        }
+        creations.stream()
+                .gather(Gatherers.windowFixed(EditRequest.MAX_EDITS))
+                .forEach(batch -> changes.add(() -> createBatch(batch)));
+        return changes;
     }
 
-    private static List<Map.Entry<String, TopicConfig>> untyped(Model topic, Map<String, TopicConfig> copies) {
-        return copies.entrySet().stream()
-                .filter(copy -> copy.getValue().messageType().isEmpty()
-                        && !topic.config.messageType().isEmpty())
-                .toList();
+    /// Returns whether the copies may be the result of a failed creation, rather than somebody else's topic.
+    private boolean isPartlyCreated(Model topic, Map<String, TopicConfig> copies) {
+        return unfinished.contains(topic.name())
+                && !topic.isStrict
+                && copies.values().stream()
+                        .allMatch(copy -> copy.withAttributes(new TreeMap<>()).equals(topic.initial()));
     }
 
-    private CompletableFuture<Void> setType(Model topic, Map<String, TopicConfig> copies) {
-        var type = "+" + TopicConfig.MESSAGE_TYPE + "=" + topic.config.messageType();
-        var changed = Steps.inTurn(
-                untyped(topic, copies), copy -> destination.changeTopic(copy.getKey(), copy.getValue(), type));
-        return orReport(changed, "the type of topic " + topic.name() + " cannot be set")
-                .thenRun(() -> typeSent.add(topic.name()));
-    }
-
-    /// Turns a permanent failure into a notice, so that a rejected topic does not block the others.
-    private CompletableFuture<Void> orReport(CompletableFuture<Void> change, String what) {
-        return Steps.orElse(change, failure -> {
+    /// Creates the topics together, or one by one if the batch is rejected. For RocketMQ 4, each list of edits costs a
+    /// download of all topics.
+    private CompletableFuture<Void> createBatch(List<Creation> batch) {
+        var together = Steps.orElse(tryCreate(batch), failure -> {
             if (failure.isTransient()) throw failure;
-            notes.once(what + " at the destination: " + failure.why());
-            return Steps.done();
+            return completedFuture(false);
+        });
+        return together.thenCompose(isCreated -> isCreated
+                ? Steps.done()
+                : Steps.inTurn(
+                        batch, one -> orReport(create(one), "topic " + one.topic.name() + " cannot be created")));
+    }
+
+    /// Creates one topic, and retries without the last attribute as long as the broker rejects it. A broker that is
+    /// merely busy must not get fewer attributes.
+    private CompletableFuture<Boolean> create(Creation creation) {
+        return Steps.orElse(tryCreate(List.of(creation)), failure -> {
+            if (creation.attributes.isEmpty() || failure.kind() != SiteException.Kind.REFUSED) throw failure;
+            return create(creation.withoutLastAttribute());
         });
     }
 
-    /// Retries without the last attribute as long as the broker rejects the request. A broker that is merely busy
-    /// must not get fewer attributes.
-    private CompletableFuture<Boolean> put(String broker, TopicConfig topic, List<String> attributes) {
-        return Steps.orElse(destination.putTopic(broker, topic, String.join(",", attributes)), failure -> {
-            if (attributes.isEmpty() || failure.kind() != SiteException.Kind.REFUSED) throw failure;
-            return put(broker, topic, attributes.subList(0, attributes.size() - 1));
+    /// Creates the topics. Returns false if one of them has changed since it was listed.
+    private CompletableFuture<Boolean> tryCreate(List<Creation> creations) {
+        for (var creation : creations) unfinished.add(creation.topic.name());
+        return edits.brokerNames()
+                .thenCompose(brokers -> edits.applyIfUnchanged(
+                        creations.stream()
+                                .map(creation -> creation.edit(brokers))
+                                .toList(),
+                        creations.stream()
+                                .map(creation -> creation.difference(brokers))
+                                .toList()))
+                .thenApply(isCreated -> {
+                    if (isCreated) for (var creation : creations) unfinished.remove(creation.topic.name());
+                    return isCreated;
+                });
+    }
+
+    /// Returns the broker names whose copy has no type, although the source's topic has one.
+    private static List<String> untyped(Model topic, Map<String, TopicConfig> copies) {
+        if (topic.config.messageType().isEmpty()) return List.of();
+        return copies.entrySet().stream()
+                .filter(copy -> copy.getValue().messageType().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /// Sets the missing type. If the topic has changed since it was listed, the next round decides again.
+    private CompletableFuture<Void> setType(Model topic, SortedMap<String, TopicConfig> copies) {
+        var brokers = untyped(topic, copies);
+        var type = ConfigPatch.NONE.withAttribute(TopicConfig.MESSAGE_TYPE, topic.config.messageType());
+        var edit = new Edit.PutTopic(topic.initial(), type, Edit.Mode.ALTER, new BrokerSelection.Named(brokers));
+        var planned = new Difference.OfTopic(topic.name(), copies, edit.applyTo(copies, brokers));
+        return orReport(
+                        edits.applyIfUnchanged(List.of(edit), List.of(planned)),
+                        "the type of topic " + topic.name() + " cannot be set")
+                .thenAccept(isSettled -> {
+                    if (isSettled) typeSent.add(topic.name());
+                });
+    }
+
+    /// Turns a permanent failure into a notice and the result true, so that a rejected topic does not block the others.
+    private CompletableFuture<Boolean> orReport(CompletableFuture<Boolean> change, String what) {
+        return Steps.orElse(change, failure -> {
+            if (failure.isTransient()) throw failure;
+            notes.once(what + " at the destination: " + failure.why());
+            return completedFuture(true);
         });
     }
 

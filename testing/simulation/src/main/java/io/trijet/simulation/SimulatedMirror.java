@@ -11,6 +11,7 @@ import io.trijet.mirror.MirrorSite;
 import io.trijet.mirror.MirrorTimer;
 import io.trijet.mirror.QueueStatus;
 import io.trijet.mirror.SiteException;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.simulation.checker.MirrorHistory;
@@ -236,7 +237,8 @@ final class SimulatedMirror {
             var ask = new SimulatedClient.Ask(call.code(), call.fields(), call.body(), call.timeoutNanos());
             Consumer<SimulatedClient.Reply> complete = reply -> {
                 if (!isAlive()) return;
-                if (reply instanceof SimulatedClient.Reply.Answered(var frame)) answer.complete(frame);
+                if (reply instanceof SimulatedClient.Reply.Answered(var frame))
+                    answer.complete(asReceived(call, frame));
                 else
                     answer.completeExceptionally(
                             new SiteException(SiteException.Kind.UNREACHABLE, to + ": no response"));
@@ -247,6 +249,12 @@ final class SimulatedMirror {
                 holdBack(() -> client.ask(member, ask, _ -> heldSends--), complete);
             else client.ask(member, ask, complete);
             return answer;
+        }
+
+        /// Hides the support for edits in one seed of three, so that the mirror writes as to an earlier version.
+        private Frame asReceived(MirrorLink.Call call, Frame frame) {
+            if (call.code() != RequestCode.GET_BROKER_CLUSTER_INFO || world.seed() % 3 != 0) return frame;
+            return frame.withFields(Fields.NONE);
         }
 
         /// As a load balancer does that closes the client's connection and still passes on what it has.

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trijet.mirror.MirrorLink;
 import io.trijet.mirror.SiteException;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.json.Json;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,12 @@ final class MirrorTopicsTest {
     }
 
     private static boolean createsTopic(MirrorLink.Call call) {
-        return call.code() == RequestCode.UPDATE_AND_CREATE_TOPIC;
+        return editsMention(call, "audit");
+    }
+
+    private static boolean editsMention(MirrorLink.Call call, String text) {
+        return call.code() == RequestCode.APPLY_EDITS
+                && Json.write(Json.read(call.body())).contains(text);
     }
 
     @Test
@@ -38,9 +44,7 @@ final class MirrorTopicsTest {
 
     @Test
     void an_attribute_that_the_destination_rejects_is_omitted_with_one_warning() {
-        mirror.destination.reject(
-                SiteException.Kind.REFUSED,
-                call -> String.valueOf(call.fields().get("attributes")).contains("reserve.time"));
+        mirror.destination.reject(SiteException.Kind.REFUSED, call -> editsMention(call, "720"));
 
         mirror.runOnce("audit");
 

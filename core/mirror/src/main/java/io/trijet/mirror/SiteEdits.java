@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.EditRejection;
+import io.trijet.protocol.edit.EditResult;
+import io.trijet.protocol.edit.ExpectedState;
+import io.trijet.protocol.edit.client.AdminDialect;
+import io.trijet.protocol.edit.client.EditClient;
+import io.trijet.protocol.edit.client.EditTransport;
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/// Applies edits to the topics and consumer groups of one cluster, which may also be RocketMQ or an earlier version.
+record SiteEdits(SiteCalls calls) implements EditTransport {
+    /// Applies an edit unconditionally, or fails with a `SiteException`.
+    CompletableFuture<Void> apply(Edit edit) {
+        return new EditClient(this).apply(List.of(edit), ExpectedState.ANY).thenAccept(this::requireApplied);
+    }
+
+    /// Applies edits that were derived from the `planned` differences. Returns false, and changes nothing, if one of
+    /// the resources has changed since it was read. Any other failure is a `SiteException`.
+    CompletableFuture<Boolean> applyIfUnchanged(List<? extends Edit> edits, List<? extends Difference> planned) {
+        return new EditClient(this).apply(edits, ExpectedState.of(planned)).thenApply(result -> {
+            if (result instanceof EditRejection.Conflict) return false;
+            requireApplied(result);
+            return true;
+        });
+    }
+
+    /// Throws unless the edits were applied. A controller's rejections are all typed, so its other errors are
+    /// transient.
+    private void requireApplied(EditResult result) {
+        if (result instanceof EditResult.Unknown unknown && dialect() == AdminDialect.EDITS)
+            throw new SiteException(SiteException.Kind.BUSY, "the outcome of an edit is unknown: " + unknown.remark());
+        if (result instanceof EditResult.Failed failed) throw SiteException.of(failed);
+    }
+
+    @Override
+    public CompletableFuture<List<String>> brokerNames() {
+        return calls.brokerNames();
+    }
+
+    @Override
+    public AdminDialect dialect() {
+        return calls.dialect();
+    }
+
+    @Override
+    public CompletableFuture<Response> send(String brokerName, int code, Fields fields, MemorySegment body) {
+        return calls.anyResponse(brokerName, new MirrorLink.Call(code, fields, body, SiteCalls.TIMEOUT_NANOS));
+    }
+}
