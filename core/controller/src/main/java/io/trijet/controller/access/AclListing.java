@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// The list repeats a role's entries for each of its users, so it can be thousands of times as large as the stored
 /// policies. It is encoded one subject at a time, and only as far as a frame can hold it.
 final class AclListing {
-    /// The JSON of any policy entry is longer.
+    /// A lower bound on the JSON size of a policy entry.
     private static final int MIN_ENTRY_BYTES = 64;
 
     private final AccessTable table;

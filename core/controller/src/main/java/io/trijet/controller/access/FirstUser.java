@@ -32,9 +32,9 @@ public final class FirstUser implements Feature {
     private final StateMachine machine;
     private final Appender appender;
     private final SharedCatalog shared;
-    /// The users among which there is one.
+    /// The last access table found to contain a usable super user, which need not be checked again.
     private @Nullable AccessTable sufficient;
-    /// The last reason that was logged.
+    /// The most recently logged reason why `first-user-file` is ignored.
     private String unused = "";
 
     public FirstUser(
@@ -50,7 +50,8 @@ public final class FirstUser implements Feature {
         this.shared = shared;
     }
 
-    /// Before the first request is served: until there is a super user, a permissive cluster lets anybody make one.
+    /// Creates the user on becoming leader, before any request is served: until a super user exists, a permissive
+    /// cluster lets anyone create one.
     @Override
     public void leadership(Leadership leadership) {
         if (leadership instanceof Leadership.Leading) everySecond();
@@ -78,7 +79,7 @@ public final class FirstUser implements Feature {
         machine.propose(new StateChange.UserPut(new User(first.user(), sealed, true, true)), AppendListener.NOBODY);
     }
 
-    /// Warns if the file has no effect, because an operator who edits it expects it to have one.
+    /// Warns if `first-user-file` has no effect, because an operator who edits it expects one.
     private void reportUnused(AccessTable table, Credentials first) {
         var user = table.user(first.user());
         var why = "";

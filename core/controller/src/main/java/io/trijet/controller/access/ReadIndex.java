@@ -17,7 +17,7 @@ import java.util.Optional;
 /// Determines the position that this node's catalog must reach (Raft: read index), at startup and after a partition.
 ///
 /// Owned by the first shard's lane. Queries the leader, which responds once it has confirmed its leadership: everything
-/// that was safe before lies below the returned position. Retries until it gets a response.
+/// committed earlier lies below the returned position. Retries until it gets a response.
 public final class ReadIndex implements Feature {
     private final ShardContext context;
     private final SharedCatalog catalog;
@@ -49,7 +49,8 @@ public final class ReadIndex implements Feature {
         ask();
     }
 
-    /// Members of version 0.1.0 do not know the question, and such a cluster has neither users nor settings.
+    /// Requests the read index if it is needed. Skipped in a cluster at version 0.1.0, which does not support the
+    /// request and has neither users nor settings.
     private void ask() {
         boolean isNeeded = hasUsers || catalog.isNeededCurrent();
         boolean isKnown = level.rejection("users").isEmpty();

@@ -40,7 +40,7 @@ public final class SecretRotations implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(SecretRotations.class);
     private static final Duration MAX_OVERLAP = Duration.ofDays(366);
 
-    /// Parts of the shard that are asked and changed.
+    /// The shard components that this class depends on.
     public record Parts(
             ShardLeadership leadership,
             StateMachine machine,
@@ -53,7 +53,7 @@ public final class SecretRotations implements Feature {
     private final Parts parts;
     private final AccessSettings settings;
     private boolean isReporting;
-    /// The users among which no former secret ends before `nextEndMillis`.
+    /// The access table at the last expiry scan. None of its previous secrets expires before `nextEndMillis`.
     private @Nullable AccessTable examined;
     private long nextEndMillis;
 
@@ -137,7 +137,8 @@ public final class SecretRotations implements Feature {
         nextEndMillis = next;
     }
 
-    /// Several nodes see the same user: one record in a while is enough.
+    /// Records reported uses of secrets. Several nodes report the same user, so a record is appended only if a time
+    /// has advanced by at least `RotatedSecrets.STEP_MILLIS`.
     private void note(UserRequest.ReportSecretUses request, Exchange exchange) {
         var news = request.uses().uses().stream().filter(this::isNews).toList();
         if (news.isEmpty()) exchange.answer(Response.ok());

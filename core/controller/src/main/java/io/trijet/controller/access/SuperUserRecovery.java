@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class SuperUserRecovery implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(SuperUserRecovery.class);
 
-    /// Parts of the shard that the recovery reads and asks.
+    /// The shard components that the recovery depends on.
     public record Parts(
             ShardLeadership leadership,
             StateMachine machine,
@@ -47,7 +47,7 @@ public final class SuperUserRecovery implements Feature {
     private final Parts parts;
     private final UserSecrets secrets;
     private final Disk data;
-    /// Taken from the file and not done yet.
+    /// The credentials read from the file and not yet applied; null if there are none.
     private @Nullable Credentials wanted;
     private boolean isAsked;
     private boolean isUnreadable;
@@ -110,7 +110,7 @@ public final class SuperUserRecovery implements Feature {
                 .orElse(request);
     }
 
-    /// One that can sign in.
+    /// Returns the credentials of an enabled super user whose secret can be decrypted.
     private Optional<Credentials> superUser(AccessTable table) {
         return table.users().stream()
                 .filter(user -> user.isSuper() && user.isEnabled())
@@ -122,7 +122,8 @@ public final class SuperUserRecovery implements Feature {
                 .findFirst();
     }
 
-    /// Without an answer it is asked again: to do it twice changes nothing.
+    /// Handles the leader's response. If there is none or the leader is busy, the request is retried, which is safe
+    /// because it is idempotent.
     private void answered(Credentials user, Optional<Frame> answer) {
         isAsked = false;
         if (answer.isEmpty() || answer.get().code() == ResponseCode.SYSTEM_BUSY) return;

@@ -78,7 +78,8 @@ public final class UserAdministration implements Feature {
         exchange.answer(found.isEmpty() ? Response.ok() : Response.ok(Json.writeBytes(JsonValue.Array.of(found))));
     }
 
-    /// `copyUser` needs the secrets; they are returned only to a super user.
+    /// Returns whether the response may include secrets. RocketMQ's `copyUser` needs them, but only a super user
+    /// receives them.
     private boolean isShown(Exchange exchange) {
         return control.isOfSuperUser(exchange.request());
     }

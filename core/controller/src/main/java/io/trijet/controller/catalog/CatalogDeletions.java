@@ -43,7 +43,7 @@ public final class CatalogDeletions implements Feature {
             machine.propose(change, AppendListener.NOBODY);
     }
 
-    /// The changes that end what a leader began.
+    /// Returns the records that complete deletions which a previous leader left unfinished.
     static List<StateChange> unfinished(Catalog catalog, List<String> brokers) {
         var changes = new ArrayList<StateChange>();
         var topics = unmarked(catalog.topicTable(), brokers);

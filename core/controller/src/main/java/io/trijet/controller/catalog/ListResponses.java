@@ -31,7 +31,7 @@ public final class ListResponses {
     private final MemoryAccount share;
     private final RequestMemory memory;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
-    /// The response to the first waiting request, once it is begun.
+    /// The response being encoded for the first waiting request; null until encoding starts.
     private @Nullable Draft current;
 
     public ListResponses(ShardContext context) {
@@ -40,7 +40,8 @@ public final class ListResponses {
         memory = new RequestMemory(context.memory());
     }
 
-    /// Calls `draft` when it is this request's turn. A request that has no memory to wait in is rejected as busy.
+    /// Queues a request, and calls `draft` when its turn comes. Rejects it as busy if it would have to wait and the
+    /// memory budget has no room for it.
     public void respond(Exchange exchange, Supplier<Draft> draft) {
         if (!waiting.isEmpty() && !share.hasRoom(RequestMemory.headBytes(exchange.request()))) {
             exchange.reject(ResponseCode.SYSTEM_BUSY, share.reject());

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 /// The list is built for the first page and cached until the last one, or until the catalog changes: building it for
 /// each page would be quadratic in the number of topics. Owned by one lane.
 public final class PagedList<T> {
-    /// `total`: how many there are on all pages.
+    /// One page of entries. `total` is the number of entries on all pages.
     public record Page<T>(List<T> entries, int total) {}
 
-    /// Which entries they are, of which catalog.
+    /// The scope and catalog from which the cached list was built.
     private record Origin(Object scope, Catalog catalog) {
         boolean isSame(Object otherScope, Catalog now) {
             return scope.equals(otherScope) && now.hasVersionsOf(catalog);
@@ -26,7 +26,8 @@ public final class PagedList<T> {
     private @Nullable Origin origin;
     private List<T> all = List.of();
 
-    /// Entries from `first` on, all without a `size`. `list` has those of `scope` in the catalog as it is `now`.
+    /// Returns up to `size` entries starting at `first`, or all remaining ones if `size` is empty. `list` supplies
+    /// the entries of `scope` in the current catalog, `now`.
     public Page<T> page(Object scope, Catalog now, Supplier<Collection<T>> list, int first, OptionalInt size) {
         if (first <= 0 || origin == null || !origin.isSame(scope, now)) all = List.copyOf(list.get());
         int total = all.size();

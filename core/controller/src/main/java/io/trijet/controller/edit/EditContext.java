@@ -13,7 +13,7 @@ record EditContext(NodeConfig config, BrokerState state, FeatureLevel level, Pur
         APPLY,
         /// Never compares secrets, so that a preview cannot be used to guess one.
         PREVIEW,
-        /// A send or a heartbeat creates a topic or group. Its own rules have checked the names and limits.
+        /// A send or a heartbeat auto-creates a topic or group. The caller has already checked names and limits.
         AUTO_CREATE
     }
 

@@ -26,7 +26,7 @@ import java.util.List;
 /// so no other change can come between. That state may be uncommitted, so a response without a record waits until it
 /// is committed and the leadership is confirmed.
 public final class EditHandler implements Feature {
-    /// Keeps a response within the number of JSON values that its reader accepts.
+    /// The maximum response size, which keeps a response within the JSON parser's limit on the number of values.
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     private final NodeConfig config;

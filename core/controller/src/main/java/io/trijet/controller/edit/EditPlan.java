@@ -8,8 +8,8 @@ import java.util.List;
 
 /// The result of planning a list of edits.
 sealed interface EditPlan {
-    /// `records` are appended in order, and each prefix leaves a valid state. `events` are the changes that the history
-    /// shows. There is one difference for each edited resource.
+    /// A valid plan. `records` are appended in order, and each prefix leaves a valid state. `events` are the
+    /// changes that the history shows. There is one difference for each edited resource.
     record Accepted(List<StateChange> records, List<StateChange> events, List<Difference> differences)
             implements EditPlan {}
 

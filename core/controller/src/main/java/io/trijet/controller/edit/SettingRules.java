@@ -40,7 +40,7 @@ public final class SettingRules {
         this.config = config;
     }
 
-    /// The change with the keys and values that are logged for it.
+    /// Validates a change, and returns it with keys and values in the normalized form that the log stores.
     SettingsChange checked(SettingsTable table, SettingScope scope, SettingsChange given) {
         var change = new SettingsChange(kept(scope, given.set()), removed(table, scope, given));
         checkTogether(table, Map.of(scope, after(table, scope, change)));
@@ -48,7 +48,8 @@ public final class SettingRules {
         return change;
     }
 
-    /// The settings as they would be kept if all of them were set together, beside those that there are.
+    /// Validates settings as if they were all applied together on top of the current ones, and returns them in
+    /// normalized form.
     public ScopedSettings checked(SettingsTable table, ScopedSettings wanted) {
         var kept = new TreeMap<String, SortedMap<String, String>>();
         var after = new LinkedHashMap<SettingScope, SortedMap<String, String>>();
@@ -65,7 +66,7 @@ public final class SettingRules {
         return new ScopedSettings(table.version(), kept);
     }
 
-    /// What the scope has after the change.
+    /// Returns the scope's settings after the change.
     static SortedMap<String, String> after(SettingsTable table, SettingScope scope, SettingsChange change) {
         var after = new TreeMap<>(table.of(scope));
         change.removed().forEach(after::remove);
@@ -98,7 +99,8 @@ public final class SettingRules {
         return quotas;
     }
 
-    /// A key that is set goes, whatever it is: one of a later version may have set it.
+    /// Returns the normalized keys to remove. A key that is currently set is accepted even if unknown, because a
+    /// later version may have set it.
     private List<String> removed(SettingsTable table, SettingScope scope, SettingsChange given) {
         return switch (scope.kind()) {
             case CLUSTER, NODE ->
@@ -111,7 +113,8 @@ public final class SettingRules {
         };
     }
 
-    /// Whether these scopes can have that, beside what the others have: each node has to be able to go on with it.
+    /// Validates the new settings of the given scopes in combination with all other scopes. Every node must end up
+    /// with a valid configuration.
     private void checkTogether(SettingsTable table, Map<SettingScope, SortedMap<String, String>> after) {
         int added = 0;
         for (var each : after.entrySet())
@@ -120,7 +123,7 @@ public final class SettingRules {
         var names =
                 config.members().stream().map(member -> member.node().name()).toList();
         after.forEach((scope, settings) -> {
-            // A node that has left may lose the settings that it had.
+            // The settings of a node that has left the cluster may still be removed.
             var before = table.of(scope).entrySet();
             boolean isRemoval = !before.isEmpty() && before.containsAll(settings.entrySet());
             if (scope.kind() == Kind.NODE && !isRemoval && !names.contains(scope.name()))
@@ -135,13 +138,13 @@ public final class SettingRules {
         }
     }
 
-    /// Returns why the cluster has no dynamic settings yet; empty if it has.
+    /// Returns an error message if the feature level does not support dynamic settings yet, and otherwise empty.
     public static Optional<String> levelFault(FeatureLevel level) {
         return level.rejection(FeatureLevel.SETTINGS, "dynamic settings");
     }
 
-    /// A node of an earlier version would use none of the settings if one of them had a key that it does not know, and
-    /// would not enforce the quota of a group.
+    /// Checks that the feature level supports these keys. A node of an earlier version would ignore all settings if
+    /// one had an unknown key, and would not enforce a group's quota.
     private void checkLevel(SettingScope scope, Set<String> keys) {
         if (!Collections.disjoint(keys, SiteSettings.LIVE_KEYS))
             require(FeatureLevel.SITES, "the settings " + SiteSettings.LIVE_KEYS);

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 public final class TopicRules {
     private TopicRules() {}
 
-    /// What is wrong with a topic; empty if nothing is.
+    /// Validates a topic's name, permission and queue counts. Returns an error message, or empty if they are valid.
     public static Optional<String> fault(TopicConfig topic, boolean isSystem, int maxQueues, Limits limits) {
         var nameFault = NameRules.topicFault(topic.name(), limits);
         if (nameFault.isPresent()) return nameFault;
@@ -31,7 +31,8 @@ public final class TopicRules {
         return Optional.of("a topic must have 1 to " + maxQueues + " queues to " + what + ", was " + count);
     }
 
-    /// A change of attributes written `+name=value,-name`, by names with their signs; empty if it is not written so.
+    /// Parses attribute changes of the form `+name=value,-name` into a map whose keys keep their sign. Returns
+    /// empty if the text is malformed.
     public static Optional<SortedMap<String, String>> change(String text) {
         var change = new TreeMap<String, String>();
         for (var written : text.split(",", -1)) {

@@ -20,10 +20,11 @@ record UserEdits(EditContext context, PlanDraft draft) {
     private static final EditRejection LAST_SUPER_USER = new EditRejection.Invalid(
             ResponseCode.NO_PERMISSION, "this is the last enabled super user: create another one first");
 
-    /// Stands for every new secret in a preview, and differs from every stored one.
+    /// The placeholder for any new secret in a preview. It differs from every stored secret.
     private static final String UNREAD_SECRET = "";
 
-    /// Accepts an identical existing user, because RocketMQ's tools send the same request to each broker.
+    /// Plans a user's creation. An identical existing user is accepted, because RocketMQ's tools send the same
+    /// request to each broker.
     Optional<EditRejection> create(UserInfo wanted) {
         var rejection = context.level()
                 .rejection("users and permissions")

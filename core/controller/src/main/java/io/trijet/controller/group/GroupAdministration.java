@@ -106,7 +106,7 @@ public final class GroupAdministration implements Feature {
         }
     }
 
-    /// The groups from `firstIndex` on, at most a page. `totalGroupNum` says how many there are.
+    /// Responds with one page of groups, starting at `firstIndex`. The field `totalGroupNum` has the total count.
     private void list(CatalogRequest.AllGroupConfigs request, Exchange exchange) {
         var scope = BrokerScope.of(exchange, brokers.get());
         lists.respond(exchange, () -> {

@@ -8,10 +8,12 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.shard.state.Catalog;
 
-/// Decides whether a consumer creates its group, and with which settings a version 5 consumer does. Pure.
+/// Decides whether a consumer may auto-create its group, and which settings the group of a version 5 consumer gets.
+/// Pure.
 ///
-/// Such a client cannot ask for order; it learns it from its group. So a group that subscribes only to FIFO topics is
-/// ordered. One that also has other topics is not, because order would hold those up behind every failed message.
+/// A version 5 client cannot request ordered consumption; its group's config determines that. So a group that
+/// subscribes only to FIFO topics is ordered. One that also has other topics is not, because every failed message would
+/// block those topics too.
 public final class NewGroupRule {
     private static final JsonObject ORDERED =
             JsonObject.builder().put("consumeMessageOrderly", true).build();
@@ -26,7 +28,7 @@ public final class NewGroupRule {
                         .allMatch(topic -> topic != null && topic.isFifo());
     }
 
-    /// Whether consumers may create so many groups, each with its retry topic.
+    /// Returns whether consumers may auto-create `count` more groups, each with its retry topic.
     public static boolean mayCreate(NodeConfig config, Catalog catalog, int count) {
         return config.settings().creation().groups()
                 && catalog.groupCount() + count <= config.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS)

@@ -44,28 +44,29 @@ public final class SubscriptionGroups {
         return config.settings().creation().groups();
     }
 
-    /// On this broker name.
+    /// Returns whether the group exists on this broker name.
     public boolean exists(String group) {
         return catalog.get().group(group) != null;
     }
 
-    /// On any broker name.
+    /// Returns whether the group exists on any broker name.
     public boolean isKnown(String group) {
         return !onEach(group).isEmpty();
     }
 
-    /// What each broker name that has the group has.
+    /// Returns the group's config on each broker name that has it.
     SortedMap<String, GroupConfig> onEach(String group) {
         return catalog.get().groupOnEach(config.shards(), group);
     }
 
-    /// The group's configuration, or null where a consumer may not go on: it does not exist and is not made by
-    /// consuming.
+    /// Returns the group's config, or null if the group neither exists nor may be auto-created, in which case its
+    /// consumers must be rejected.
     public @Nullable GroupConfig find(String group) {
         return find(group, catalog.get());
     }
 
-    /// The same on the broker names that were asked.
+    /// Returns the group's config on the broker names of `scope`, or null if it neither exists there nor may be
+    /// auto-created.
     @Nullable
     GroupConfig find(String group, BrokerScope scope) {
         return find(group, scope.view(machine.state().catalog()));
@@ -76,15 +77,16 @@ public final class SubscriptionGroups {
         return known == null && isImplied(group) ? GroupConfig.named(group) : known;
     }
 
-    /// Consuming stores the name, so it must not be too long, unless an earlier version has stored it already.
+    /// Returns whether a group may consume without a stored config. Consuming stores its name, so the name must be
+    /// within the length limit, unless an earlier version has already stored it.
     private boolean isImplied(String group) {
         if (!mayCreate()) return group.equals(Names.TOOLS_GROUP);
         return group.length() <= config.settings().protocol().groupChars()
                 || !machine.state().offsetsOf(group).isEmpty();
     }
 
-    /// The group's configuration on this broker name, or else on another; the official defaults for one that is
-    /// not known (yet).
+    /// Returns the group's config on this broker name, or else on another, or RocketMQ's defaults if the group is
+    /// unknown.
     public GroupConfig config(String group) {
         var known = catalog.get().group(group);
         if (known != null) return known;
@@ -98,9 +100,9 @@ public final class SubscriptionGroups {
         return NewGroupRule.wantsOrder(catalog.get(), consumer);
     }
 
-    /// Makes groups that a broker name does not have, up to the limit, with their retry topics. `whenDone` runs
-    /// when all that could be done is, whatever the outcome: the next heartbeat tries again. Of the wanted settings
-    /// only `orderly` counts.
+    /// Creates the groups that any broker name lacks, with their retry topics, if the limits allow it. Only the
+    /// name and `orderly` of each config are used. `whenDone` runs on success and on failure, since the next
+    /// heartbeat retries.
     public void createMissing(List<GroupConfig> wanted, Runnable whenDone) {
         var missing = missing(wanted);
         var records = missing.isEmpty()
@@ -120,7 +122,7 @@ public final class SubscriptionGroups {
         else whenDone.run();
     }
 
-    /// Those of these groups that `createMissing` would make.
+    /// Returns the groups that `createMissing` would create.
     public List<GroupConfig> missing(List<GroupConfig> wanted) {
         var missing = new ArrayList<GroupConfig>();
         for (var group : wanted) {
@@ -131,8 +133,9 @@ public final class SubscriptionGroups {
         return missing.isEmpty() || NewGroupRule.mayCreate(config, catalog.get(), missing.size()) ? missing : List.of();
     }
 
-    /// A group that is in use keeps its order, because becoming ordered redelivers acknowledged messages. Earlier
-    /// versions served groups without storing them, so offsets count as use.
+    /// Returns whether to create the group as ordered. A group in use keeps its mode, because becoming ordered
+    /// redelivers acknowledged messages. Earlier versions served groups without storing them, so having offsets
+    /// counts as use.
     private boolean isOrdered(GroupConfig wanted) {
         var name = wanted.name();
         if (isKnown(name)) return config(name).orderly();

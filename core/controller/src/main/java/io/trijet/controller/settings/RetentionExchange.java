@@ -20,7 +20,7 @@ import java.util.Map;
 /// Sends this node's retention settings and disk state to every other node once a second, and receives theirs. The
 /// leader of the first shard records the settings in its log. Owned by the first shard's lane.
 public final class RetentionExchange implements Feature {
-    /// No shard can have this name.
+    /// The network channel for retention reports. No shard can have this name.
     private static final String CHANNEL = "cluster retention";
 
     private final ShardContext context;
@@ -64,7 +64,8 @@ public final class RetentionExchange implements Feature {
         }
     }
 
-    /// A node alone has nobody to agree with.
+    /// Appends the nodes' changed retention settings to the log, on the leader. A single node needs no agreement,
+    /// so it skips this unless settings were recorded earlier.
     private void record() {
         if (!isUpgraded() || !log.leadership().isHere()) return;
         var table = log.machine().state().catalog().settings();

@@ -57,7 +57,8 @@ public final class SettingsAdministration implements Feature {
         return machine.state().catalog().settings();
     }
 
-    /// For the whole cluster, whichever broker was asked: who leads a broker name changes.
+    /// Applies RocketMQ's `updateBrokerConfig` to the whole cluster, whichever broker received it, because a broker
+    /// name's leader can change.
     private void update(UpdateBrokerConfig request, Exchange exchange) {
         var problems = new ArrayList<String>();
         try {
@@ -91,7 +92,7 @@ public final class SettingsAdministration implements Feature {
         for (var scope : table.scopes())
             if (request.scope().isEmpty() || request.scope().get().toString().equals(scope))
                 scopes.put(scope, table.of(scope));
-        // Nobody has set these, and nobody can.
+        // This scope is internal: operators cannot set it.
         scopes.remove(ClusterRetention.FILES_SCOPE);
         exchange.answer(Response.ok(new ScopedSettings(table.version(), scopes).encode()));
     }

@@ -33,7 +33,7 @@ import java.util.List;
 ///
 /// Owned by the first shard's lane.
 public final class TopicAdministration implements Feature {
-    /// A field of ours in request 17: a topic that exists is left as it is.
+    /// A Trijet-specific header field of request 17: an existing topic is left unchanged.
     public static final String IF_MISSING = "trijetIfMissing";
 
     private final NodeConfig config;
@@ -101,8 +101,8 @@ public final class TopicAdministration implements Feature {
         else putWhereMissing(topic, exchange);
     }
 
-    /// For a send that found no topic: each broker name that has it keeps it as it is. A FIFO topic never gets
-    /// more queues this way.
+    /// Auto-creates a topic for a send, on the broker names that lack it. An existing FIFO topic never gains queues
+    /// this way.
     private void putWhereMissing(TopicConfig topic, Exchange exchange) {
         var without = new ArrayList<>(openBrokers());
         without.removeAll(cluster.onEach(topic.name()).keySet());
