@@ -39,6 +39,7 @@ public sealed interface BrokerSelection {
         return new Named(List.of(broker));
     }
 
-    /// Returns the selected broker names, given those that have the resource and all of the cluster.
+    /// Returns the selected broker names. `present` lists those that have the resource, and `all` every broker name
+    /// of the cluster.
     List<String> resolve(Collection<String> present, List<String> all);
 }

@@ -67,7 +67,7 @@ public sealed interface Edit {
         }
     }
 
-    /// Deletes a config, and the selected broker names' own state of it. Succeeds if it does not exist.
+    /// Deletes a config, and the state that the selected broker names hold for it. Succeeds if it does not exist.
     sealed interface Delete<C extends NamedConfig<C>> extends OfConfig<C> {
         @Override
         default SortedMap<String, C> applyTo(SortedMap<String, C> before, List<String> allBrokers) {
@@ -109,7 +109,7 @@ public sealed interface Edit {
 
     /// An edit of a user or role, or of its policies.
     sealed interface OfAccess extends Edit {
-        /// Returns the user's name, or `RoleName.asUser` of a role's.
+        /// Returns the user's name or, for a role, its name in the form of `RoleName.asUser`.
         String name();
 
         @Override
@@ -118,7 +118,7 @@ public sealed interface Edit {
         }
     }
 
-    /// Rejected if the user exists with other values.
+    /// Creates a user. Rejected if the user already exists with different values.
     record CreateUser(UserInfo user) implements OfAccess {
         @Override
         public String name() {
