@@ -45,14 +45,15 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
         return Stream.concat(plan.access().creations().stream(), plan.access().updates().stream());
     }
 
-    /// Of a user, or of a role as `RoleName` writes it.
+    /// Returns the location in the files of a user, or of a role given as `Role:NAME`.
     private Place placeOf(String subject) {
         return wanted.users().containsKey(subject)
                 ? wanted.places().of(Section.USERS, subject)
                 : wanted.places().of(Section.ROLES, RoleName.of(subject));
     }
 
-    /// What is pruned makes no room: it is removed last.
+    /// Checks role names, and the limits on policies and roles. Pruned ones still count, because they are removed
+    /// last.
     private void checkPolicies(FileErrors faults) {
         var roles = present.roles();
         for (var put : plan.access().policies().puts()) {
@@ -71,7 +72,8 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
         }
     }
 
-    /// A cluster that checks users keeps an enabled super user, and none disables its last one.
+    /// Reports an error if the plan leaves no enabled super user. No cluster lets its last super user be disabled,
+    /// and one that authenticates clients does not let it be demoted or deleted either.
     private void checkLastSuperUser(FileErrors faults) {
         var enabled = present.users().values().stream()
                 .map(UserAccount::info)
@@ -104,7 +106,8 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
                 change.isEnabled().or(before::isEnabled));
     }
 
-    /// From its first super user on, a cluster lets only super users change users, policies and settings.
+    /// Reports an error if creating the cluster's first super user would lock the caller out of the remaining
+    /// steps. Once a super user exists, only super users may change users, policies and settings.
     private void checkFirstSuperUser(FileErrors faults) {
         var access = plan.access();
         var supers = changedUsers()

@@ -34,7 +34,8 @@ record AccessPlan(
         PolicyPlan policies) {
     private static final String USER = "user";
 
-    /// What is not wanted is deleted only if `prunes`, and never the user `self`, as whom this is done.
+    /// Computes the plan. Users, roles and policies that the files omit are deleted only if `prunes` is true. The
+    /// calling user, `self`, is never deleted.
     static AccessPlan of(WantedState wanted, PresentState present, boolean prunes, String self, FileErrors faults) {
         var plan = new AccessPlan(
                 self,
@@ -72,7 +73,8 @@ record AccessPlan(
         return present.acls().getOrDefault(user, Acl.none(user));
     }
 
-    /// A role is there as long as it has policies: one that goes loses them all.
+    /// Plans the changes to roles. A role exists as long as it has policies, so pruning it removes all its
+    /// policies.
     private void compareRoles(WantedState wanted, PresentState present, boolean prunes, FileErrors faults) {
         var none = new WantedPolicies(Optional.of(List.of()), Optional.of(List.of()));
         wanted.roles().forEach((name, role) -> {
@@ -112,7 +114,8 @@ record AccessPlan(
         userChanges.add(Change.of(Kind.MAKE, USER, name, details));
     }
 
-    /// A cluster returns secrets only to super users. A caller that cannot compare them does not change them.
+    /// Plans the changes to an existing user. The cluster returns secrets only to super users, so other callers
+    /// cannot compare the secret and leave it unchanged.
     private void update(String name, WantedUser user, UserAccount account) {
         var before = account.info();
         var details = new ArrayList<Detail>();
@@ -138,7 +141,7 @@ record AccessPlan(
             details.add(new Detail(key, Boolean.toString(before), Boolean.toString(wanted.get())));
     }
 
-    /// Whatever their order.
+    /// Plans a new role assignment if the user's roles differ from `before`, ignoring order.
     private void compareRoles(String name, List<String> before, WantedUser user, List<Detail> details) {
         var wanted = new TreeSet<>(user.roles().orElse(before));
         if (wanted.equals(new TreeSet<>(before))) return;
@@ -160,7 +163,8 @@ record AccessPlan(
         return Stream.concat(userChanges.stream(), policies.changes().stream());
     }
 
-    /// Makes all but what `finish` does. Users are given roles that there are by then.
+    /// Applies all changes except those left to `finish`. Roles are assigned last, after their policies have
+    /// created them.
     void run(UserAdmin users) throws Failure {
         for (var user : sorted(creations, this::creationRank)) users.create(user);
         for (var user : sorted(updates, user -> isRevoking(user) ? 1 : 0)) if (!locksOut(user)) users.update(user);
@@ -172,23 +176,26 @@ record AccessPlan(
         return users.stream().sorted(Comparator.comparingInt(rank)).toList();
     }
 
-    /// Once there is a super user, only such users may create others.
+    /// Returns the sort key for creating users: the caller first, other super users last. Once a super user exists,
+    /// only super users may create users.
     private int creationRank(UserInfo user) {
         if (user.name().equals(self)) return 0;
         return user.isSuper().orElse(false) ? 2 : 1;
     }
 
-    /// Comes after the others, because the cluster keeps its last super user.
+    /// Returns whether the update demotes or disables the user. Such updates run after the others, because the
+    /// cluster protects its last super user.
     private static boolean isRevoking(UserInfo update) {
         return !update.isSuper().orElse(true) || !update.isEnabled().orElse(true);
     }
 
-    /// After such an update the cluster would reject the remaining requests.
+    /// Returns whether the update changes the caller's own secret or revokes its access, so that the cluster would
+    /// reject the remaining requests.
     private boolean locksOut(UserInfo update) {
         return update.name().equals(self) && (update.password().isPresent() || isRevoking(update));
     }
 
-    /// The last step of a run: the deletions, and a change of the user as whom it runs.
+    /// Applies the deletions, then any update that locks the caller out. This is the last step of a run.
     void finish(UserAdmin users) throws Failure {
         for (var removal : policies.removals()) {
             if (removal.isDefault()) users.removeDefault(removal.user(), removal.resource());

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 /// One difference between the files and the cluster, for display and for JSON output. `brokers` are those that have the
 /// difference; empty if all do.
 public record Change(Kind kind, String what, String name, List<Detail> settings, List<String> brokers) {
-    /// What happens to it.
+    /// Whether the resource is created, changed or deleted.
     public enum Kind {
         MAKE("+"),
         CHANGE("~"),
@@ -20,8 +20,8 @@ public record Change(Kind kind, String what, String name, List<Detail> settings,
         }
     }
 
-    /// One setting. `before` is empty for what is made, both are for a secret, and a policy is its
-    /// whole text.
+    /// The change of one setting. `before` is empty for a new resource, and both values are empty for a secret. For
+    /// a policy, the values are its whole text.
     public record Detail(String setting, String before, String after) {
         @Override
         public String toString() {

@@ -27,7 +27,7 @@ public record ClusterFacts(
         Set<String> systemTopics,
         Set<String> groups,
         Optional<Set<String>> users) {
-    /// Only reads, and needs no permission.
+    /// Reads the facts that the desired state needs from the cluster. Changes nothing, and requires no permission.
     public static ClusterFacts read(Admins admins, WantedState wanted) throws Failure {
         var users = wanted.sections().contains(Section.QUOTAS) ? users(admins) : Optional.<Set<String>>empty();
         boolean needsTopics = !wanted.topics().isEmpty()
@@ -35,10 +35,10 @@ public record ClusterFacts(
                 || wanted.settings().keySet().stream()
                         .flatMap(scope -> SettingScope.parse(scope).stream())
                         .anyMatch(scope -> scope.kind() == Kind.TOPIC || scope.kind() == Kind.GROUP);
-        // Users and settings can be changed while some broker name has no leader.
+        // Skip the leader lookup, so that users and settings can be changed while a broker name has no leader.
         if (!needsTopics) return new ClusterFacts(admins.settings().limits(), Set.of(), Set.of(), Set.of(), users);
         var cluster = admins.cluster();
-        // The leader of the first broker name creates topics, groups and users, by its own limits.
+        // The leader of the first broker name creates topics, groups and users, so its limits apply.
         var limits = new SettingsAdmin(List.copyOf(cluster.leaders().values())).limits();
         var system = cluster.systemTopics();
         var topics = cluster.topics().stream()

@@ -29,7 +29,7 @@ import org.yaml.snakeyaml.serializer.Serializer;
 public final class ClusterFileWriter {
     private ClusterFileWriter() {}
 
-    /// The file's sections, as maps, lists, strings, numbers and Booleans.
+    /// Returns the file's sections, as maps, lists, strings, numbers and Booleans.
     public static Map<String, Object> describe(PresentState present) {
         var sections = new LinkedHashMap<String, Object>();
         var topics = named(Settings.OF_DEAD_LETTERS, present.topics(Names::isDeadLetterTopic));
@@ -94,7 +94,7 @@ public final class ClusterFileWriter {
             var representer = new Representer(options);
             representer.setDefaultScalarStyle(options.getDefaultScalarStyle());
             representer.setDefaultFlowStyle(options.getDefaultFlowStyle());
-            // Not by `Yaml`, which needs java.beans: the package's Java runtime does without.
+            // Avoid the `Yaml` class: it needs java.beans, which the packaged Java runtime omits.
             var serializer = new Serializer(new Emitter(text, options), new Resolver(), options, null);
             serializer.open();
             serializer.serialize(representer.represent(sections));
@@ -105,7 +105,7 @@ public final class ClusterFileWriter {
         return text.toString();
     }
 
-    /// As the first broker name has each.
+    /// Returns the non-default settings of each topic or group, taken from the first broker name that has it.
     private static <C extends NamedConfig<C>> Map<String, Object> named(
             Settings<C> settings, SortedMap<String, SortedMap<String, C>> byBroker) {
         var all = new TreeMap<String, Object>();

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 ///
 /// Owned by one thread, and used for one read.
 public final class ClusterFiles {
-    /// Sections that begin so are ignored, as in Docker Compose: they hold anchors.
+    /// The prefix of sections that are ignored. As in Docker Compose, they hold YAML anchors.
     private static final String EXTENSION_PREFIX = "x-";
 
     private final FileErrors faults = new FileErrors();
@@ -53,7 +53,8 @@ public final class ClusterFiles {
         this.standardInput = standardInput;
     }
 
-    /// `names` are files, directories, whose `.yaml` and `.yml` files count, and `-` for the standard input.
+    /// Reads the desired state. Each name is a file, a directory of `.yaml` and `.yml` files, or `-` for standard
+    /// input.
     public static WantedState read(List<String> names, Map<String, String> environment, InputStream standardInput)
             throws Failure {
         var files = new ClusterFiles(environment, standardInput);
@@ -118,7 +119,8 @@ public final class ClusterFiles {
         if (isEmpty) emptyFiles.add(file);
     }
 
-    /// An empty section may have lost its lines: only `{}` says that there shall be nothing.
+    /// Reads one section. A section without a value is an error, since its lines may have been lost; an
+    /// intentionally empty one must be written as `{}`.
     private void read(Section section, Member all) {
         sections.add(section);
         places.addSection(section, all.place());

@@ -27,7 +27,7 @@ record ConfigPlan<C extends NamedConfig<C>>(
         List<String> deletions,
         SortedMap<String, SortedMap<String, C>> before,
         SortedMap<String, SortedMap<String, C>> after) {
-    /// What is not wanted is deleted only if `prunes`.
+    /// Computes the plan. Topics or groups that the files omit are deleted only if `prunes` is true.
     static <C extends NamedConfig<C>> ConfigPlan<C> of(
             Settings<C> settings,
             SortedMap<String, Map<String, String>> wanted,
@@ -108,7 +108,7 @@ record ConfigPlan<C extends NamedConfig<C>>(
         return puts;
     }
 
-    /// Returns the config on each broker name that has it.
+    /// Returns the configs of the named topic or group, by broker name.
     static <C> SortedMap<String, C> onEach(String name, SortedMap<String, SortedMap<String, C>> byBroker) {
         var found = new TreeMap<String, C>();
         byBroker.forEach((broker, configs) -> found.computeIfAbsent(broker, _ -> configs.get(name)));

@@ -13,19 +13,20 @@ import java.util.Set;
 final class FileErrors {
     private static final int MAX = 20;
 
-    /// A fault in an anchor is found for each of its aliases.
+    /// The error messages. This is a set because an error in a YAML anchor is found once per alias.
     private final Set<String> found = new LinkedHashSet<>();
 
     void add(Place place, String what) {
         found.add(place + ": " + what);
     }
 
-    /// Of `what`, as "a topic", these are known.
+    /// Adds an error for an unknown key, with a hint drawn from the `known` keys. `what` describes the key's owner,
+    /// such as "a topic".
     void addUnknown(Member member, String what, List<String> known) {
         add(member.place(), what + " has no '" + member.key() + "': " + NearestName.hint(member.key(), known));
     }
 
-    /// Throws if there is any.
+    /// Throws a failure that lists the errors, if there are any.
     void check() throws Failure {
         if (found.isEmpty()) return;
         var reported = String.join("\n", found.stream().limit(MAX).toList());

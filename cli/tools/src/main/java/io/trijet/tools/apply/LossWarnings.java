@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 record LossWarnings(TopicAdmin admin, long nowMillis) {
     private static final int MAX_NAMED = 5;
 
-    /// The topic on one broker name that keeps it.
+    /// The topic's config on one broker name, before and after the change.
     private record Step(String broker, TopicConfig before, TopicConfig after) {}
 
     /// Counts the affected messages on one broker name.
@@ -111,7 +111,8 @@ record LossWarnings(TopicAdmin admin, long nowMillis) {
         return warnings;
     }
 
-    /// A first retention of its own may be longer than the log's. Then it deletes nothing and needs no warning.
+    /// Returns a warning if the retention time is shortened or set for the first time. In the latter case it may
+    /// exceed the log's retention, so there is no warning if it deletes nothing now.
     private Optional<String> shorterTime(List<Step> steps) {
         var shorter = where(
                 steps,
@@ -140,7 +141,7 @@ record LossWarnings(TopicAdmin admin, long nowMillis) {
         return MessageCount.of(old, stored);
     }
 
-    /// The youngest message always stays.
+    /// Estimates how many messages exceed the new retention size. The newest message is always retained.
     private MessageCount tooLarge(Step step, TopicStats stats) throws Failure {
         long stored = stored(stats, _ -> true);
         var bytes = admin.estimatedBytes(step.broker, step.before.name());

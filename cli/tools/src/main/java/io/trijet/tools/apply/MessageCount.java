@@ -31,7 +31,7 @@ record MessageCount(OptionalLong affected, OptionalLong stored) {
         return affected.equals(OptionalLong.of(0));
     }
 
-    /// The same text, for a number that is an estimate.
+    /// Formats the count as an estimate, prefixed with "about".
     String roughly() {
         return affected.isPresent() && stored.orElse(1) > 0 ? "about " + this : toString();
     }

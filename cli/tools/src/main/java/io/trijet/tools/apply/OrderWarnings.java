@@ -18,10 +18,10 @@ public record OrderWarnings(TopicAdmin admin) {
     private static final String CONSEQUENCE = "new messages of a key that moves can overtake its unconsumed ones,"
             + " and remoting producers with a queue selector move nearly all their keys."
             + " To preserve order, stop the producers and let the consumers catch up first";
-    /// So many topics are named in the warning about a broker name.
+    /// The maximum number of topics listed in the warnings about a broker name.
     private static final int MAX_TOPICS = 20;
 
-    /// One warning for each FIFO topic whose writable queues change, and one that explains them.
+    /// Returns a warning for each FIFO topic whose writable queues change, followed by one explanation.
     List<String> of(List<Difference.OfTopic> changes) {
         var warnings = new ArrayList<String>();
         for (var change : changes) {
@@ -39,7 +39,7 @@ public record OrderWarnings(TopicAdmin admin) {
         return explained(warnings);
     }
 
-    /// The same for closing a broker name to producers, or for opening it.
+    /// Returns the warnings for closing a broker name to producers, or for opening it if `isOffered` is true.
     public List<String> ofBrokerName(String broker, boolean isOffered) throws Failure {
         var byBroker = admin.cluster().topicsByBroker();
         var there = byBroker.get(broker);

@@ -24,23 +24,23 @@ final class Places {
         sections.putIfAbsent(section, place);
     }
 
-    /// The first place of a section that the files have.
+    /// Returns the first location of a section, which must occur in the files.
     Place of(Section section) {
         return Objects.requireNonNull(sections.get(section));
     }
 
-    /// Returns the earlier place of this name, if it has one.
+    /// Records the location of a name. If the name is already defined, returns its earlier location instead.
     Optional<Place> add(Section section, Member member) {
         return Optional.ofNullable(members.putIfAbsent(new Name(section, member.key()), member))
                 .map(Member::place);
     }
 
-    /// Of a name that the files have.
+    /// Returns the location of a name, which must occur in the files.
     Place of(Section section, String name) {
         return member(section, name).place();
     }
 
-    /// Of the value of that key; of the name if the file leaves the key out.
+    /// Returns the location of the key's value, or that of the name if the file omits the key.
     Place of(Section section, String name, String key) {
         return member(section, name).value().members("", new FileErrors()).stream()
                 .filter(member -> member.key().equals(key))

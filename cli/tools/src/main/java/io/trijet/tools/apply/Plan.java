@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 /// again.
 public record Plan(
         SettingsPlan settings, AccessPlan access, ConfigPlan<GroupConfig> groups, ConfigPlan<TopicConfig> topics) {
-    /// What is not wanted is deleted only if `prunes`, in sections that a file has. `self` is the user as whom this
-    /// is done: it is never deleted.
+    /// Computes the plan. Resources that the files omit are deleted only if `prunes` is true and some file has
+    /// their section. The calling user, `self`, is never deleted.
     public static Plan of(WantedState wanted, PresentState present, boolean prunes, String self) throws Failure {
         var faults = new FileErrors();
-        // Dead letters are never pruned: their topics are the broker's.
+        // Dead-letter topics are never pruned, because the broker owns them.
         var compared = present.topics(
                 topic -> !Names.isDeadLetterTopic(topic) || wanted.topics().containsKey(topic));
         var topics = ConfigPlan.of(Settings.OF_TOPIC, wanted.topics(), compared, prunes);
@@ -49,7 +49,7 @@ public record Plan(
         return Previews.of(List.of(), differences);
     }
 
-    /// In the order in which they are made; what is deleted comes last.
+    /// Returns the changes to settings, access, groups and topics, in that order, with all deletions last.
     public List<Change> changes() {
         return Stream.concat(all().filter(change -> !isDeletion(change)), deletions().stream())
                 .toList();
@@ -59,12 +59,13 @@ public record Plan(
         return all().filter(Plan::isDeletion).toList();
     }
 
-    /// What people should know beside the changes.
+    /// Returns notes for the operator, such as why a user's secret stays unchanged.
     public List<String> notes() {
         return access.notes();
     }
 
-    /// Which messages the changes delete or reorder. Asks the cluster, and changes nothing.
+    /// Returns warnings about messages that the changes delete or reorder. Queries the cluster, and changes
+    /// nothing.
     public List<String> warnings(Admins admins) throws Failure {
         return Stream.concat(settings.warnings().stream(), TopicWarnings.of(preview(), admins.cluster()).stream())
                 .toList();

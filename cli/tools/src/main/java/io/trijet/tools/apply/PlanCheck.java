@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 /// Limits are checked with the values that they have after the plan's own settings are applied. A limit that the
 /// cluster does not report is not checked.
 public record PlanCheck(WantedState wanted, PresentState present, Plan plan, ClusterFacts facts) {
-    /// Throws with all that would be rejected.
+    /// Throws a failure that lists the changes that the cluster would reject, if there are any.
     public void requireAccepted() throws Failure {
         var faults = new FileErrors();
         plan.topics().puts().values().forEach(topics -> topics.forEach(topic -> check(topic, faults)));
@@ -76,7 +76,8 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
             faults.add(place, "this requires a finished upgrade: run 'trijet upgrade --finish'");
     }
 
-    /// What is pruned makes no room: it is deleted last. Each group has a retry topic.
+    /// Checks the limits on the number of groups and topics, including each group's retry topic. Pruned ones still
+    /// count, because they are deleted last.
     private void checkCounts(FileErrors faults) {
         var groups = new HashSet<>(facts.groups());
         var topics = new HashSet<>(facts.topics());
@@ -106,7 +107,7 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
         return true;
     }
 
-    /// The value of a node counts more than that of the cluster.
+    /// Returns the effective value of a limit. A node's setting overrides the cluster's.
     private int limit(String key) {
         var node = SettingScope.ofNode(facts.limits().node()).toString();
         return value(wanted.settings(), node, key)
@@ -115,14 +116,15 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
                 .orElseGet(() -> facts.limits().counts().getOrDefault(key, Integer.MAX_VALUE));
     }
 
-    /// The cluster has checked that it is a number.
+    /// Returns the value of a numeric setting, if set. The cluster has already validated it.
     private static Optional<Integer> value(Map<String, SortedMap<String, String>> settings, String scope, String key) {
         return Optional.ofNullable(settings.get(scope))
                 .map(values -> values.get(key))
                 .map(Integer::valueOf);
     }
 
-    /// What the cluster accepts although it is probably a slip: an empty file, and names that refer to nothing.
+    /// Returns notes on likely mistakes that the cluster accepts: empty files, and references to unknown users,
+    /// topics or groups.
     public List<String> notes() {
         var notes = new ArrayList<String>();
         for (var file : wanted.emptyFiles()) notes.add(file + ": note: the file has no section");

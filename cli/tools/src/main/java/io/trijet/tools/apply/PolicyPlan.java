@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /// The policies of users and roles that must be put or removed. Pure.
 record PolicyPlan(List<Change> changes, List<Acl> puts, List<Removal> removals) {
-    /// The policy for one resource, which goes.
+    /// The removal of a user's or role's policy for one resource.
     record Removal(String user, String resource, boolean isDefault) {}
 
     private static final String POLICY = "policy";
@@ -25,7 +25,8 @@ record PolicyPlan(List<Change> changes, List<Acl> puts, List<Removal> removals) 
         return new PolicyPlan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
-    /// What is not wanted is removed only if `prunes`.
+    /// Plans the policy changes of one user or role. Policies that the files omit are removed only if `prunes` is
+    /// true.
     void compare(Acl before, WantedPolicies policies, boolean prunes) {
         var wanted = policies.after(before);
         var put = new Acl(
@@ -62,14 +63,14 @@ record PolicyPlan(List<Change> changes, List<Acl> puts, List<Removal> removals) 
         }
     }
 
-    /// The entry for the same resource.
+    /// Returns the element of `entries` that has the same resource as `entry`.
     private static Optional<PolicyEntry> of(PolicyEntry entry, List<PolicyEntry> entries) {
         return entries.stream()
                 .filter(other -> other.resource().equals(entry.resource()))
                 .findFirst();
     }
 
-    /// Whatever the order of actions and sources.
+    /// Returns whether two entries have the same decision, actions and sources, ignoring order.
     private static boolean isSame(PolicyEntry one, PolicyEntry other) {
         return one.isAllowed() == other.isAllowed()
                 && new HashSet<>(one.actions()).equals(new HashSet<>(other.actions()))

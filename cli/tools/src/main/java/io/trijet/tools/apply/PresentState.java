@@ -29,7 +29,7 @@ public record PresentState(
         SortedMap<String, UserAccount> users,
         SortedMap<String, Acl> acls,
         SortedMap<String, SortedMap<String, String>> settings) {
-    /// Asks only for these sections: who may change topics need not be allowed to see users.
+    /// Reads only the given sections, so that a user who manages topics needs no permission to list users.
     public static PresentState read(Admins admins, Set<Section> sections) throws Failure {
         var cluster = admins.cluster();
         SortedMap<String, SortedMap<String, TopicConfig>> topics = Collections.emptySortedMap();
@@ -65,12 +65,12 @@ public record PresentState(
         return settings;
     }
 
-    /// Whether the settings of a scope are quotas.
+    /// Returns whether the settings of a scope are quotas.
     static boolean hasQuotas(String scope) {
         return SettingScope.parse(scope).filter(ScopeReader::hasQuotas).isPresent();
     }
 
-    /// The topics of each broker name with this kind of name.
+    /// Returns the topics whose names match the predicate, by broker name.
     SortedMap<String, SortedMap<String, TopicConfig>> topics(Predicate<String> isWanted) {
         var some = new TreeMap<String, SortedMap<String, TopicConfig>>();
         topics.forEach((broker, all) -> {
@@ -81,7 +81,7 @@ public record PresentState(
         return some;
     }
 
-    /// Without `Role:`.
+    /// Returns the names of all roles, without the `Role:` prefix.
     SortedSet<String> roles() {
         return acls.keySet().stream()
                 .filter(RoleName::isRole)

@@ -16,7 +16,7 @@ public final class ReservedSize {
 
     private ReservedSize() {}
 
-    /// Empty if the topic may take any.
+    /// Returns the topic's retention size, or an empty string if it has no limit.
     public static String of(TopicConfig topic) {
         return spelled(topic.attributes().getOrDefault(Attributes.RESERVE_SIZE, Attributes.NOT_RESERVED))
                 .orElse("");
@@ -31,8 +31,8 @@ public final class ReservedSize {
         return patch.withAttribute(Attributes.RESERVE_SIZE, value.isEmpty() ? Attributes.NOT_RESERVED : value);
     }
 
-    /// `1GiB` for `1024MiB`, as `of` has it; empty if `text` is no size. It needs a unit: a bare number could mean
-    /// anything, and deleted messages do not come back.
+    /// Returns the canonical form of a size, such as `1GiB` for `1024MiB`, or empty if `text` is invalid. A unit is
+    /// required, because a bare number is ambiguous and deleted messages cannot be recovered.
     public static Optional<String> canonical(String text) {
         if (text.equals(DEFAULT)) return Optional.of("");
         if (text.matches("[0-9. ]*")) return Optional.empty();
@@ -43,14 +43,14 @@ public final class ReservedSize {
         }
     }
 
-    /// The attribute has six digits and a binary unit, so `10GB` becomes `9537MiB`: never less than was asked for.
+    /// Rounds a size up to fit the attribute, which allows six digits and a binary unit: `10GB` becomes `9537MiB`.
     private static Optional<String> roundedUp(long bytes) {
         return UNITS.stream()
                 .flatMap(unit -> spelled(Math.ceilDiv(bytes, Units.bytes("1" + unit)) + unit).stream())
                 .findFirst();
     }
 
-    /// In the largest unit without a fraction.
+    /// Formats an attribute value in the largest unit that needs no fraction; empty if the value is not a size.
     private static Optional<String> spelled(String value) {
         return Attributes.reservedBytes(value).map(Units.BYTES::format);
     }

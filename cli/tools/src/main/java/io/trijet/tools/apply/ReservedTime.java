@@ -15,7 +15,7 @@ public final class ReservedTime {
 
     private ReservedTime() {}
 
-    /// Empty if the topic has no time of its own.
+    /// Returns the topic's own retention time, such as `24h`, or an empty string if it has none.
     public static String of(TopicConfig topic) {
         var hours = topic.attributes().getOrDefault(Attributes.RESERVE_TIME, NONE);
         return hours.equals(NONE) ? "" : hours + "h";
@@ -26,7 +26,7 @@ public final class ReservedTime {
         return patch.withAttribute(Attributes.RESERVE_TIME, hours(time));
     }
 
-    /// `24h` for `1d`, as `of` has it; empty if `text` is no time.
+    /// Returns the canonical form of a retention time, such as `24h` for `1d`, or empty if `text` is invalid.
     public static Optional<String> canonical(String text) {
         try {
             var hours = hours(text);

@@ -21,7 +21,7 @@ public final class RetryDelays {
         return group.retryPolicy().map(RetryDelays::text).orElse(DEFAULT);
     }
 
-    /// Its one spelling; empty if it is no such list.
+    /// Returns the canonical form of a list of delays, or empty if `text` is invalid.
     static Optional<String> canonical(String text) {
         try {
             return Optional.of(policy(text).map(RetryDelays::text).orElse(DEFAULT));

@@ -46,7 +46,7 @@ record ScopeReader(FileErrors faults) {
         return fault.isEmpty() ? Optional.of(kind.text(kind.parse(text))) : Optional.empty();
     }
 
-    /// The cluster knows which there are: it is asked before anything is changed.
+    /// Reads the settings of a node or the cluster. The cluster validates them later, before anything is changed.
     SortedMap<String, String> settings(Member scope) {
         if (SettingScope.parse(scope.key()).filter(known -> !hasQuotas(known)).isEmpty())
             faults.add(scope.place(), "'" + scope.key() + "' is not a settings scope: use cluster or node:NAME");

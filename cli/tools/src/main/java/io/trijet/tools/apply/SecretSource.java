@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 record SecretSource(Map<String, String> environment) {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
 
-    /// A secret. `trouble` says why there is none although one was named.
+    /// The result of resolving a secret. `trouble` explains why a referenced secret is missing.
     record Found(Optional<String> secret, String trouble) {
         static final Found NONE = new Found(Optional.empty(), "");
 
@@ -27,7 +27,7 @@ record SecretSource(Map<String, String> environment) {
         }
     }
 
-    /// `text` is the secret itself, or names a variable.
+    /// Resolves `text`, which is a literal secret or a reference to an environment variable.
     Found ofText(YamlValue value, String text, FileErrors faults) {
         var variable = VARIABLE.matcher(text);
         if (variable.matches() && !value.hasLocalTag())
@@ -41,7 +41,7 @@ record SecretSource(Map<String, String> environment) {
         return Found.NONE;
     }
 
-    /// `name` is seen from the file that names it.
+    /// Reads a secret from a file. `name` is relative to the YAML file that references it.
     Found ofFile(YamlValue value, String name, FileErrors faults) {
         var file = Path.of(value.file()).resolveSibling(name);
         try {

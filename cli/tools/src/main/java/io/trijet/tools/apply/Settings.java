@@ -86,7 +86,8 @@ record Settings<C extends NamedConfig<C>>(
                             (patch, size) -> ReservedSize.patch(patch, orDefault(size))),
                     member("ordered", Values.TRUTH, "order", TopicConfig::ordered)));
 
-    /// The broker creates these topics, and decides everything about them but how long their messages are kept.
+    /// The keys for dead-letter topics. The broker creates these topics, and only their retention can be
+    /// configured.
     static final Settings<TopicConfig> OF_DEAD_LETTERS = new Settings<>(
             "dead-letter topic",
             OF_TOPIC.usual,
@@ -124,7 +125,7 @@ record Settings<C extends NamedConfig<C>>(
                             group -> group.attributes().getOrDefault(Attributes.PRIORITY_FACTOR, "100"),
                             (patch, percent) -> patch.withAttribute(Attributes.PRIORITY_FACTOR, percent))));
 
-    /// A setting that is one member of the configuration's JSON, with this `name`.
+    /// Returns a setting that maps to the field `name` of the configuration's JSON.
     private static <C extends NamedConfig<C>> Setting<C> member(
             String key, Values values, String name, Function<C, Object> value) {
         return new Setting<>(key, values, value.andThen(Object::toString), field(name));
@@ -170,7 +171,7 @@ record Settings<C extends NamedConfig<C>>(
         return patch;
     }
 
-    /// What differs between two configurations.
+    /// Returns the settings that differ between two configurations.
     List<Change.Detail> differences(C before, C after) {
         var details = new ArrayList<Change.Detail>();
         for (var setting : all) {
@@ -181,7 +182,7 @@ record Settings<C extends NamedConfig<C>>(
         return details;
     }
 
-    /// The values in which a configuration is not the usual one.
+    /// Returns the settings of a configuration that differ from the defaults.
     List<Change.Detail> unusual(C config) {
         return differences(usual.apply(config.name()), config).stream()
                 .map(detail -> new Change.Detail(detail.setting(), "", detail.after()))

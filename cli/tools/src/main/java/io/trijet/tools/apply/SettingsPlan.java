@@ -26,10 +26,10 @@ record SettingsPlan(
         SortedMap<String, List<String>> removals,
         SortedMap<String, SortedMap<String, String>> before,
         List<String> warnings) {
-    /// How the keys `retention` and `retention-size` begin.
+    /// The common prefix of the keys `retention` and `retention-size`.
     private static final String RETENTION = "retention";
 
-    /// What is not wanted is removed only if `prunes`.
+    /// Computes the plan. Settings and quotas that the files omit are removed only if `prunes` is true.
     static SettingsPlan of(
             SortedMap<String, SortedMap<String, String>> wanted,
             SortedMap<String, SortedMap<String, String>> present,

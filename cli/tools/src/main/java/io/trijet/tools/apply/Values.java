@@ -17,7 +17,7 @@ record Values(String expected, Function<String, Optional<String>> read) {
     static final Values RETENTION_SIZE =
             new Values("a size with a unit, such as 500MiB or 10GB, or default", ReservedSize::canonical);
 
-    /// In any letter case.
+    /// Returns an instance that accepts any of the given words, ignoring case.
     static Values oneOf(String... words) {
         var all = List.of(words);
         return new Values(

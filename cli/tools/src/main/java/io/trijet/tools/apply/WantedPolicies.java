@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// The desired policies of a user or role, from a file. Empty fields stay unchanged.
 record WantedPolicies(Optional<List<PolicyEntry>> custom, Optional<List<PolicyEntry>> defaults) {
-    /// All of them, where there were `before`.
+    /// Returns the desired ACL, taking the policy lists that the file omits from `before`.
     Acl after(Acl before) {
         return new Acl(before.user(), custom.orElse(before.custom()), defaults.orElse(before.defaults()));
     }

@@ -31,7 +31,7 @@ public record WantedState(
         SortedMap<String, SortedMap<String, String>> settings,
         Places places,
         List<String> emptyFiles) {
-    /// Part of a file.
+    /// A top-level section of a file.
     public enum Section {
         TOPICS,
         GROUPS,
@@ -46,7 +46,7 @@ public record WantedState(
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /// The section that a file calls so; empty if there is none.
+        /// Returns the section with the given YAML key, or empty if there is none.
         static Optional<Section> of(String key) {
             return Stream.of(values())
                     .filter(section -> section.key().equals(key))
@@ -65,7 +65,7 @@ public record WantedState(
         emptyFiles = List.copyOf(emptyFiles);
     }
 
-    /// The same with quotas and settings as the cluster writes them, which it has checked.
+    /// Validates the quotas and settings with the cluster, and returns a copy that has them in canonical form.
     public WantedState checked(SettingsAdmin cluster) throws Failure {
         if (settings.isEmpty()) return this;
         try {
@@ -80,8 +80,8 @@ public record WantedState(
         }
     }
 
-    /// The cluster names no scope, so each setting is checked alone. Those that fail only together, or for another
-    /// reason alone, are reported at the first scope.
+    /// Attributes a rejection to locations in the files. The cluster's error names no scope, so each setting is
+    /// validated separately. If no single setting reproduces the error, it is reported at the first scope.
     private void locate(String remark, SettingsAdmin cluster, FileErrors faults) throws Failure {
         var scopes = settings.keySet().stream()
                 .filter(scope -> !PresentState.hasQuotas(scope))

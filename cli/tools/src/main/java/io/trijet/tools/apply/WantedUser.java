@@ -14,7 +14,7 @@ record WantedUser(
         Optional<Boolean> isEnabled,
         Optional<List<String>> roles,
         WantedPolicies policies) {
-    /// Never shows the secret.
+    /// Returns a description that omits the secret.
     @Override
     public String toString() {
         return "user at " + place;

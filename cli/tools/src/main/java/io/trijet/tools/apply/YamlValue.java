@@ -37,7 +37,7 @@ record YamlValue(String file, Node node) {
     /// One member of a mapping. `place` is that of its key.
     record Member(String key, Place place, YamlValue value) {}
 
-    /// The documents of a file. Throws with the place of what is no YAML.
+    /// Parses the documents of a file. Throws a failure with the error's location if the YAML is malformed.
     static List<YamlValue> documents(String file, String text) throws Failure {
         var options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
@@ -45,7 +45,7 @@ record YamlValue(String file, Node node) {
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         var documents = new ArrayList<YamlValue>();
         try {
-            // Not by `Yaml`, which needs java.beans: the package's Java runtime does without.
+            // Avoid the `Yaml` class: it needs java.beans, which the packaged Java runtime omits.
             var composer = new Composer(new ParserImpl(new StreamReader(text), options), new Resolver(), options);
             while (composer.checkNode()) documents.add(new YamlValue(file, composer.getNode()));
         } catch (MarkedYAMLException e) {
@@ -68,23 +68,22 @@ record YamlValue(String file, Node node) {
         return new Place(file, mark.getLine() + 1, mark.getColumn() + 1);
     }
 
-    /// True if nothing stands there, or `null`.
+    /// Returns whether the value is absent or `null`.
     boolean isNothing() {
         return node instanceof ScalarNode && node.getTag().equals(Tag.NULL);
     }
 
-    /// True for a tag such as `!vault` or `!env`, which only another program can resolve.
+    /// Returns whether the value has a tag such as `!vault` or `!env`, which only another program can resolve.
     boolean hasLocalTag() {
         return node.getTag().getValue().startsWith("!");
     }
 
-    /// Empty if it is a list, a mapping or nothing.
+    /// Returns the scalar's text, or empty for a list, a mapping or null.
     Optional<String> text() {
         return node instanceof ScalarNode scalar && !isNothing() ? Optional.of(scalar.getValue()) : Optional.empty();
     }
 
-    /// The texts of a list, or those between the commas of the one that stands there instead. Empty if there is
-    /// anything else.
+    /// Returns the elements of a list of scalars or of a comma-separated scalar; empty for any other value.
     Optional<List<String>> texts() {
         if (text().isPresent()) return Optional.of(List.of(text().get().split(" *, *", -1)));
         if (!(node instanceof SequenceNode list)) return Optional.empty();
@@ -93,10 +92,10 @@ record YamlValue(String file, Node node) {
         return texts.size() == list.getValue().size() ? Optional.of(texts) : Optional.empty();
     }
 
-    /// The members of a mapping, each key once; none if nothing stands there.
+    /// Returns the members of a mapping, each key once; an empty list for a null value.
     ///
-    /// A merge key (`<<: *usual`, or a list of aliases) adds the members that the mapping lacks. Of several merged
-    /// mappings the earlier one wins.
+    /// A merge key (`<<: *defaults`, or a list of aliases) adds the members that the mapping lacks. Earlier merged
+    /// mappings take precedence over later ones.
     List<Member> members(String expected, FileErrors faults) {
         var members = new LinkedHashMap<String, Member>();
         var visited = Collections.newSetFromMap(new IdentityHashMap<Node, Boolean>());
@@ -115,7 +114,7 @@ record YamlValue(String file, Node node) {
         return List.copyOf(members.values());
     }
 
-    /// The mappings that this value of a merge key names.
+    /// Returns the mappings to merge, given that this is the value of a merge key.
     private List<YamlValue> merged() {
         return node instanceof SequenceNode list
                 ? list.getValue().stream()

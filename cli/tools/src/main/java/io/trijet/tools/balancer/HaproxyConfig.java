@@ -38,7 +38,8 @@ public record HaproxyConfig(List<BalancerTargets> nodes, String bind, Optional<S
                 http-check disable-on-404
             """;
 
-    /// Throws if a load balancer cannot serve these nodes.
+    /// Returns the contents of `haproxy.cfg`. Throws `IllegalArgumentException` if a load balancer cannot serve the
+    /// nodes.
     public String text() {
         check();
         var text = new StringBuilder(HEAD);
@@ -64,7 +65,8 @@ public record HaproxyConfig(List<BalancerTargets> nodes, String bind, Optional<S
         return text.toString();
     }
 
-    /// What keeps clients from using it yet.
+    /// Returns a warning if clients cannot use the load balancer yet, because the nodes lack a common
+    /// `public-host`.
     public Optional<String> warning() {
         var hosts = nodes.stream().map(BalancerTargets::publicHost).distinct().toList();
         if (hosts.size() == 1 && !hosts.contains("")) return Optional.empty();
@@ -98,7 +100,8 @@ public record HaproxyConfig(List<BalancerTargets> nodes, String bind, Optional<S
         return url.matches(".*//(127\\.[0-9.]+|localhost|\\[[0:]*1]):[0-9]+");
     }
 
-    /// A check reads nothing but a status, so it takes any certificate.
+    /// Appends a health-checked server line for each node. Checks read only a status code, so they do not verify
+    /// certificates.
     private void addChecks(StringBuilder text, String options) {
         for (var node : nodes) {
             var url = URI.create(node.http());

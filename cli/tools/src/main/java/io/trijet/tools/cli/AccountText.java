@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/// The account of a consumer group, for people. Pure.
+/// Formats a consumer group's account (its owed and dropped messages) as human-readable text. Pure.
 final class AccountText {
     static final String UNKNOWN = "unknown";
 
@@ -23,7 +23,8 @@ final class AccountText {
         return isExact ? Long.toString(count) : count == 0 ? UNKNOWN : "at least " + count;
     }
 
-    /// The tables that have rows, each after an empty line.
+    /// Formats the tables of owed messages, dropped messages and pending resets, each after a blank line. Empty
+    /// tables are omitted.
     static String tables(GroupAccount account) {
         return table(
                         account.topics(),
@@ -54,7 +55,7 @@ final class AccountText {
         return rows.isEmpty() ? "" : "\n" + CommandContext.table(rows, titles, row);
     }
 
-    /// A line on the messages that a reset does not affect; nothing if there are none.
+    /// Returns a line that counts the messages unaffected by an offset reset, or an empty string if there are none.
     static String remaining(OffsetReset plan) {
         if (plan.remaining().isEmpty())
             return "still owed: an unknown number of retrying, delayed and undecided messages\n";

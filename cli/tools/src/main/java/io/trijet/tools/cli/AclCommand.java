@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         header = "List and change permissions",
         description = "Lists and changes the permissions of users and roles.")
 public final class AclCommand {
-    /// One policy entry, as it is shown.
+    /// One policy entry in the output of `acl list`.
     record Row(String user, String resource, String actions, String from, String decision) {}
 
     @Command(description = "Lists the permissions of each user.")
@@ -46,7 +46,7 @@ public final class AclCommand {
                 (table, row) -> table.row(row.user(), row.resource(), row.actions(), row.from(), row.decision()));
     }
 
-    /// A policy for one user and some resources.
+    /// The arguments of `allow` and `deny`: a policy for one user on one or more resources.
     static final class Policy {
         @Parameters(index = "0", paramLabel = "USER", description = "a user, or Role:NAME for all users with that role")
         private String user = "";

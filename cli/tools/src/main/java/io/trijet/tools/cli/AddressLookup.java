@@ -49,8 +49,8 @@ final class AddressLookup {
         return interruptibly(() -> Nodes.status(url));
     }
 
-    /// The URLs of the nodes of the cluster that has these name servers; never empty. `usual` are the URLs that would
-    /// have been used without them: they are tried, too, and so are their ports on the name servers' hosts.
+    /// Returns the node URLs of the cluster with the given name servers; never empty. If no advertised URL works,
+    /// tries the default URLs in `usual`, and their ports on the name servers' hosts.
     static List<String> nodesOf(List<Address> nameServers, List<String> usual) throws Failure {
         var advertised = AdvertisedNode.first(nameServers);
         var found = advertised.isPresent() ? advertisedNodes(advertised.get()) : List.<String>of();
@@ -88,7 +88,8 @@ final class AddressLookup {
         return found;
     }
 
-    /// The URLs that the live nodes of this node's cluster advertise. Empty if this user may not read them.
+    /// Returns the URLs advertised by the live members of the given node's cluster; empty if the user may not read
+    /// them.
     static List<String> advertisedBeside(String url, NodeStatus node) {
         return AdvertisedNode.first(clientAddresses(url, node)).stream()
                 .filter(own -> own.clusterId().equals(node.clusterId()))
@@ -99,7 +100,7 @@ final class AddressLookup {
                 .toList();
     }
 
-    /// The name servers of these nodes; never empty.
+    /// Returns the name server addresses of the given nodes; never empty.
     static List<Address> nameServersOf(Nodes nodes) throws Failure {
         var urls =
                 interruptibly(nodes::all).stream().map(ClusterStatus.Node::http).toList();
@@ -107,7 +108,7 @@ final class AddressLookup {
         for (var url : urls) {
             var status = status(url);
             if (status.isEmpty()) continue;
-            // Behind published ports, what a node listens on may lead to another cluster.
+            // With port mapping, a node's listen address may reach a different cluster from here.
             clientAddresses(url, status.get()).stream()
                     .findFirst()
                     .filter(address -> AdvertisedNode.at(address).stream()
@@ -124,7 +125,7 @@ final class AddressLookup {
 
     private static boolean listensAtAny(String url, NodeStatus node, List<Address> nameServers) {
         if (overlap(nameServers, clientAddresses(url, node))) return true;
-        // A node of this machine that listens on a wildcard has all of its addresses.
+        // A local node that listens on a wildcard address is reachable at every address of this machine.
         return OwnAddresses.has(URI.create(url).getHost())
                 && listening(node).stream()
                         .filter(listen -> WILDCARDS.contains(listen.host()))
@@ -132,19 +133,19 @@ final class AddressLookup {
                                 .anyMatch(given -> given.port() == listen.port() && OwnAddresses.has(given.host())));
     }
 
-    /// Where the node at `url` answers for routes, as seen from here.
+    /// Returns the addresses at which the node at `url` serves route requests, as seen from this machine.
     private static List<Address> clientAddresses(String url, NodeStatus node) {
         var host = URI.create(url).getHost();
         var found = new ArrayList<Address>();
         for (var listen : listening(node)) {
             if (WILDCARDS.contains(listen.host())) found.add(new Address(host, listen.port()));
-            // Another machine's loopback address is not this machine's.
+            // Skip a remote node's loopback address, which would point to this machine.
             else if (OwnAddresses.has(host) || !OwnAddresses.has(listen.host())) found.add(listen);
         }
         return found;
     }
 
-    /// Its name server, then its broker, which answers for routes, too.
+    /// Returns the node's name server address, then its broker address, which also serves route requests.
     private static List<Address> listening(NodeStatus node) {
         return Stream.of("namesrv", "broker")
                 .flatMap(kind -> Stream.ofNullable(node.addresses().get(kind)))
@@ -152,7 +153,8 @@ final class AddressLookup {
                 .toList();
     }
 
-    /// Whether the name servers and the nodes or lab at these URLs are one cluster; empty if either does not say.
+    /// Returns whether the name servers and the nodes at `urls` belong to the same cluster; empty if either side
+    /// reports no cluster id.
     static Optional<Boolean> isSameCluster(List<Address> nameServers, List<String> urls) throws Failure {
         var advertised = AdvertisedNode.first(nameServers);
         if (advertised.isEmpty()) return Optional.empty();
@@ -165,7 +167,7 @@ final class AddressLookup {
         return Optional.empty();
     }
 
-    /// True if the lab runs a node at one of these URLs. Fails if no node answers there.
+    /// Returns whether the lab runs a node at one of the URLs. Throws if no node responds at any of them.
     static boolean isRunBy(LabAddress lab, List<String> urls) throws Failure {
         var answering = new ArrayList<String>();
         for (var url : urls) if (status(url).isPresent()) answering.add(url);
@@ -178,12 +180,12 @@ final class AddressLookup {
             return interruptibly(() -> api.get("/v1/cluster", LabCluster.class, TIMEOUT)).nodes().stream()
                     .anyMatch(node -> answering.stream().anyMatch(url -> isSameServer(url, "http://" + node.http())));
         } catch (Failure _) {
-            // No lab, or one that does not show its nodes to this caller.
+            // No lab is running, or it denies this caller the list of its nodes.
             return false;
         }
     }
 
-    /// True if both lists have an address in common.
+    /// Returns whether the two lists have an address in common.
     static boolean overlap(List<Address> some, List<Address> others) {
         return some.stream()
                 .anyMatch(one -> others.stream()

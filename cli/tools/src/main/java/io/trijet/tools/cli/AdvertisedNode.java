@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What a node reports on its name server or broker port: the id of its cluster, and the URL of its control API.
+/// The cluster id and control API URL that a node reports on its name server or broker port.
 record AdvertisedNode(Address address, String clusterId, String url) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /// The first of these that reports it.
+    /// Returns the first node among `addresses` that reports a cluster id.
     static Optional<AdvertisedNode> first(List<Address> addresses) {
         for (var address : addresses) {
             var node = at(address);
@@ -31,7 +31,8 @@ record AdvertisedNode(Address address, String clusterId, String url) {
         return Optional.empty();
     }
 
-    /// Empty if nothing answers there, this user is denied, or it is RocketMQ or an earlier version.
+    /// Queries the node at `address`. Returns empty if it does not respond, denies access, or runs RocketMQ or an
+    /// earlier Trijet version.
     static Optional<AdvertisedNode> at(Address address) {
         return ask(address, RequestCode.GET_BROKER_CONFIG, Fields.NONE).flatMap(answer -> {
             var values = new String(answer.body().toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8)
@@ -44,13 +45,13 @@ record AdvertisedNode(Address address, String clusterId, String url) {
         });
     }
 
-    /// A node that listens on all its addresses is reached at the host that answered.
+    /// Replaces a wildcard host in the URL with the host that responded.
     private static String reached(String url, Address answered) {
         return url.replace("//0.0.0.0:", "//" + answered.host() + ":").replace("//[::]:", "//" + answered.host() + ":");
     }
 
-    /// The client addresses of the cluster's nodes: those of the broker name with the most replicas, which is on every
-    /// node.
+    /// Returns the client addresses of the cluster's nodes. They come from the broker name with the most replicas,
+    /// which has one on every node.
     List<Address> members() {
         return ask(address, RequestCode.GET_BROKER_CLUSTER_INFO, Fields.of("trijetNodes", "true")).stream()
                 .flatMap(answer -> ClusterInfo.fromJson(Json.read(answer.body())).ownBrokers().stream()

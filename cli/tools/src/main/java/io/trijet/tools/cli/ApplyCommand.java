@@ -57,7 +57,7 @@ public final class ApplyCommand implements Callable<Integer> {
     @Mixin
     private Confirmation confirmation = new Confirmation();
 
-    /// What was done, or would be.
+    /// The changes that were applied or, in a dry run, would be.
     record Outcome(boolean dryRun, List<Change> changes, List<String> warnings) {}
 
     @Override
@@ -91,7 +91,8 @@ public final class ApplyCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    /// A script must pass `--yes` to prune. Of other changes it is only warned.
+    /// Asks for confirmation. Without a terminal, deletions require `--yes`; other changes only print their
+    /// warnings.
     private void confirm(List<Change> deletions, List<String> warnings) throws Failure {
         var all = new ArrayList<>(warnings);
         if (!deletions.isEmpty()) {

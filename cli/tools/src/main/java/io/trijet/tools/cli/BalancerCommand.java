@@ -69,7 +69,8 @@ public final class BalancerCommand implements Callable<Integer> {
         Failure.checked(() -> InetAddress.ofLiteral(text), option + " takes an IP address, such as 10.0.0.9");
     }
 
-    /// Of all members: a configuration without one would look complete.
+    /// Fetches the targets from every member. Throws if one is missing, because a partial configuration would look
+    /// complete.
     private static List<BalancerTargets> targets(Nodes nodes) throws Failure, InterruptedException {
         var found = new TreeMap<String, BalancerTargets>();
         for (var node : nodes.all()) {

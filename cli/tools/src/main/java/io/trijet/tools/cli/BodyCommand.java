@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         name = "body",
         description = "Prints the whole body of a message, with JSON indented, or saves its bytes to a file.")
 final class BodyCommand implements Callable<Integer> {
-    /// Of a body that is unpacked; clients compress messages of 4 MiB at most.
+    /// The maximum size of a decompressed body. Clients compress messages of at most 4 MiB.
     private static final int MAX_BYTES = 64 << 20;
 
     @Mixin
@@ -81,7 +81,7 @@ final class BodyCommand implements Callable<Integer> {
                 Map.of("saved", to.toString(), "bytes", bytes.length), bytes.length + " bytes saved to " + to);
     }
 
-    /// Leaves no part of the body behind: it would look like the whole one.
+    /// Writes a new file. Deletes it if the write fails, so that a partial body is not mistaken for a complete one.
     private static void writeNew(byte[] bytes, Path to) throws IOException {
         var created = Files.newOutputStream(to, StandardOpenOption.CREATE_NEW);
         try (created) {

@@ -14,19 +14,20 @@ import java.util.stream.IntStream;
 /// The bodies that `send` sends, one after the other. Owned by one thread.
 @FunctionalInterface
 interface BodySource {
-    /// The official client sends no longer body.
+    /// The maximum body size, which is the official client's limit.
     int MAX_BYTES = 4 << 20;
 
-    /// Empty after the last one. Throws for input that cannot be read or is too long.
+    /// Returns the next body, or empty after the last one. Throws if the input is unreadable or a body is too long.
     Optional<byte[]> next() throws IOException;
 
-    /// `body` gets the number of each message, from 0.
+    /// Returns a source of `count` bodies, which `body` generates from the zero-based message index.
     static BodySource counted(int count, IntFunction<byte[]> body) {
         var numbers = IntStream.range(0, count).iterator();
         return () -> numbers.hasNext() ? Optional.of(body.apply(numbers.nextInt())) : Optional.empty();
     }
 
-    /// Each line as its bytes, without the line end. Empty lines are skipped, because a message needs a body.
+    /// Returns a source with one body per line, without the line terminator. Empty lines are skipped, because a
+    /// message needs a body.
     static BodySource lines(InputStream input) {
         var buffered = new BufferedInputStream(input);
         return () -> nextLine(buffered);
@@ -37,7 +38,7 @@ interface BodySource {
         while (true) {
             int next = input.read();
             if (next >= 0 && next != '\n') {
-                // One more, for a carriage return.
+                // Allow one extra byte for a carriage return.
                 if (line.size() > MAX_BYTES) throw tooLong();
                 line.write(next);
                 continue;
@@ -51,7 +52,7 @@ interface BodySource {
         }
     }
 
-    /// All of the input as one body.
+    /// Reads the entire input as one body.
     static byte[] whole(InputStream input) throws IOException {
         var bytes = input.readNBytes(MAX_BYTES + 1);
         if (bytes.length > MAX_BYTES) throw tooLong();

@@ -67,7 +67,8 @@ public final class ClusterCommand {
         }
     }
 
-    /// Stops and starts by asking the lab; all else by asking the nodes, whose URLs are known by name.
+    /// Stops and starts nodes through the lab, and sends all other requests directly to the nodes. `urls` is keyed
+    /// by node name.
     private record ThroughLab(Map<String, String> urls, HttpApi lab) implements RollingRestart.Nodes<Failure> {
         private static final Duration PATIENCE = Duration.ofSeconds(90);
 

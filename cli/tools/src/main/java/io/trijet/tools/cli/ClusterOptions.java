@@ -44,7 +44,7 @@ class ClusterOptions {
         this.usualFile = usualFile;
     }
 
-    /// The configuration of this machine's node; empty if there is none.
+    /// Returns the local node's configuration file, or empty if there is none.
     final Optional<LocalNodeFile> file() throws Failure {
         requireOnce(config.isPresent() && clusterFile().isPresent(), "-c");
         return LocalNodeFile.find(config.or(this::clusterFile), usualFile);
@@ -70,7 +70,7 @@ class ClusterOptions {
                 : Optional.empty();
     }
 
-    /// None unless `--cluster` has URLs.
+    /// Returns the URLs given with `--cluster`, if any.
     final List<String> clusterUrls() {
         return cluster.orElse(null) instanceof ClusterAddress.Urls(var urls) ? urls : List.of();
     }

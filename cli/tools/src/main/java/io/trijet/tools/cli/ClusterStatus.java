@@ -33,13 +33,14 @@ record ClusterStatus(
         FailureTolerance tolerance,
         ZoneTolerance zones,
         List<String> unasked) {
-    /// The role of a node in a broker name that other nodes keep.
+    /// The role reported for a node that has no replica of the broker name.
     private static final String NO_REPLICA = "none";
 
-    /// One node. `process` is what the lab says of its process, or whether it answered; `http` is a URL.
+    /// One node. `process` is the process state reported by the lab, or else whether the node responded; `http` is
+    /// a URL.
     record Node(String node, String process, String http) {}
 
-    /// One shard, in the words of the account to believe: the leader's, else that of the furthest log.
+    /// One shard, as reported by its leader, or else by the replica with the longest log.
     record Shard(
             @JsonProperty("group") String brokerName,
             String mode,
@@ -50,8 +51,9 @@ record ClusterStatus(
             long safeEnd,
             List<Replica> replicas) {}
 
-    /// One replica. `role` and `term` are the node's own words if it answers: the leader knows of others
-    /// only whether they are voters, which `voter` says. A voter calls itself a learner until its disk is admitted.
+    /// One replica. `role` and `term` come from the node itself if it responds, because the leader knows only
+    /// whether another replica is a `voter`. A voter reports itself as a learner until its data directory is
+    /// admitted.
     record Replica(
             String node,
             boolean answers,
@@ -65,7 +67,7 @@ record ClusterStatus(
             String state,
             String reason) {}
 
-    /// Answer of one node: its name, process and HTTP address, and its own account if it gave one.
+    /// The result of querying one node: its name, process state and HTTP address, and its report if it responded.
     record Answer(Node node, Optional<ReplicationReport> replication) {
         private List<ShardReport> shards() {
             return replication.map(ReplicationReport::shards).orElse(List.of());
@@ -127,7 +129,7 @@ record ClusterStatus(
                 .orElse(1);
     }
 
-    /// A sentence for each range of a log that its node has lost for now.
+    /// Returns a message for each corrupt log range that a node reports.
     private static List<String> damage(List<Answer> answers) {
         var sentences = new ArrayList<String>();
         for (var answer : answers)
@@ -138,11 +140,11 @@ record ClusterStatus(
         return sentences;
     }
 
-    /// The problems that each node reports: why it is not ready, what it rejects, and why it does not count as a
-    /// replica.
+    /// Returns the problems that each node reports: why it is not ready, what it rejects, and why it does not count
+    /// as a replica.
     private static List<String> troubles(List<Answer> answers) {
         var sentences = new ArrayList<String>();
-        // Every node reports the same difference between nodes.
+        // Every node reports the same configuration mismatch; print it only once.
         var differences = new HashSet<String>();
         for (var answer : answers) {
             var node = answer.node().node();
@@ -164,7 +166,8 @@ record ClusterStatus(
         return sentences;
     }
 
-    /// Every node responds and rejects nothing, each shard has a leader, and all replicas are in sync.
+    /// Returns whether every node is ready and rejects nothing, each shard has a leader, and all replicas are in
+    /// sync.
     private static boolean isHealthy(List<Answer> answers, List<Shard> shards) {
         return answers.stream()
                         .allMatch(answer -> answer.replication()
@@ -196,7 +199,7 @@ record ClusterStatus(
                     .filter(answer -> answer.node().node().equals(row.node()))
                     .flatMap(answer -> answer.shard(name).stream())
                     .findFirst();
-            // A follower knows how far it is itself, not how far the others are.
+            // A follower knows only its own log position, not those of the other replicas.
             boolean isKnown = own.isPresent() || !isUnasked;
             if (isKnown && !row.role().equals(NO_REPLICA)) replicas.add(replica(row, own));
         }
@@ -211,7 +214,7 @@ record ClusterStatus(
                 replicas);
     }
 
-    /// `own` is what the replica's node says of the shard itself.
+    /// Combines a replica's row in the shard report with `own`, the report from the replica's own node.
     private static Replica replica(ReplicaReport row, Optional<ShardReport> own) {
         return new Replica(
                 row.node(),
@@ -227,7 +230,7 @@ record ClusterStatus(
                 row.reason());
     }
 
-    /// The shard that was named, or the only one.
+    /// Returns the named shard, or the only shard if no name is given. Throws a usage error otherwise.
     Shard requireShard(Optional<String> wanted) throws Failure {
         if (wanted.isEmpty() && shards.size() == 1) return shards.getFirst();
         for (var shard : shards) if (wanted.isPresent() && shard.brokerName().equals(wanted.get())) return shard;
@@ -239,8 +242,8 @@ record ClusterStatus(
                 "specify one with --broker-name");
     }
 
-    /// For people: who has which part in each shard; then a sentence for each shard and its replicas; then the
-    /// nodes' processes.
+    /// Formats the status as text: each node's role in each shard, then a summary and replica table per shard, then
+    /// the node processes.
     String toText() {
         var text = new StringBuilder();
         if (!shards.isEmpty()) text.append(matrix()).append('\n');
@@ -268,7 +271,7 @@ record ClusterStatus(
         return text.toString();
     }
 
-    /// As the nodes that answer see it.
+    /// Returns whether the responding nodes report the given node as down.
     private boolean isDown(String node) {
         return shards.stream()
                 .flatMap(shard -> shard.replicas().stream())
@@ -276,7 +279,7 @@ record ClusterStatus(
                         replica.node().equals(node) && replica.state().equals("DOWN"));
     }
 
-    /// All members by name, also those without a known HTTP address.
+    /// Returns all members sorted by name, including those without a known HTTP address.
     private List<Node> members() {
         var others = unasked.stream().map(node -> new Node(node, isDown(node) ? "down" : "not asked", "-"));
         return Stream.concat(nodes.stream(), others)
@@ -301,7 +304,7 @@ record ClusterStatus(
         return table;
     }
 
-    /// Groups down, nodes across.
+    /// Returns the table of roles, with a row per broker name and a column per node.
     private TextTable matrix() {
         var header = new ArrayList<String>(List.of("BROKER NAME", "LEADER"));
         var members = members();
@@ -317,7 +320,7 @@ record ClusterStatus(
         return table;
     }
 
-    /// Only the leader knows all replicas.
+    /// Returns whether a node's role is unknown because neither that node nor the shard's leader was queried.
     private boolean isUnknown(Shard shard, String node) {
         return unasked.contains(node) && unasked.contains(shard.leader());
     }

@@ -25,12 +25,12 @@ class CommandContext {
         return cluster;
     }
 
-    /// Asks the nodes over HTTP.
+    /// Returns a client for the nodes' HTTP APIs.
     final Nodes nodes() {
         return new Nodes(cluster);
     }
 
-    /// Asks the brokers that the name servers name, as `mqadmin` does.
+    /// Returns an admin client that finds the brokers through the name servers, as `mqadmin` does.
     final ClusterAdmin admin() throws Failure {
         return Connections.admin(cluster.nameServers());
     }
@@ -47,13 +47,13 @@ class CommandContext {
         return new Admins(admin(), users(), settings());
     }
 
-    /// Prints what it came to: the value for programs, a sentence for people.
+    /// Prints a command's result, either `value` as JSON or `sentence` as text, and returns the success exit code.
     final int done(Object value, String sentence) {
         output.print(value, () -> sentence + "\n");
         return ExitCode.DONE;
     }
 
-    /// Prints rows: for people a table with these columns, to which `line` adds one of them.
+    /// Prints rows as JSON or as a table, and returns the success exit code. `line` adds one row to the table.
     final <T> int list(List<T> rows, List<String> columns, BiConsumer<TextTable, T> line) {
         output.print(rows, () -> table(rows, columns, line).toString());
         return ExitCode.DONE;
@@ -65,7 +65,7 @@ class CommandContext {
         return table;
     }
 
-    /// A point in time for people: UTC, RFC 3339; a dash for 0 and below: never.
+    /// Formats a timestamp in UTC (RFC 3339). Returns a dash, meaning never, for zero and negative values.
     static String time(long epochMillis) {
         return epochMillis <= 0 ? "-" : Instant.ofEpochMilli(epochMillis).toString();
     }

@@ -36,14 +36,15 @@ public final class CommandLineProgram {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(Boolean.class, text -> UnitOptions.converted(text, BooleanWords::parse))
                 .registerConverter(boolean.class, text -> UnitOptions.converted(text, BooleanWords::parse))
-                // A body, a key or a tag may begin with an @: it is no file with further arguments.
+                // A body, key or tag may start with `@`, and must not be read as an argument file.
                 .setExpandAtFiles(false)
                 .setExecutionStrategy(CommandLineProgram::execute)
                 .setParameterExceptionHandler((e, _) -> showUsage(e))
                 .setExecutionExceptionHandler((e, line, result) -> explain(e, line));
     }
 
-    /// With `--help` the library ignores a sub-command that does not exist.
+    /// Runs the parsed command. Rejects an unknown subcommand first, because picocli ignores it when `--help` is
+    /// given.
     private static int execute(CommandLine.ParseResult parsed) {
         var last = parsed.asCommandLineList().getLast();
         var unmatched = last.getUnmatchedArguments();
@@ -52,7 +53,8 @@ public final class CommandLineProgram {
         return new CommandLine.RunLast().execute(parsed);
     }
 
-    /// The library would suggest what is spelled most alike, which is `topic delete` for `topic describe`.
+    /// Prints the error and the usage. Omits picocli's spelling suggestions, which would offer `topic delete` for
+    /// `topic describe`.
     private static int showUsage(CommandLine.ParameterException e) {
         var line = e.getCommandLine();
         line.getErr().println(PlainLine.linesOf(String.valueOf(e.getMessage())));
@@ -74,7 +76,8 @@ public final class CommandLineProgram {
         return failure.code();
     }
 
-    /// The official client logs to files of its own: next to other temporary files, and only what matters.
+    /// Redirects the official client's log files to the temporary directory, and limits them to warnings and
+    /// errors.
     private static void quietOfficialClient() {
         var directory = Path.of(System.getProperty("java.io.tmpdir"), "trijet-client-logs");
         System.setProperty("rocketmq.log.root", directory.toString());

@@ -25,7 +25,8 @@ final class CompressedBodies {
 
     private CompressedBodies() {}
 
-    /// The beginning of a listed body. Empty if it is not compressed, cannot be unpacked, or is no text.
+    /// Decompresses the start of a body in a message listing. Returns empty if the body is not compressed, is
+    /// corrupt, or is not text.
     static Optional<String> text(BodyText body) {
         if (!Set.of("zlib", "lz4", "zstd").contains(body.encoding())) return Optional.empty();
         var unpacked = new ByteArrayOutputStream();
@@ -37,13 +38,13 @@ final class CompressedBodies {
                 unpacked.write(some, 0, count);
             }
         } catch (IOException | RuntimeException _) {
-            // A node returns only the beginning of a long body: what came until then is its beginning.
+            // A node truncates long bodies, so an error is expected for those: keep the bytes decompressed so far.
             if (body.isWhole()) return Optional.empty();
         }
         return decoded(unpacked.toByteArray());
     }
 
-    /// All of a body. Throws if it is damaged, or longer than `maxBytes` once it is unpacked.
+    /// Decompresses an entire body. Throws if it is corrupt or the result exceeds `maxBytes`.
     static byte[] whole(String compression, byte[] packed, int maxBytes) throws IOException {
         try (var input = unpacking(compression, packed)) {
             var bytes = input.readNBytes(maxBytes);
@@ -63,7 +64,7 @@ final class CompressedBodies {
         };
     }
 
-    /// The bytes may end in the middle of a character.
+    /// Decodes UTF-8 that may end in the middle of a character. Returns empty if the bytes are not text.
     private static Optional<String> decoded(byte[] bytes) {
         var text = CharBuffer.allocate(bytes.length);
         var result = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes), text, false);

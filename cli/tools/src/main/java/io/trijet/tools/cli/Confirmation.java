@@ -20,7 +20,7 @@ final class Confirmation {
     @Option(names = "--yes", description = "do not ask for confirmation before deleting or reordering messages")
     private boolean isGiven;
 
-    /// Shows a prompt and returns the line that was typed. Empty without a terminal.
+    /// A function that shows a prompt and returns the typed line; empty without a terminal.
     private final Optional<UnaryOperator<String>> terminal;
 
     Confirmation() {
@@ -37,7 +37,7 @@ final class Confirmation {
                 .orElse("");
     }
 
-    /// Prints the warnings, and returns if the command may continue. Without warnings there is nothing to ask.
+    /// Prints the warnings, if any, and prompts for confirmation on a terminal. Throws if the user declines.
     void ask(List<String> warnings, Consumer<String> print) throws Failure {
         print(warnings, print);
         if (warnings.isEmpty() || isGiven || terminal.isEmpty()) return;
@@ -51,7 +51,8 @@ final class Confirmation {
         warnings.forEach(warning -> print.accept("warning: " + warning));
     }
 
-    /// Whether a person has passed `--yes` or can be asked: for steps that a script must not take by default.
+    /// Returns whether `--yes` was passed or a prompt is possible. Guards steps that a script must not take by
+    /// default.
     boolean isAvailable() {
         return isGiven || terminal.isPresent();
     }
