@@ -49,7 +49,8 @@ public final class Connections extends ClusterOptions {
                 Optional.ofNullable(environment.get(NAME_SERVERS_VARIABLE)).filter(text -> !text.isBlank());
     }
 
-    /// One URL of `--cluster` is taken like `--url`: it may be a lab's.
+    /// Returns the URL of `--cluster` if it has exactly one. That URL is treated like `--url`, so it may be a
+    /// lab's.
     private Optional<String> onlyClusterUrl() {
         return clusterUrls().size() == 1 ? Optional.of(clusterUrls().getFirst()) : Optional.empty();
     }
@@ -58,7 +59,7 @@ public final class Connections extends ClusterOptions {
         return clusterUrls().size() > 1 ? clusterUrls() : nodeUrls;
     }
 
-    /// Any address on the command line overrides the environment.
+    /// Returns whether the command line specifies any address, which then overrides the environment.
     private boolean hasAddressOption() {
         return hasFileOption()
                 || nameServersOption().isPresent()
@@ -78,13 +79,13 @@ public final class Connections extends ClusterOptions {
         return hasAddressOption() || file().isPresent() ? nameServersOption() : nameServersVariable;
     }
 
-    /// True if an HTTP address or a name server selects the cluster, and neither a file nor a default.
+    /// Returns whether an explicit URL or name server selects the cluster, rather than a file or a default.
     boolean hasGivenAddress() throws Failure {
         return !givenUrls().isEmpty() || givenNameServers().isPresent();
     }
 
-    /// The lab, which receives the token with every call. Fails if another address selects a cluster that the lab does
-    /// not run.
+    /// Opens a client for the lab, which sends the token with every request. Throws if another address selects a
+    /// cluster that the lab does not run.
     HttpApi lab() throws Failure {
         requireOneCluster();
         boolean isOtherGiven = hasAddressOption() || givenNameServers().isPresent();
@@ -99,14 +100,15 @@ public final class Connections extends ClusterOptions {
         return AddressLookup.isRunBy(lab, nodes().stream().flatMap(List::stream).toList());
     }
 
-    /// Whether a lab at `--url`, or at its default, may be asked for the nodes.
+    /// Returns whether the node list may be requested from a lab at `--url` or at the default lab address.
     boolean mayHaveLab() throws Failure {
         if (!namedNodes().isEmpty()) return false;
         if (isUrlGiven()) return true;
         return file().isEmpty() && (givenNameServers().isEmpty() || isRunByLab());
     }
 
-    /// URLs of nodes, in groups: the next is for when nobody of the one before answers.
+    /// Returns lists of node URLs in order of preference. Callers try a list only if no node in the previous one
+    /// responds.
     List<List<String>> nodes() throws Failure {
         requireOneCluster();
         if (foundNodes == null) foundNodes = findNodes();
@@ -116,7 +118,7 @@ public final class Connections extends ClusterOptions {
     private List<List<String>> findNodes() throws Failure {
         if (!namedNodes().isEmpty()) return List.of(namedNodes());
         var given = givenNameServers();
-        // The default lab's nodes outlive it.
+        // The default lab's nodes keep running after the lab exits.
         boolean isDefaultLab = lab.isDefault() && given.isEmpty() && file().isEmpty();
         if (isUrlGiven()) return List.of(isDefaultLab ? DEFAULT_NODES : List.of(lab.url()));
         if (given.isEmpty()) return usualNodes();
@@ -133,7 +135,7 @@ public final class Connections extends ClusterOptions {
         return List.of(List.of(addresses.http()), addresses.otherHttp());
     }
 
-    /// As the official client wants them.
+    /// Returns the name server addresses, separated by semicolons as the official client expects.
     String nameServers() throws Failure {
         requireOneCluster();
         if (foundNameServers == null) foundNameServers = findNameServers();
@@ -152,8 +154,8 @@ public final class Connections extends ClusterOptions {
         return addresses.stream().map(Address::toString).collect(Collectors.joining(";"));
     }
 
-    /// The configuration of this machine's node, for a command that works on its data directory. Fails if an address
-    /// was given that may be another cluster's.
+    /// Returns the local node's configuration, for a command that works on its data directory. Throws if an address
+    /// was given that may belong to another cluster.
     Optional<LocalNodeFile> ownFile() throws Failure {
         var file = file();
         if (file.isEmpty() || hasFileOption()) return file;
@@ -180,7 +182,8 @@ public final class Connections extends ClusterOptions {
         else if (!hasAddressOption() && nameServersVariable.isPresent()) checkOverridden(nameServersVariable.get());
     }
 
-    /// The configuration file takes precedence over the variable, which may be there for RocketMQ's own tools.
+    /// Throws or warns if `NAMESRV_ADDR` may point to a different cluster than the configuration file. The file
+    /// takes precedence, since the variable may be set for RocketMQ's own tools.
     private void checkOverridden(String variable) throws Failure {
         var file = file();
         if (file.isEmpty()) return;
@@ -191,7 +194,8 @@ public final class Connections extends ClusterOptions {
                     + file.get().path() + " takes precedence; --cluster overrides both");
     }
 
-    /// False if it is not known.
+    /// Throws if the name servers and the URLs belong to different clusters. Returns true if they belong to the
+    /// same one, and false if that cannot be determined.
     private static boolean requireSame(String nameServers, List<String> urls) throws Failure {
         var same = AddressLookup.isSameCluster(parseNameServers(nameServers), urls);
         if (same.orElse(true)) return same.isPresent();
@@ -201,12 +205,12 @@ public final class Connections extends ClusterOptions {
                 "specify one cluster with --cluster");
     }
 
-    /// Asks the brokers that these name servers name.
+    /// Returns an admin client for the brokers registered with the given name servers.
     public static ClusterAdmin admin(String nameServers) throws Failure {
         return new ClusterAdmin(parseNameServers(nameServers));
     }
 
-    /// One by one; an entry without a host is on the host of the one before it.
+    /// Parses semicolon-separated addresses. An entry with only a port uses the host of the previous entry.
     public static List<Address> parseNameServers(String text) throws Failure {
         OwnCredentials.check();
         var addresses = new ArrayList<Address>();

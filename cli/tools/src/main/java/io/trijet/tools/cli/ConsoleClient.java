@@ -30,7 +30,8 @@ record ConsoleClient(HttpApi node) implements AutoCloseable {
         throw new Failure(ExitCode.UNREACHABLE, "no node is responding", "trijet status shows why");
     }
 
-    /// For a user who may not look at the cluster, and so cannot ask for its nodes.
+    /// Connects to the first configured node that accepts the user. This serves users who lack permission to view
+    /// the cluster, and so cannot list its nodes.
     private static Optional<ConsoleClient> ofTeam(CommandContext context) throws Failure, InterruptedException {
         for (var url : context.cluster().nodes().stream().flatMap(List::stream).toList()) {
             var node = new HttpApi(url);
@@ -56,7 +57,7 @@ record ConsoleClient(HttpApi node) implements AutoCloseable {
         node.post(PATH + name, body, PATIENCE);
     }
 
-    /// Asks one question.
+    /// Opens a client, sends one GET request, and closes the client.
     static <T> T get(CommandContext context, String name, Map<String, String> query, Class<T> type)
             throws Failure, InterruptedException {
         try (var console = of(context)) {

@@ -66,7 +66,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             description = "a new group starts at the end of the queues (default: at the beginning)")
     private boolean fromLast;
 
-    /// One message, as a line of JSON. What it does not have is null.
+    /// One message, printed as a line of JSON. Absent keys or tags are null.
     record Line(
             String broker,
             int queue,
@@ -117,7 +117,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
     }
 
-    /// That nothing came does not mean that nothing waits.
+    /// Warns if a broker name has no leader, because it may hold messages that were not delivered.
     private void warnOfLeaderless(String nameServers) throws Failure {
         var leaderless = Connections.admin(nameServers).leaderless();
         if (!leaderless.isEmpty())
@@ -125,7 +125,8 @@ public final class ConsumeCommand implements Callable<Integer> {
                     "warning: no leader for " + String.join(", ", leaderless) + ", so more messages may be waiting");
     }
 
-    /// Those that take a connection now. At its start the client asks one at random, and gives up if that is down.
+    /// Returns the name servers that currently accept connections. At startup the official client picks one at
+    /// random, and fails if that one is down.
     static String reachable(List<Address> nameServers) throws Failure {
         var found = new StringJoiner(";");
         var reasons = new StringJoiner("; ");
@@ -152,7 +153,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             show(read.take(messages));
             lastNanos = System.nanoTime();
         }
-        // The client itself would commit whole batches.
+        // Commit explicit offsets, because the client would commit whole batches, including unprinted messages.
         if (read.count() > 0) consumer.commit(read.next(), true);
         return read;
     }

@@ -16,13 +16,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 /// It is written to a temporary file in the same directory before the request is sent, so that a full disk cannot lose
 /// the secret. It is renamed once the cluster has the secret; until then any existing file is unchanged.
 record CredentialsFile(Path place, Path fresh) {
-    /// Changes something in the cluster.
+    /// The request that stores the new secret in the cluster.
     @FunctionalInterface
     interface Change {
         void make() throws Failure, InterruptedException;
     }
 
-    /// The user that a command was given a file of.
+    /// Reads a user's name and secret from a file given on the command line.
     static Credentials read(Path file) throws Failure {
         try {
             return Credentials.parse(Files.readString(file));
@@ -51,8 +51,8 @@ record CredentialsFile(Path place, Path fresh) {
         }
     }
 
-    /// Makes the change, then lets the file take its place. If it is not known what became of the change, the new
-    /// secret stays beside it.
+    /// Applies the change, then renames the temporary file to its final path. If the outcome of the change is
+    /// unknown, the temporary file with the new secret is kept.
     void keepAfter(Change change) throws Failure, InterruptedException {
         try {
             change.make();

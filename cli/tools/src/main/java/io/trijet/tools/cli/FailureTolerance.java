@@ -11,7 +11,7 @@ import java.util.TreeSet;
 record FailureTolerance(int mayFail, List<String> mustNotFail, List<String> endangered) {
     private static final FailureTolerance NONE = new FailureTolerance(0, List.of(), List.of());
 
-    /// `isKnown`: the leader of every shard has answered.
+    /// Computes the tolerance from the shards' replicas. `isKnown` is whether every shard's leader responded.
     static FailureTolerance of(List<Shard> shards, boolean isKnown) {
         if (!isKnown) return NONE;
         int min = Integer.MAX_VALUE;
@@ -30,7 +30,7 @@ record FailureTolerance(int mayFail, List<String> mustNotFail, List<String> enda
         return new FailureTolerance(min, List.copyOf(needed), List.copyOf(endangered));
     }
 
-    /// Those in sync beyond the majority.
+    /// Returns the number of in-sync voters in excess of a majority.
     private static int spare(Shard shard) {
         var voters = voters(shard);
         long inSync = voters.stream().filter(FailureTolerance::counts).count();
@@ -45,7 +45,7 @@ record FailureTolerance(int mayFail, List<String> mustNotFail, List<String> enda
         return voter.inSync() && !voter.role().equals("learner");
     }
 
-    /// For people; empty where nothing can be said.
+    /// Returns a human-readable sentence, or an empty string if the tolerance is unknown.
     String toText() {
         if (mayFail > 0)
             return mayFail == 1

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 public final class GroupCommand {
     private static final String GROUP = "GROUP";
 
-    /// One group, as it is shown.
+    /// One consumer group in the output of `group list`.
     record Row(
             String group,
             boolean consumes,
@@ -182,7 +182,7 @@ public final class GroupCommand {
         return context.done(change, "group " + group + (isPaused ? " is paused" : " is resumed"));
     }
 
-    /// One queue of a group, as it is shown.
+    /// One queue in the output of `group status`.
     record QueueRow(
             String topic,
             @JsonProperty("group") String brokerName,

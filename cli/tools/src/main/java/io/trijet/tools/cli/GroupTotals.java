@@ -9,14 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Asks the leaders for the accounts of the consumer groups in a list.
+/// Fetches the totals of owed and dropped messages for a list of consumer groups from the leaders.
 final class GroupTotals {
-    /// Each group takes a request to every leader.
+    /// The maximum number of requests per listing. Each group needs one request to every leader.
     private static final int MAX_REQUESTS = 3_000;
 
     private GroupTotals() {}
 
-    /// Omits the groups whose account is unknown.
+    /// Returns the totals by group name, omitting groups whose totals are unknown.
     static Map<String, GroupAccount.AccountTotals> of(CommandContext context, List<GroupConfig> groups) {
         var totals = new HashMap<String, GroupAccount.AccountTotals>();
         try {

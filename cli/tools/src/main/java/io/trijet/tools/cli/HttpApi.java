@@ -25,12 +25,12 @@ public final class HttpApi implements AutoCloseable {
     private final ApiClient client;
     private final String base;
 
-    /// A node's.
+    /// Creates a client without a token, for a node's API.
     HttpApi(String base) {
         this(base, Optional.empty());
     }
 
-    /// `token` goes with every request.
+    /// Creates a client that sends `token` with every request.
     HttpApi(String base, Optional<String> token) {
         this.base = base.endsWith("/") ? base.substring(0, base.length() - 1) : base;
         this.client = new ApiClient(
@@ -46,7 +46,7 @@ public final class HttpApi implements AutoCloseable {
         return json(answer(() -> client.get(uri, patience)));
     }
 
-    /// The same as the record that the server wrote.
+    /// Sends a GET request and parses the response as the given record type.
     <T> T get(String path, Class<T> type, Duration patience) throws Failure, InterruptedException {
         return AnswerJson.read(get(path, patience), type);
     }
@@ -55,7 +55,8 @@ public final class HttpApi implements AutoCloseable {
         return AnswerJson.read(post(path, body, patience), type);
     }
 
-    /// Empty if the server does not have this route, as one of an earlier version may not.
+    /// Sends a POST request and parses the response. Returns empty if the server lacks the route, as an earlier
+    /// version may.
     <T> Optional<T> postIfKnown(String path, Object body, Class<T> type, Duration patience)
             throws Failure, InterruptedException {
         var uri = uri(path);
@@ -70,7 +71,8 @@ public final class HttpApi implements AutoCloseable {
         return json(answer(() -> client.post(uri, text, patience)));
     }
 
-    /// Asks by POST for an answer that goes on until it is closed, and waits until it begins.
+    /// Sends a POST request for a streaming response, and returns the stream once it starts. The stream continues
+    /// until it is closed.
     public InputStream follow(String path, Duration patience) throws Failure, InterruptedException {
         var uri = uri(path);
         return answer(() -> {

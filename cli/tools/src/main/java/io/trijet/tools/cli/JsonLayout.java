@@ -9,7 +9,7 @@ import tools.jackson.core.JacksonException;
 final class JsonLayout {
     private JsonLayout() {}
 
-    /// Any other text is returned as it is.
+    /// Returns the text pretty-printed if it is a JSON object or array, and unchanged otherwise.
     static String indented(String text) {
         if (!text.stripLeading().startsWith("{") && !text.stripLeading().startsWith("[")) return text;
         var indented = new StringWriter();

@@ -35,7 +35,8 @@ final class KnownNames {
         }
     }
 
-    /// Offsets outlive a group that was deleted without them. Its retry topic is listed even if it has no offset there.
+    /// Returns whether the group has no committed offsets, which can outlive a deleted group. Ignores retry queues
+    /// without an offset, because they are always listed.
     static boolean lacksOffsets(ClusterAdmin cluster, String group) {
         try {
             return cluster.consumeStats(group).entrySet().stream()
@@ -54,7 +55,7 @@ final class KnownNames {
         }
     }
 
-    /// `subject` is a user or a role. Without a resource: whether it has no policy at all.
+    /// Returns whether a user or role has no policy for the resource, or no policy at all if `resource` is empty.
     static boolean lacksPolicy(UserAdmin users, String subject, Optional<String> resource) {
         try {
             var wanted = resource.flatMap(ResourcePattern::of);
@@ -67,22 +68,22 @@ final class KnownNames {
         }
     }
 
-    /// Says on the standard error if the topic does not exist.
+    /// Prints a note to standard error if the topic does not exist.
     static void explainTopic(CommandContext context, String topic) {
         try {
             if (lacksTopic(context.admin(), topic)) context.output.report("trijet: topic " + topic + " does not exist");
         } catch (Failure _) {
-            // No name server was found: the result stands without an explanation.
+            // No name server was found; skip the optional note.
         }
     }
 
-    /// The same for a consumer group.
+    /// Prints a note to standard error if the consumer group does not exist.
     static void explainGroup(CommandContext context, String group) {
         try {
             if (lacksGroup(context.admin(), group))
                 context.output.report("trijet: consumer group " + group + " does not exist");
         } catch (Failure _) {
-            // As above.
+            // No name server was found; skip the optional note.
         }
     }
 }

@@ -37,7 +37,7 @@ public final class LabAddress {
         this(System.getenv(), Optional::empty);
     }
 
-    /// `otherOption` is a URL that `--cluster` gives instead of `--url`.
+    /// Creates the option mixin. `otherOption` supplies a URL given with `--cluster` instead of `--url`.
     LabAddress(Map<String, String> environment, Supplier<Optional<String>> otherOption) {
         this.otherOption = otherOption;
         variable = Optional.ofNullable(environment.get("TRIJET_URL")).filter(text -> !text.isBlank());
@@ -47,12 +47,12 @@ public final class LabAddress {
         return named.or(otherOption).or(() -> variable).orElse(DEFAULT);
     }
 
-    /// The same, if it has a scheme and a host.
+    /// Returns the lab's URL. Throws a usage error unless it is an HTTP or HTTPS URL with a host.
     String checkedUrl() throws Failure {
         return HttpApi.uri(url(), "").toString();
     }
 
-    /// Whether the option or the environment says where it is.
+    /// Returns whether an option or `TRIJET_URL` specifies the address.
     boolean isNamed() {
         return isOption() || variable.isPresent();
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
 record LocalNodeFile(Path path, Map<String, String> values) {
     static final Path USUAL = Path.of(ClusterAddresses.USUAL_FILE);
 
-    /// The named file, or the usual one if it is there and may be read.
+    /// Reads the specified file, or else the default file if it exists and is readable.
     static Optional<LocalNodeFile> find(Optional<Path> named, Path usual) throws Failure {
         if (named.isPresent()) return Optional.of(read(named.get()));
         return Files.isReadable(usual) ? Optional.of(read(usual)) : Optional.empty();
@@ -51,7 +51,7 @@ record LocalNodeFile(Path path, Map<String, String> values) {
         }
     }
 
-    /// The node's data directory.
+    /// Returns the node's data directory.
     Path data() throws Failure {
         var written = Optional.ofNullable(System.getenv("TRIJET_DATA"))
                 .or(() -> Optional.ofNullable(values.get("data")))

@@ -46,10 +46,10 @@ final class MembershipChange {
                     + " clients with old routes (default: ${DEFAULT-VALUE})")
     private Duration linger = Duration.ofSeconds(35);
 
-    /// `changed` is false after a dry run.
+    /// The result of a membership change. `changed` is false after a dry run.
     record Outcome(boolean changed, List<String> voters) {}
 
-    /// From now on each broker name but the first is kept on so many nodes; 0: on all.
+    /// Sets the replication factor of every broker name except the first. A value of 0 replicates to all nodes.
     int keep(int replicationFactor) throws Failure, InterruptedException {
         if (isCancelled)
             throw new Failure(
@@ -78,7 +78,7 @@ final class MembershipChange {
         }
     }
 
-    /// These nodes are in these racks.
+    /// Assigns nodes to racks, and waits for the resulting replica moves. `racks` is keyed by node name.
     int place(Map<String, String> racks) throws Failure, InterruptedException {
         if (isCancelled)
             throw new Failure(ExitCode.USAGE, "--cancel cannot be used with racks", "set the previous racks instead");
@@ -99,9 +99,8 @@ final class MembershipChange {
         return replicationFactor == 0 ? "all nodes" : replicationFactor + " nodes, and the first broker name on all";
     }
 
-    /// The nodes in `coming` become members and voters, and those in `going` are removed. `replicationFactor` is as in
-    /// `keep`,
-    /// if the operator specified it.
+    /// Adds the nodes in `coming` as members and voters, and removes those in `going`. Also sets the replication
+    /// factor (0 for all nodes) if the operator specified one.
     int change(Collection<String> coming, Collection<String> going, OptionalInt replicationFactor)
             throws Failure, InterruptedException {
         var nodes = new ArrayList<NewNode>();
@@ -148,8 +147,8 @@ final class MembershipChange {
         }
     }
 
-    /// A cluster that grows beyond three nodes keeps a replication factor of three. One that already has more
-    /// replicas was meant to tolerate more failures.
+    /// Returns the replication factor to use if none is specified. A cluster that grows beyond three nodes keeps
+    /// three replicas. One that already has more keeps its setting, since it was meant to tolerate more failures.
     private static int defaultReplicationFactor(ClusterVoters before, int voters) {
         boolean outgrows = before.wanted().size() <= DEFAULT_REPLICATION_FACTOR && voters > DEFAULT_REPLICATION_FACTOR;
         return before.copies() == 0 && outgrows ? DEFAULT_REPLICATION_FACTOR : before.copies();
@@ -162,7 +161,8 @@ final class MembershipChange {
                 + " name per node: open their ports to clients, each 100 above the previous one (group-ports)";
     }
 
-    /// A node that has left forwards nothing, and clients ask for routes every 30 s.
+    /// Completes the removal of nodes. If any is still alive, waits for `--linger` first, because a removed node
+    /// forwards no requests and clients refresh their routes only every 30 s.
     private void dismiss(HttpApi api, Collection<String> going) throws Failure, InterruptedException {
         if (!silent(api, going).containsAll(going)) {
             context.output.report(
@@ -189,7 +189,8 @@ final class MembershipChange {
                         ExitCode.USAGE, "node '" + one + "' does not exist", "there are " + text(known.members()));
     }
 
-    /// Each shard changes by itself: who stops looking stops nothing.
+    /// Polls and prints progress until every shard has its target voters. The shards proceed independently of this
+    /// command, so stopping it does not stop the change.
     private void follow(HttpApi api, List<String> voters, Collection<String> coming, Collection<String> going)
             throws Failure, InterruptedException {
         var reported = "";
@@ -197,7 +198,7 @@ final class MembershipChange {
         boolean isWarned = false;
         while (true) {
             var now = api.get("/v1/voters", ClusterVoters.class, PATIENCE);
-            // Others may join by themselves meanwhile.
+            // Allow additional voters, because other nodes may join automatically in the meantime.
             boolean isTakenBack =
                     !now.wanted().containsAll(voters) || going.stream().anyMatch(now.wanted()::contains);
             if (isTakenBack)
@@ -214,14 +215,15 @@ final class MembershipChange {
                     + "; the change continues even if this command is stopped ...";
             if (!progress.equals(reported)) context.output.report(progress);
             reported = progress;
-            // Their numbers change while replicas catch up.
+            // Print the warnings only once, because the numbers in them change while replicas catch up.
             if (!isWarned) for (var why : now.warnings()) context.output.report(why + wayBack);
             isWarned = !now.warnings().isEmpty();
             Thread.sleep(LOOK_MILLIS);
         }
     }
 
-    /// New nodes without a connection, which an operator may have forgotten to start.
+    /// Returns a note on unreachable new nodes, which the operator may have forgotten to start; empty if there are
+    /// none.
     private static String missing(HttpApi api, Collection<String> coming) throws Failure, InterruptedException {
         var silent = silent(api, coming);
         return silent.isEmpty() ? "" : text(silent) + " cannot be reached yet: not started? ";
@@ -236,7 +238,7 @@ final class MembershipChange {
         return silent;
     }
 
-    /// `replicationFactor` is the replication factor; 0 if all nodes hold a replica.
+    /// Describes how many node failures the voters tolerate. A `replicationFactor` of 0 means all nodes.
     private static String standing(List<String> voters, int replicationFactor) {
         int each = replicationFactor == 0 ? voters.size() : Math.min(replicationFactor, voters.size());
         int failures = (each - 1) / 2;

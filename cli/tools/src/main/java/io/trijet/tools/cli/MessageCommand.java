@@ -34,7 +34,7 @@ public final class MessageCommand {
 
     private static final String CONSUMER = "consumer";
 
-    /// Options that say which messages to find.
+    /// The options that select which messages to find.
     static final class Mark {
         @Option(names = "--id", description = "the message id: its unique key (msgId) or its position (offsetMsgId)")
         private Optional<String> id = Optional.empty();
@@ -104,7 +104,7 @@ public final class MessageCommand {
             throws Failure, InterruptedException {
         var wanted = wanted(context, group, id);
         if (wanted.isEmpty()) KnownNames.explainGroup(context, group);
-        // The oldest first: an ordered group receives them in this order.
+        // Redrive the oldest first, because an ordered group receives them in this order.
         for (int done = 0; done < wanted.size(); done++) {
             var letter = wanted.reversed().get(done);
             var body = Map.of(CONSUMER, group, "id", letter.message().id(), "sentAgain", sentAgain(letter));
@@ -118,7 +118,8 @@ public final class MessageCommand {
         return wanted.isEmpty() ? ExitCode.NO : ExitCode.DONE;
     }
 
-    /// Says how far a redrive came. The later ones are not tried, because they would overtake this one.
+    /// Returns a failure that reports the progress of an aborted redrive. The remaining dead letters are not tried,
+    /// because they would overtake the one that failed.
     static Failure interrupted(Failure cause, String id, int doneCount, int count) {
         return new Failure(
                 cause.code(),
@@ -144,7 +145,7 @@ public final class MessageCommand {
         }
     }
 
-    /// How often that was done.
+    /// Returns how many times the dead letter has been redriven.
     private static int sentAgain(ListedMessage letter) {
         return letter.sentAgainAtMillis().map(List::size).orElse(0);
     }
@@ -154,7 +155,7 @@ public final class MessageCommand {
         return ConsoleClient.get(context, name, query, MessagePage.class);
     }
 
-    /// A message as the node returned it. `unpackedBody` is the beginning of a compressed text.
+    /// A message as the node returned it. `unpackedBody` is the decompressed start of a compressed text body.
     record Shown(
             @JsonUnwrapped ListedMessage listed,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> unpackedBody) {

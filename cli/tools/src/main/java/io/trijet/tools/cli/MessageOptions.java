@@ -47,13 +47,13 @@ final class MessageOptions {
         return messageGroup;
     }
 
-    /// Whether any is given that saved messages have of their own. `--tags` and `--keys` have always been ignored
-    /// there.
+    /// Returns whether a property, message group or delay is given. These conflict with resending saved messages,
+    /// which have their own; `--tags` and `--keys` are simply ignored in that case.
     boolean areGiven() {
         return !properties.isEmpty() || messageGroup.isPresent() || delay.isPresent();
     }
 
-    /// Fails if no message could have these.
+    /// Throws a usage error if the options are invalid or conflict with each other.
     void check() throws Failure {
         if (messageGroup.isPresent() && delay.isPresent())
             throw new Failure(
@@ -77,7 +77,7 @@ final class MessageOptions {
         }
     }
 
-    /// The protocol separates properties with the characters 1 and 2.
+    /// Returns whether the text is not blank and is free of the protocol's property separators, U+0001 and U+0002.
     private static boolean isText(String text) {
         return !text.trim().isEmpty() && text.chars().noneMatch(c -> c == 1 || c == 2);
     }

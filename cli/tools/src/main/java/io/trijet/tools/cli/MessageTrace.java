@@ -19,9 +19,10 @@ import java.util.Optional;
 /// The trace of one stored message: which nodes have it, and which consumer groups received it. `safe` is whether it
 /// can be acknowledged and read.
 record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<MessageDelivery> consumers) {
-    /// The message on one node.
+    /// The state of the message on one node.
     record Copy(String node, String role, String state) {
-        /// `account` is the node's own, and `leader` what the broker name's leader says; either may not answer.
+        /// Derives the state from the node's own report, `account`, and the leader's report. Either is empty if
+        /// that node did not respond.
         static Copy of(String node, Optional<ShardReport> account, Optional<ShardReport> leader, FoundMessage message) {
             long position = MessageId.parse(message.id()).position();
             var reported = leader.flatMap(shard -> shard.replica(node));
@@ -36,13 +37,15 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
                             .orElseGet(() -> heard(reported, position)));
         }
 
-        /// Not every node has a replica of each broker name; the leader knows which do.
+        /// Returns whether the node lacks the message because, according to the leader, it has no replica of the
+        /// broker name.
         private static boolean isKeptElsewhere(
                 ShardReport own, long position, Optional<ShardReport> leader, Optional<ReplicaReport> reported) {
             return position >= own.end() && leader.isPresent() && reported.isEmpty();
         }
 
-        /// A message that was found although the leader's log begins after it is kept besides the log.
+        /// Describes the message's state on a responding node. A message found below the start of the leader's log
+        /// is retained outside the log, as a kept message.
         private static String state(ShardReport own, long position, Optional<ShardReport> leader) {
             for (var damage : own.damage())
                 if (damage.position() <= position && position < damage.until()) return "damaged: " + damage.remedy();
@@ -64,7 +67,7 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
         }
     }
 
-    /// `accounts` are those of the nodes that answered, in any order.
+    /// Returns the shard report of the leader with the highest term, among the reports of the responding nodes.
     static Optional<ShardReport> leader(List<ReplicationReport> accounts, String brokerName) {
         return accounts.stream()
                 .flatMap(account -> account.shard(brokerName).stream())
@@ -72,8 +75,8 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
                 .max(Comparator.comparingLong(ShardReport::term));
     }
 
-    /// The message on every node that was asked, and on the replicas that only the other nodes know of: the address
-    /// of a dead node may be unknown.
+    /// Returns the message's state on every queried node, and on replicas known only from other nodes' reports,
+    /// since a dead node's address may be unknown.
     static List<Copy> copies(Map<String, Optional<ReplicationReport>> accounts, FoundMessage message) {
         var known = accounts.values().stream().flatMap(Optional::stream).toList();
         var leader = leader(known, message.brokerName());
@@ -88,7 +91,7 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
         return copies;
     }
 
-    /// Whether any node knows that it is safe.
+    /// Returns whether any node reports the message as committed, that is, below its safe end.
     static boolean isSafe(List<ReplicationReport> accounts, FoundMessage message) {
         long position = MessageId.parse(message.id()).position();
         return accounts.stream()
@@ -96,7 +99,8 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
                 .anyMatch(shard -> position < shard.safeEnd());
     }
 
-    /// A delayed or undecided message has no queue and offset in its own topic yet.
+    /// Returns whether the message is stored in a system topic. A delayed message or an undecided transaction has
+    /// no queue or offset in its real topic yet.
     private boolean isInSystemTopic() {
         return !message.properties()
                 .getOrDefault(PropertyNames.REAL_TOPIC, message.topic())

@@ -107,7 +107,8 @@ public final class MirrorCommand implements Callable<Integer> {
     @Option(names = "--to-user-file", paramLabel = "FILE", description = "the same for the destination")
     private Optional<Path> toUser = Optional.empty();
 
-    /// All queues together; `behindSeconds` is that of the slowest. `waiting` leaves out the `unknownQueues`.
+    /// The progress summed over all queues. `behindSeconds` is the lag of the slowest queue, and `waiting` excludes
+    /// the `unknownQueues`.
     record Progress(
             int topics,
             long copied,
@@ -177,7 +178,8 @@ public final class MirrorCommand implements Callable<Integer> {
         }
     }
 
-    /// A cluster that does not answer now is for the mirror to wait for.
+    /// Throws if the source and the destination are the same cluster. An unreachable cluster passes, because the
+    /// mirror waits for it.
     private static void requireTwo(RemoteCluster source, RemoteCluster destination) throws Failure {
         boolean isOne = !Collections.disjoint(source.nameServers(), destination.nameServers());
         try {
@@ -193,7 +195,8 @@ public final class MirrorCommand implements Callable<Integer> {
                     "specify the name servers of the other site");
     }
 
-    /// Exit code 0 is an operator's signal to switch over, so a misspelt topic must not produce it.
+    /// Throws if a topic listed in `--topics` was not copied. Exit code 0 is an operator's signal to switch over,
+    /// so a misspelt topic must not produce it.
     private void requireNamed(Set<String> copied) throws Failure {
         var missing = Stream.of(topics.split(",", -1))
                 .map(String::strip)
@@ -216,7 +219,7 @@ public final class MirrorCommand implements Callable<Integer> {
     }
 
     private final class ProgressPrinter implements Mirror.Listener {
-        /// Of the last report.
+        /// The topics in the latest progress report.
         private volatile Set<String> topics = Set.of();
 
         @Override

@@ -23,7 +23,7 @@ record NewNode(String name, Optional<String> address) {
         return new NewNode(text.substring(0, at), Optional.of(hasPort ? address : address + ":" + USUAL_PORT));
     }
 
-    /// As in the configuration key `members`, without those that are known.
+    /// Formats the nodes like the configuration key `members`, omitting those given without an address.
     static String addresses(List<NewNode> nodes) {
         return nodes.stream()
                 .flatMap(node -> node.address().map(address -> node.name() + "@" + address).stream())
