@@ -6,6 +6,7 @@ import io.trijet.config.Configuration;
 import io.trijet.config.ServerConfig;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.runtime.FreePort;
 import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;
@@ -43,6 +44,11 @@ final class ApiCluster implements AutoCloseable {
 
     /// Starts the nodes and returns the first. A setting is `key=value`, or `n0:key=value` for one node.
     ApiNode start(Path directory, int nodeCount, String... settings) throws Exception {
+        return startAtLevel(FeatureLevel.NEWEST, directory, nodeCount, settings);
+    }
+
+    /// Starts the nodes like `start`, at the given feature level.
+    ApiNode startAtLevel(int level, Path directory, int nodeCount, String... settings) throws Exception {
         var directoryIds = new TreeMap<NodeId, String>();
         for (int i = 0; i < nodeCount; i++) {
             var id = new NodeId("n" + i);
@@ -55,6 +61,7 @@ final class ApiCluster implements AutoCloseable {
         }
         for (var node : nodes) {
             InitialMembers.write(node.machine.disk(), directoryIds);
+            FeatureLevel.begin(node.machine.disk(), level);
             node.machine.kill();
         }
         nodes.forEach(ApiNode::start);

@@ -4,6 +4,7 @@ package io.trijet.entrance.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.protocol.CallOutcome;
+import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.EditCall;
 import io.trijet.protocol.OperatorCall;
 import io.trijet.protocol.PauseGroupCall;
@@ -14,6 +15,7 @@ import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.ExpectedState;
 import io.trijet.protocol.name.SettingScope;
+import io.trijet.replication.FeatureLevel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +95,29 @@ final class EditRoutesTest {
         }
     }
 
+    @Test
+    void settings_quotas_and_pauses_can_be_changed_before_an_upgrade_is_finished() throws Exception {
+        var first = cluster.startAtLevel(FeatureLevel.ACCOUNTS - 1, directory, 3);
+        submit(first, new CatalogRequest.CreateGroup(GroupConfig.named("g"), false));
+        var before = groups();
+
+        for (var node : cluster.nodes(_ -> true)) {
+            node.post("/v1/config", previewed(node)).is(200);
+            node.post("/v1/config", "{'set':{'retention':'1h'},'expected':'x'}").is(409, "upgrade is finished");
+            node.post("/v1/config", "{'set':{'retention':'soon'}}").is(400, "soon");
+            assertThat(settings(node)).containsEntry("retention", "100h");
+            node.post("/v1/config", "{'remove':['retention']}").is(200);
+            assertThat(settings(node)).doesNotContainKey("retention");
+            node.post("/v1/console/quota", "{'who':'topic:T','limits':{'in':'5/s'}}")
+                    .is(200);
+
+            node.post("/v1/console/pause", "{'consumer':'g','paused':true}").is(200);
+            assertThat(groups()).extracting(GroupConfig::consumeEnabled).containsExactly(false, false);
+            node.post("/v1/console/pause", "{'consumer':'g','paused':false}").is(200);
+            assertThat(groups()).isEqualTo(before);
+        }
+    }
+
     private List<GroupConfig> groups() {
         cluster.passSeconds(1);
         return List.copyOf(cluster.node(0)
@@ -117,5 +142,6 @@ final class EditRoutesTest {
         cluster.passSeconds(5);
 
         node.post("/v1/config", "{'set':{'max-topics':'500'}}").is(504, "changed on this node");
+        node.post("/v1/config", "{'set':{'retention':'soon'}}").is(400, "soon");
     }
 }
