@@ -33,8 +33,8 @@ public final class NodeActions {
     private static final String ANY = "for example mq4 mq5; they may be dead";
     private static final String OWN = "for example n1 (default: this machine's node, if there is only one)";
 
-    /// Result of draining: the broker names that the node led before, and the node that leads
-    /// each now (empty: nobody yet).
+    /// The result of a drain: the broker names that the node led, each with its new leader (empty if there is none
+    /// yet).
     record Outcome(String node, boolean drained, List<Moved> led) {}
 
     record Moved(@JsonProperty("group") String brokerName, String leader) {}

@@ -21,13 +21,14 @@ record Nodes(Connections connections) {
     private static final Duration QUICK = Duration.ofMillis(1_500);
     private static final String SILENT = "does not answer";
 
-    /// The lab's own view; empty if nothing answers at its URL, or a node does, and where a configuration says
-    /// which nodes are meant.
+    /// Returns the lab's view of the cluster. Empty if no lab responds at its URL, or if options or a configuration
+    /// file select the nodes instead.
     Optional<LabCluster> lab() throws Failure, InterruptedException {
         return connections.mayHaveLab() ? askLab() : Optional.empty();
     }
 
-    /// The same for what only a lab can do.
+    /// Queries the lab even if the nodes are configured, for commands that require a lab. Returns empty if the URL
+    /// is unreachable or belongs to a node.
     Optional<LabCluster> askLab() throws Failure, InterruptedException {
         try (var lab = connections.lab()) {
             return Optional.of(lab.get("/v1/cluster", LabCluster.class, QUICK));
@@ -37,19 +38,20 @@ record Nodes(Connections connections) {
         }
     }
 
-    /// Those that the lab knows, or all that can be found from the ones that answer.
+    /// Returns the lab's nodes or, without a lab, all nodes that can be discovered through the responding ones.
     List<ClusterStatus.Node> all() throws Failure, InterruptedException {
         return all(lab());
     }
 
-    /// The same for a caller that has asked the lab already.
+    /// Returns all nodes of the cluster, reusing a result of `lab()` that the caller already has.
     List<ClusterStatus.Node> all(Optional<LabCluster> lab) throws Failure, InterruptedException {
         var nodes = named(lab);
         if (lab.isEmpty()) addOtherPorts(nodes);
         return nodes;
     }
 
-    /// Members on the same machine, or with another HTTP port, are found by asking them at their client ports.
+    /// Adds members that share a machine or use a different HTTP port, by requesting their URLs on their client
+    /// ports.
     private static void addOtherPorts(List<ClusterStatus.Node> nodes) throws InterruptedException {
         var answering =
                 nodes.stream().filter(node -> !node.process().equals(SILENT)).toList();
@@ -70,7 +72,8 @@ record Nodes(Connections connections) {
         }
     }
 
-    /// Those that the lab knows, or those that the options name and their members on other machines.
+    /// Returns the lab's nodes or, without a lab, the configured nodes and the members on other machines that they
+    /// report.
     List<ClusterStatus.Node> named(Optional<LabCluster> lab) throws Failure, InterruptedException {
         var nodes = new ArrayList<ClusterStatus.Node>();
         if (lab.isPresent()) {
@@ -124,13 +127,14 @@ record Nodes(Connections connections) {
         return status(url).isPresent();
     }
 
-    /// Those on other machines have their HTTP at the same port as this one, and speak https there if it does.
+    /// Returns a URL for `host` with the scheme and port of `url`, which members on other machines are assumed to
+    /// share.
     static String besideIt(String url, String host) {
         var own = URI.create(url);
         return own.getScheme() + "://" + host + ":" + own.getPort();
     }
 
-    /// The node, and the members on other machines that it names.
+    /// Adds the node to `nodes`, along with the members on other machines that it reports.
     private static void add(String url, NodeStatus node, List<ClusterStatus.Node> nodes) throws InterruptedException {
         nodes.removeIf(known -> known.node().equals(node.node()));
         nodes.add(new ClusterStatus.Node(node.node(), "answers", url));
@@ -145,12 +149,12 @@ record Nodes(Connections connections) {
         }
     }
 
-    /// Empty if no node answers there.
+    /// Returns the status of the node at `url`, or empty if no node responds.
     static Optional<NodeStatus> status(String url) throws InterruptedException {
         return ask(url, "/v1/node").flatMap(NodeStatus::of);
     }
 
-    /// The HTTP of one node that is known.
+    /// Opens an HTTP client for the named node. Throws a usage error if the node is unknown.
     HttpApi api(String node) throws Failure, InterruptedException {
         var known = all();
         for (var candidate : known) if (candidate.node().equals(node)) return new HttpApi(candidate.http());
@@ -163,8 +167,8 @@ record Nodes(Connections connections) {
                 "trijet status lists them; specify others with --cluster URL,URL");
     }
 
-    /// The first node that answers and passes on to a leader what only that can do: one whose `level` is not the
-    /// first.
+    /// Opens a client for the first responding node that forwards requests to the leader, which requires a feature
+    /// `level` above 1.
     Optional<HttpApi> toLeader(ToIntFunction<ReplicationReport> level) throws Failure, InterruptedException {
         for (var node : all()) {
             var account = replication(node.http());
@@ -174,7 +178,8 @@ record Nodes(Connections connections) {
         return Optional.empty();
     }
 
-    /// The first node that answers, for changes of the cluster's nodes and broker names.
+    /// Opens a client for the first responding node, which forwards changes of members and broker names to the
+    /// leader.
     HttpApi anyToLeader() throws Failure, InterruptedException {
         return toLeader(_ -> Integer.MAX_VALUE)
                 .orElseThrow(() -> new Failure(
@@ -186,7 +191,7 @@ record Nodes(Connections connections) {
         return ClusterStatus.of(lab.flatMap(LabCluster::mode).orElse(""), answers(lab));
     }
 
-    /// What each node says of itself.
+    /// Queries every node for its replication report.
     List<ClusterStatus.Answer> answers() throws Failure, InterruptedException {
         return answers(lab());
     }
@@ -201,7 +206,7 @@ record Nodes(Connections connections) {
         return answers;
     }
 
-    /// Empty if the node does not answer, or not yet.
+    /// Returns the replication report of the node at `url`, or empty if the node is down or still starting.
     static Optional<ReplicationReport> replication(String url) throws InterruptedException {
         return ask(url, "/v1/replication").map(ReplicationReport::of);
     }

@@ -37,18 +37,18 @@ final class OldClusterOptions extends CommandContext {
             description = "PEM file with the issuers of the old cluster's certificates, if it uses TLS")
     private Optional<Path> trust = Optional.empty();
 
-    /// This cluster.
+    /// Returns the Trijet cluster that is the target of the migration.
     RemoteCluster own() throws Failure {
         return new RemoteCluster(Connections.parseNameServers(cluster().nameServers()), OwnCredentials.identity());
     }
 
-    /// Distinguishes this cluster's broker names from the old ones, which may be registered with the same name
-    /// servers.
+    /// Returns a reader for the old cluster. It excludes this cluster's broker names, which may be registered with
+    /// the same name servers.
     InventoryReader reader() throws Failure {
         return new InventoryReader(old(), own().ownBrokerNames());
     }
 
-    /// The same where this cluster may not run yet.
+    /// Returns a reader for the old cluster, even if the Trijet cluster is not running yet.
     InventoryReader readerAlone() throws Failure {
         try {
             return reader();
@@ -66,7 +66,8 @@ final class OldClusterOptions extends CommandContext {
         return new RemoteCluster(Connections.parseNameServers(named.replace(',', ';')), identity());
     }
 
-    /// Clients may use this cluster's name servers, too, if its old brokers register there.
+    /// Returns the old cluster's name servers from the node's configuration. Includes this cluster's name servers
+    /// if old brokers register with them, since clients may use those too.
     private String configured() throws Failure {
         var file = cluster().file();
         if (file.isEmpty()) return "";

@@ -35,14 +35,14 @@ public final class Output {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
 
-    /// Prints the result: the value itself as JSON, or what people read instead.
+    /// Prints a result: `value` as JSON, or the text from `forPeople`, depending on the output format.
     public void print(Object value, Supplier<String> forPeople) {
         var text = format == Format.JSON ? JSON.writeValueAsString(value) + "\n" : forPeople.get();
         out().print(PlainLine.linesOf(text));
         out().flush();
     }
 
-    /// Whether a person is looking.
+    /// Returns whether the process is attached to an interactive terminal.
     public static boolean isTerminal() {
         return Optional.ofNullable(System.console()).map(Console::isTerminal).orElse(false);
     }
@@ -51,13 +51,13 @@ public final class Output {
         return format == Format.JSON;
     }
 
-    /// Prints one of several results, for programs: JSON in one line, at once. Any thread.
+    /// Prints one result of a stream as a single line of JSON, and flushes it. Thread-safe.
     public synchronized void line(Object value) {
         out().println(PlainLine.of(JSON_LINES.writeValueAsString(value)));
         out().flush();
     }
 
-    /// The command line, to type it again.
+    /// Returns the original command line, so that the user can repeat it.
     public String typed() {
         return "./trijet "
                 + String.join(" ", command.commandLine().getParseResult().originalArgs());
@@ -67,7 +67,7 @@ public final class Output {
         return command.commandLine().getOut();
     }
 
-    /// For what happens meanwhile.
+    /// Prints a progress message or warning to standard error.
     public void report(String line) {
         command.commandLine().getErr().println(PlainLine.linesOf(line));
     }

@@ -11,7 +11,7 @@ import java.util.List;
 final class OwnNode {
     private OwnNode() {}
 
-    /// Its name.
+    /// Returns the name of the node that runs on this machine. Throws a usage error unless there is exactly one.
     static String among(List<ClusterStatus.Node> nodes) throws Failure {
         var here = nodes.stream()
                 .filter(node -> OwnAddresses.has(URI.create(node.http()).getHost()))

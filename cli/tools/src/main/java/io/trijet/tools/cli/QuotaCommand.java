@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
             "Rate limits apply per broker name, connection limits per node."
         })
 public final class QuotaCommand {
-    /// For whom a quota is.
+    /// The options that select the quota entity: a user, client, topic or consumer group.
     static final class Who {
         @Option(
                 names = "--user",
@@ -115,7 +115,7 @@ public final class QuotaCommand {
         }
     }
 
-    /// The quotas of one user, client, topic or group, as they are shown.
+    /// The quotas of one user, client, topic or group in the command's output.
     record Row(String who, Map<String, String> quotas) {}
 
     @Command(description = "All quotas.")

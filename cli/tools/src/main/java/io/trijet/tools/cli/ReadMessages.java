@@ -15,12 +15,12 @@ final class ReadMessages {
     private final Map<MessageQueue, Long> next = new HashMap<>();
     private long count;
 
-    /// `max` is 0 if all are wanted.
+    /// Creates an instance that accepts up to `max` messages; 0 means no limit.
     ReadMessages(long max) {
         this.max = max;
     }
 
-    /// The first of these, as many as are still wanted.
+    /// Accepts and returns the longest prefix of the batch that stays within the limit.
     List<MessageExt> take(List<MessageExt> batch) {
         var taken = max == 0 ? batch : batch.subList(0, (int) Math.min(batch.size(), max - count));
         for (var message : taken)
@@ -39,7 +39,7 @@ final class ReadMessages {
         return count;
     }
 
-    /// The offset of the first message that was not taken, of each queue that had one.
+    /// Returns the offset after the last accepted message, for each queue from which any was accepted.
     Map<MessageQueue, Long> next() {
         return Map.copyOf(next);
     }

@@ -58,7 +58,7 @@ public final class RecoverCommand implements Callable<Integer> {
             description = "if two recoveries conflict, keep the messages of this node's side")
     private Optional<String> keep = Optional.empty();
 
-    /// The HTTP of each node that has answered.
+    /// The HTTP URL of each node that responded, by node name.
     private final Map<String, String> urls = new TreeMap<>();
 
     @Override
@@ -88,7 +88,8 @@ public final class RecoverCommand implements Callable<Integer> {
         return results.stream().allMatch(RecoveryText::hasLeader) ? ExitCode.DONE : ExitCode.NO;
     }
 
-    /// A node that returns an error is skipped, as long as another one responds.
+    /// Collects the nodes' recovery previews. A node that returns an error is skipped, as long as another one
+    /// responds.
     private List<RecoveryAnswer> survey() throws Failure, InterruptedException {
         var answers = new ArrayList<RecoveryAnswer>();
         var rejection = Optional.<Failure>empty();
@@ -155,7 +156,8 @@ public final class RecoverCommand implements Callable<Integer> {
         }
     }
 
-    /// Nothing is done unless all of it is allowed.
+    /// Throws before anything is changed if a planned recovery is not allowed, or if none is planned or in
+    /// progress.
     private void requireAllowed(List<RecoveryAnswer.RecoveryRow> plans, List<RecoveryAnswer.RecoveryRow> due)
             throws Failure {
         for (var plan : due) url(plan.founder());
@@ -176,7 +178,8 @@ public final class RecoverCommand implements Callable<Integer> {
                     "trijet status shows what else may be wrong");
     }
 
-    /// Leadership may have moved to a node that has joined since.
+    /// Waits until the recovered broker name has a leader, which may by now be a node that joined after the
+    /// recovery.
     private void awaitServing(RecoveryAnswer.RecoveryRow done) throws Failure, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (Nodes.replication(url(done.founder()))

@@ -17,7 +17,7 @@ final class RecoveryChoice {
 
     private RecoveryChoice() {}
 
-    /// One row for each broker name; the founder's own, where it has answered.
+    /// Returns the chosen preview for each broker name, preferring the founder's own if it responded.
     static List<RecoveryAnswer.RecoveryRow> of(List<RecoveryAnswer> answers) {
         var chosen = new LinkedHashMap<String, Said>();
         for (var answer : answers)

@@ -53,7 +53,7 @@ final class ResetCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "only show the preview")
     private boolean isDryRun;
 
-    /// Where the group is to go on.
+    /// The options that select the group's new offsets.
     static final class Target {
         @Option(names = "--to-start", description = "the oldest retained message")
         private boolean isStart;
@@ -112,7 +112,8 @@ final class ResetCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    /// A node's hint is about its one request, so after the first it would be wrong.
+    /// Applies the new offsets in batches. If a batch after the first fails, replaces the node's hint, which does
+    /// not account for the earlier batches.
     private void reset(ConsoleClient console, List<Map<String, Object>> moves) throws Failure, InterruptedException {
         for (int done = 0; done < moves.size(); done += OffsetReset.MAX_QUEUES) {
             var part = moves.subList(done, Math.min(moves.size(), done + OffsetReset.MAX_QUEUES));

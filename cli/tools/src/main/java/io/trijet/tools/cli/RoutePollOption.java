@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 
 /// The option for how long clients may keep using outdated routes.
 final class RoutePollOption {
-    /// For what they began before they asked again.
+    /// The extra time allowed for sends that a client started before it refreshed its routes.
     private static final int LAST_SENDS_SECONDS = 5;
 
     @Option(
@@ -20,7 +20,7 @@ final class RoutePollOption {
                     + " the longest pollNameServerInterval of any client (default: ${DEFAULT-VALUE})")
     private Duration interval = Duration.ofSeconds(30);
 
-    /// After this time no client sends by an earlier route.
+    /// Returns the time after a route change by which all clients have stopped sending with the old route.
     Duration known() throws Failure {
         if (interval.toSeconds() < 1)
             throw new Failure(ExitCode.USAGE, "--route-poll must be at least 1s", "clients poll every 30 s by default");

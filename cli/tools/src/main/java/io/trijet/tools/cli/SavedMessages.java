@@ -28,8 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// Messages printed by `trijet log messages`, to be resent. Each goes to its original queue if that still exists, which
 /// preserves the order within the queue, and keeps its unique key, by which consumers can recognize it.
 record SavedMessages(Path file, long skip) {
-    /// What a broker adds, or what speaks of the broker that had it. Then what is over: with these the message would
-    /// wait once more for its time, or for ever for its transaction.
+    /// The properties that are removed before resending: those that the original broker added, and those that would
+    /// delay the message again or make it wait forever for its transaction.
     private static final Set<String> LEFT_OUT = Set.of(
             MessageConst.PROPERTY_MSG_REGION,
             MessageConst.PROPERTY_TRACE_SWITCH,
@@ -40,7 +40,7 @@ record SavedMessages(Path file, long skip) {
             MessageConst.PROPERTY_TIMER_DELIVER_MS,
             MessageConst.PROPERTY_TRANSACTION_PREPARED);
 
-    /// Result of sending again. `stopped` says why not all were sent; empty if they were.
+    /// The result of resending. `stopped` is the reason for stopping early; empty if all messages were sent.
     record Resent(long acknowledged, long lines, String stopped) {
         String toText() {
             var text = "resent " + acknowledged + " messages\n";
@@ -48,7 +48,8 @@ record SavedMessages(Path file, long skip) {
         }
     }
 
-    /// Stops at the first one that is not acknowledged, so that nothing is sent twice when one goes on from there.
+    /// Resends the file's messages in order. Stops at the first unacknowledged one, so that resuming there repeats
+    /// no acknowledged message.
     Resent sendAll(DefaultMQProducer producer) throws Failure, InterruptedException {
         var queues = new HashMap<String, Collection<MessageQueue>>();
         long number = 0;
@@ -80,7 +81,7 @@ record SavedMessages(Path file, long skip) {
                 "this line and the following ones were not sent; resume after it with --skip " + number);
     }
 
-    /// Empty if it was acknowledged, else why not.
+    /// Resends one message. Returns an empty string if it was acknowledged, and the error otherwise.
     private static String send(DefaultMQProducer producer, Map<String, Collection<MessageQueue>> queues, JsonNode line)
             throws InterruptedException {
         var stored =
@@ -102,7 +103,7 @@ record SavedMessages(Path file, long skip) {
         }
     }
 
-    /// The same message as an ordinary one that is new.
+    /// Returns a copy of the saved message that can be sent as a new, normal message.
     static Message again(Message saved) {
         var message = new Message(saved.getTopic(), saved.getBody());
         var properties = new HashMap<>(saved.getProperties());

@@ -34,8 +34,8 @@ import picocli.CommandLine.Option;
                     + " line of standard input, and stops at the first that is not acknowledged."
         })
 public final class SendCommand implements Callable<Integer> {
-    /// The client's own 3 seconds run from its first look for a route: on a busy machine a process that has just
-    /// begun, above all one that loads TLS, needs them for itself.
+    /// The timeout for sends and other client requests. The client's default of 3 s includes the first route
+    /// lookup, and is too short for a newly started process on a busy machine, especially with TLS.
     private static final int PATIENCE_MILLIS = 10_000;
 
     @Mixin
@@ -96,7 +96,7 @@ public final class SendCommand implements Callable<Integer> {
             @Nullable String firstError) {
         static final Sent NOTHING = new Sent(0, 0, 0, 0, 0, null, null);
 
-        /// With one more message.
+        /// Returns a copy that also counts one more send with the given outcome.
         Sent and(AckStatus status, @Nullable String id, @Nullable String error) {
             return new Sent(
                     sent + 1,
@@ -163,7 +163,8 @@ public final class SendCommand implements Callable<Integer> {
                     "use only one of --body, --body-file and --stdin; --stdin cannot be combined with --count");
     }
 
-    /// With `--topic` alone a numbered message is sent: scripts that do so may have an input of their own.
+    /// Returns whether each line of standard input is sent as a message. `--topic` alone sends a numbered message
+    /// instead, because the calling script may need its standard input itself.
     private boolean readsLines() {
         return isStdin || (topic.isArgument() && body.isEmpty() && bodyFile.isEmpty() && count.isEmpty());
     }
@@ -186,7 +187,7 @@ public final class SendCommand implements Callable<Integer> {
         return BodySource.counted(times, i -> body.orElse("message " + i).getBytes(StandardCharsets.UTF_8));
     }
 
-    /// The queue of the message group; empty without one.
+    /// Returns the queue to which `--message-group` maps, or empty if that option is not given.
     private Optional<MessageQueue> queue(String nameServers) throws Failure {
         var key = options.messageGroup();
         if (key.isEmpty()) return Optional.empty();
@@ -202,7 +203,8 @@ public final class SendCommand implements Callable<Integer> {
         return Optional.of(new MessageQueue(name, slot.broker(), slot.queueId()));
     }
 
-    /// The client fails a message if the name server that it asks first is down. If all are, each message says so.
+    /// Returns the reachable name servers, because the client fails a send if the first one it tries is down. If
+    /// none is reachable, returns them all, so that each send reports the error.
     private String preferablyReachable() throws Failure {
         var given = context.cluster().nameServers();
         var addresses = Connections.parseNameServers(given);
@@ -213,7 +215,7 @@ public final class SendCommand implements Callable<Integer> {
         }
     }
 
-    /// In one line, without the client's links to its questions and answers.
+    /// Returns a one-line description of an exception, without the client's FAQ links.
     static String reason(Exception thrown) {
         if (thrown instanceof MQBrokerException rejected && rejected.getErrorMessage() != null)
             return rejected.getErrorMessage();
@@ -223,7 +225,8 @@ public final class SendCommand implements Callable<Integer> {
                 + (thrown.getCause() instanceof Exception cause ? ": " + reason(cause) : "");
     }
 
-    /// Lines and ordered messages stop at the first that is not acknowledged: the later ones would overtake it.
+    /// Sends all messages. For input lines and ordered messages, stops at the first unacknowledged one, because
+    /// later ones would overtake it.
     private Sent sendAll(DefaultMQProducer producer, Optional<MessageQueue> queue)
             throws Failure, InterruptedException {
         var name = topic.name();

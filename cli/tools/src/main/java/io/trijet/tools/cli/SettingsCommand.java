@@ -29,13 +29,13 @@ import picocli.CommandLine.Parameters;
         footer = {"", "'trijet config convert broker.conf' converts a RocketMQ configuration file into one for a node."
         })
 public final class SettingsCommand {
-    /// A change waits for a leader and for every live node.
+    /// The request timeout. It is long because a change waits for a leader and for every live node.
     private static final Duration PATIENCE = Duration.ofSeconds(35);
 
     private static final String NODE = "NODE";
     private static final String OF_NODE = "for this node only (default: for the cluster)";
 
-    /// What was changed, for programs.
+    /// The keys set and unset in one scope; also the command's JSON output.
     record Changed(String scope, Map<String, String> set, List<String> unset) {}
 
     @Command(

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 final class SettingsWarnings {
     private static final Duration PATIENCE = Duration.ofSeconds(35);
     private static final String ARCHIVE_GRACE = "archive-grace";
-    /// The keys that delete, also by RocketMQ's name.
+    /// The keys whose change can delete messages, including RocketMQ's alias, in lower case.
     private static final Set<String> DELETING =
             Set.of("retention", "retention-size", "filereservedtime", ARCHIVE_GRACE);
 
@@ -30,7 +30,8 @@ final class SettingsWarnings {
         return keys.stream().anyMatch(key -> DELETING.contains(key.toLowerCase(Locale.ROOT)));
     }
 
-    /// Asks nodes for previews until every broker name is counted. `request` is the body of the change.
+    /// Requests previews from the nodes until every broker name is covered. `request` is the body of the change
+    /// request.
     static List<DeletionPreview> previews(Nodes nodes, Map<String, ?> request) throws Failure, InterruptedException {
         var previews = new ArrayList<DeletionPreview>();
         for (var node : nodes.all()) {
@@ -42,7 +43,8 @@ final class SettingsWarnings {
         return previews;
     }
 
-    /// Empty if the node is down or of an earlier version. Fails if it rejects the request as wrong.
+    /// Requests one node's preview. Returns empty if the node is down or runs an earlier version, and throws if it
+    /// rejects the request as invalid.
     static Optional<DeletionPreview> preview(String url, Map<String, ?> request) throws Failure, InterruptedException {
         try (var api = new HttpApi(url)) {
             return api.postIfKnown("/v1/config/preview", request, DeletionPreview.class, PATIENCE);
@@ -75,7 +77,8 @@ final class SettingsWarnings {
         return uncounted.isEmpty() ? text : text + ", and an unknown number on " + String.join(", ", uncounted);
     }
 
-    /// Of replicas that differ, the one that loses the most.
+    /// Returns the number of messages that would be deleted, by broker name. If replicas differ, uses the highest
+    /// count.
     private static Map<String, Long> counts(List<DeletionPreview> previews) {
         return previews.stream()
                 .flatMap(preview -> preview.counts().stream())

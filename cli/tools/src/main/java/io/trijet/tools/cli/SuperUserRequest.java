@@ -18,7 +18,8 @@ record SuperUserRequest(Path data) {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
-    /// True once the cluster has the user, false if the node has not taken the file: then it will when it runs.
+    /// Writes the request file and waits for the node to process it. Returns true once the super user exists, or
+    /// false on timeout, in which case the node processes the file when it next runs.
     boolean make(Credentials user) throws Failure, InterruptedException {
         var file = data.resolve(SuperUserFile.NAME);
         try {
@@ -55,7 +56,8 @@ record SuperUserRequest(Path data) {
         }
     }
 
-    /// Root leaves the file to the node's user, who must read and delete it.
+    /// Writes the file atomically. When run as root, transfers it to the data directory's owner, because the node
+    /// must read and delete it.
     private void write(Path file, String text) throws IOException {
         var fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(fresh);

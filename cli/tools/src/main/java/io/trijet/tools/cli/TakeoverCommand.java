@@ -143,7 +143,7 @@ public final class TakeoverCommand {
         try {
             new ClosedMarks(context.own()).set(broker, false);
         } catch (Failure e) {
-            // The way back must not depend on this cluster's health.
+            // A rollback must not depend on this cluster's health.
             context.output.report(
                     "warning: a later 'watch' may close " + broker + " without a 'close': " + e.getMessage());
         }
@@ -228,7 +228,7 @@ public final class TakeoverCommand {
 
     private static Map<String, Long> copyDeadLetters(OldClusterOptions context) throws Failure, InterruptedException {
         var reader = context.reader();
-        // Explains a wrong --from at once.
+        // Fail early with a clear error if `--from` is wrong.
         reader.oldLeaders();
         var own = context.own();
         try (var runtime = new MirrorRuntime()) {
