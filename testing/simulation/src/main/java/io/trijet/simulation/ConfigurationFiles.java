@@ -21,18 +21,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// Each machine's configuration file. With `OTHER_FILES` every new process may find another retention
-/// there: after a restart, on a replaced disk, or on a node that is added.
+/// The configuration file of each machine. With `OTHER_FILES`, every new process may read a different retention: after
+/// a restart, on a replaced disk, or on an added node.
 final class ConfigurationFiles implements SettingsReader {
-    /// In milliseconds.
+    /// The key of the retention time, whose value is in milliseconds.
     static final String RETENTION = "retention";
-    /// In bytes.
+    /// The key of the retention size, whose value is in bytes.
     static final String RETENTION_SIZE = "retention-size";
 
     private static final Duration UPKEEP = Duration.ofMillis(500);
-    /// Shorter than most faults, so that replicas are rebuilt while other faults are active.
+    /// The delay before a missing replica is rebuilt. It is shorter than most faults, so rebuilds overlap with
+    /// them.
     private static final Duration REPAIR_AFTER = Duration.ofMillis(700);
-    /// Producers are asked soon, and until they know.
+    /// Transaction checks start early and repeat until the producer has decided.
     private static final TransactionLimits CHECKS =
             new TransactionLimits(Duration.ofSeconds(1), Duration.ofSeconds(2), 1000);
 
@@ -54,12 +55,12 @@ final class ConfigurationFiles implements SettingsReader {
         return zones;
     }
 
-    /// For the processes that start from now on.
+    /// Sets the zone layout for processes that start after this call.
     void zones(ZoneLayout other) {
         zones = other;
     }
 
-    /// The settings of a process that starts on this machine now.
+    /// Returns the settings for a process that is starting on the given node.
     LiveSettings read(NodeId node) {
         var drawn = new DrawnSettings(sizes, node, plan.faults());
         // The checks of a forced recovery look for messages in the truncated tails.
@@ -72,14 +73,15 @@ final class ConfigurationFiles implements SettingsReader {
         return new LiveSettings(common.with(files.getOrDefault(node, common.retention())), this);
     }
 
-    /// If retention deletes, index and checkpoints are saved early, because retention waits for them.
+    /// Returns the settings shared by all nodes. With short retention, indexes and checkpoints are saved often,
+    /// because retention waits for them.
     private Settings common(StorageConfig storage) {
         var usual = SimulatedUsers.enforced(Settings.defaults(storage, plan.flush()), plan);
         var limits = usual.limits()
                 .with(Limit.MAX_PENDING_TRANSACTIONS, 1000)
                 .with(Limit.REPAIR_AFTER, REPAIR_AFTER)
                 .with(Limit.ARCHIVE_GRACE, SharedArchive.grace(plan))
-                // The plan says which shards there are.
+                // Do not add shards automatically: the plan determines them.
                 .with(Limit.ADD_BROKER_NAMES_AFTER, Duration.ofDays(1));
         if (plan.faults().contains(Fault.DAYS))
             return usual.with(DaysScenario.CHECKS).with(limits);
@@ -104,8 +106,9 @@ final class ConfigurationFiles implements SettingsReader {
                         .with(Limit.ARCHIVE_AFTER, 1 + plan.segmentBytes() * (world.seed() & 1)));
     }
 
-    /// Small sizes, so that segments roll, batches split and files fill up all the time. If bits rot, every
-    /// start checks every record; directed tests cover damage that only a reader would find.
+    /// Returns storage settings with small sizes, so that segments roll, batches split and files fill up often.
+    /// With `Fault.ROT`, every start verifies every record; directed tests cover damage that only a reader would
+    /// find.
     private StorageConfig storage() {
         int segment = Math.toIntExact(plan.segmentBytes());
         var defaults = StorageConfig.withSegments(segment);
@@ -138,7 +141,7 @@ final class ConfigurationFiles implements SettingsReader {
         return first.with(changed(changed(first.retention(), cluster), node));
     }
 
-    /// The limits with those values replaced that `settings` has.
+    /// Returns `limits` with the retention time and size overridden by `settings`, where present.
     static Retention.Limits changed(Retention.Limits limits, Map<String, String> settings) {
         var keep = settings.get(RETENTION);
         var size = settings.get(RETENTION_SIZE);

@@ -25,7 +25,8 @@ final class Convergence {
         this.cluster = cluster;
     }
 
-    /// No leader has a half message without a decision, and the gauges agree. They lag behind a leadership change.
+    /// Returns true if no leader has an undecided half message and the gauges, which lag after a leader change,
+    /// agree.
     boolean nothingIsPending() {
         return cluster.shards().stream()
                         .allMatch(name -> cluster.leader(name)
@@ -36,7 +37,7 @@ final class Convergence {
                 && pendingTransactions() == 0;
     }
 
-    /// According to the gauges.
+    /// Returns the number of pending transactions according to the nodes' gauges.
     long pendingTransactions() {
         return cluster.members().stream()
                 .mapToLong(member -> member.machine().meter().gauge(BrokerMetric.TRANSACTIONS_PENDING))
@@ -61,8 +62,8 @@ final class Convergence {
         return true;
     }
 
-    /// True if the replicas are also in the same term: during a transfer one is ahead of the others, and a new term
-    /// takes a few messages to begin.
+    /// Returns true if the replicas are equal and in the same term. During a leadership transfer, one replica's
+    /// term is ahead of the others, and starting the new term takes a few messages.
     boolean logsEndTogether() {
         return replicasAreEqual() && cluster.shards().stream().allMatch(this::hasOneTerm);
     }
@@ -80,7 +81,7 @@ final class Convergence {
         return violations.isEmpty();
     }
 
-    /// Once the logs end together: what the members made of them must be equal, byte for byte.
+    /// Checks that all replicas have byte-identical broker states. Call once `logsEndTogether` is true.
     void checkStates(Consumer<Violation> violated) {
         for (var shard : cluster.shards()) {
             var different = cluster.members().stream()
@@ -102,10 +103,11 @@ final class Convergence {
         return state.invisibleCount() + " popped messages, state #" + Long.toHexString(digest.getValue());
     }
 
-    /// True once, from now on, the scrubber has found all bit rot and everything is repaired from other
-    /// members. Kept files are also read from the disks, because a node cannot report what its scrubber misses.
+    /// Returns a condition that holds once every replica has completed a full scrub after this call and all
+    /// corruption is repaired. It also reads kept files directly, because a node cannot report what its scrubber
+    /// misses.
     BooleanSupplier isScrubbed() {
-        // One pass may have begun before the last bit flipped.
+        // Wait for two passes: the current one may have started before the last bit flipped.
         Map<SimulatedMember, Map<String, Long>> wanted = new HashMap<>();
         for (var member : cluster.members())
             wanted.put(

@@ -19,8 +19,8 @@ final class DamagedKeptFiles extends FaultSource {
         super(source.injector, source.cluster, chance);
     }
 
-    /// Flips a bit, or half of the time gives a file and the offset of a sector to `damage`. It waits until there is a
-    /// file whose messages other replicas have, too.
+    /// Corrupts a kept file: flips a bit or, half of the time, passes the file and a sector offset to `damage`.
+    /// Retries until there is a file whose messages other replicas also have.
     void strike(SimulatedMember member, BiConsumer<KeptFileBytes, Long> damage) {
         if (isOver() || !cluster.plan().keeping().isTopicKept()) return;
         if (!tryStrike(member, damage)) world.after(upTo(RETRY_MILLIS), () -> strike(any(), damage));
@@ -42,15 +42,15 @@ final class DamagedKeptFiles extends FaultSource {
                 : damageAnyBytes(member, shard, keptEverywhere, damage);
     }
 
-    /// True if all replicas are corrupted in this run. Never while voters change: the only replica with an intact
-    /// copy of some record might leave.
+    /// Returns true if this run corrupts all replicas. Always false if voters change, because the only replica with
+    /// an intact copy of some record might leave.
     static boolean isEverywhere(World world, RunPlan plan) {
         return world.random("kept files rot everywhere").nextBoolean()
                 && plan.nodes() >= MIN_REPLICAS_FOR_ALL
                 && !plan.faults().contains(Fault.CHANGE_VOTERS);
     }
 
-    /// Below this position the replica has in files all that is kept.
+    /// Returns the position below which the replica's kept files are complete.
     private long keptBelow(SimulatedMember replica, int shard) {
         var directory = replica.machine().disk().directory("group-" + shard).directory("kept");
         if (directory.exists("incomplete")) return 0;
@@ -59,7 +59,8 @@ final class DamagedKeptFiles extends FaultSource {
                 .orElse(0L);
     }
 
-    /// Those that still have both frames and both tables, so that one of each is left.
+    /// Returns the kept files up to position `below` whose duplicated frames and tables are both intact, so that
+    /// one of each survives the next corruption.
     private static List<KeptFileBytes> files(SimulatedMember member, int shard, long below) {
         return KeptFileBytes.of(member, shard).stream()
                 .filter(file -> file.hasEqualFrames() && file.hasEqualTables() && file.to() <= below)
@@ -80,13 +81,14 @@ final class DamagedKeptFiles extends FaultSource {
         return true;
     }
 
-    /// Half of the time near the end, where the indexes are.
+    /// Returns a random offset in the file; half of the time near the end, where the indexes are.
     private int anyOffset(KeptFileBytes file) {
         int size = file.size();
         return size - 1 - chance.nextInt(chance.nextBoolean() ? size : Math.ceilDiv(size, 8));
     }
 
-    /// Each record may be damaged on one replica only, which follows from its position.
+    /// Corrupts a different record on each replica. A record's position determines the only replica on which it may
+    /// be corrupted.
     private boolean damageRecords(List<SimulatedMember> replicas, int shard, long below) {
         if (replicas.size() < cluster.members().size() || below == 0) return false;
         long position = chance.nextLong(below);
@@ -99,7 +101,7 @@ final class DamagedKeptFiles extends FaultSource {
                     .filter(record -> record.position() / Long.BYTES % replicas.size() == own)
                     .toList();
             if (records.isEmpty()) continue;
-            // No disk is replaced or set back from now on.
+            // Prevent any later disk replacement or rollback.
             if (!injector.isAnyRotten()) injector.rots(number);
             var record = records.get(chance.nextInt(records.size()));
             file.orElseThrow()

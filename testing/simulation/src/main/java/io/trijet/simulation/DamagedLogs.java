@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 /// Corrupts a log's bytes on disk, under a stopped or a running node. At most one machine's disk is corrupted, since
 /// the others hold the intact replicas. The same faults apply to kept files (`DamagedKeptFiles`).
 final class DamagedLogs extends FaultSource {
-    /// Longer than the maximum age of a durable mark on the disk.
+    /// A delay after which the durable mark on disk has certainly been updated.
     private static final long MARK_NANOS = 500 * RunPlan.MILLI;
 
     private static final int MAX_LOOKS = 500;
@@ -26,7 +26,7 @@ final class DamagedLogs extends FaultSource {
         newest = world.random("damage above the mark");
     }
 
-    /// Flips a bit under a stopped node.
+    /// Kills the node and flips a bit in its log.
     void rot(SimulatedMember member) {
         int number = cluster.members().indexOf(member);
         if (!injector.mayRot(number)) return;
@@ -79,14 +79,14 @@ final class DamagedLogs extends FaultSource {
         damage(member, Situation.SECTOR_UNREADABLE, SimulatedDisk::spoil);
     }
 
-    /// With random numbers of its own for each kind of damage.
+    /// Returns the injector that damages kept files. Each kind of damage has its own random generator.
     private DamagedKeptFiles kept(Situation kind) {
         return kept.computeIfAbsent(kind, _ -> new DamagedKeptFiles(this, world.random("kept files " + kind)));
     }
 
-    /// Damages bytes that the node has indexed, since a node trusts bytes that it has just written. Not while
-    /// a lost disk is being filled again, because two lost disks are more than the cluster promises to
-    /// survive.
+    /// Corrupts log bytes that the node has already indexed, since a node trusts bytes that it has just written.
+    /// Skips the log while a wiped disk is being rebuilt, because the cluster does not guarantee to survive two
+    /// lost disks.
     private void damage(SimulatedMember member, Situation situation, Damage damage) {
         kept(situation).strike(member, (file, offset) -> damage.to(file.directory(), file.name(), offset));
         int number = cluster.members().indexOf(member);
@@ -109,8 +109,8 @@ final class DamagedLogs extends FaultSource {
         long segment = position - position % cluster.plan().segmentBytes();
         var name = String.format("%020d", segment);
         int process = member.machine().processes();
-        // By then the mark on the disk is above the damage. If a disk loses what it has just written this
-        // cannot be detected.
+        // Wait until the durable mark on disk is above the position; the loss of a more recent write is
+        // undetectable.
         world.after(MARK_NANOS, () -> {
             boolean isSame = member.isServing() && member.machine().processes() == process;
             boolean isThere = SimulatedCluster.shard(member, names.get(shardNumber))
@@ -125,14 +125,14 @@ final class DamagedLogs extends FaultSource {
         });
     }
 
-    /// Cuts the power, and damages a record that has just been fsynced: the mark on the disk is mostly still below it.
+    /// Cuts the power and corrupts a record that was just fsynced, usually above the durable mark on disk.
     private final class NewestRecords {
         private final SimulatedMember member;
         private final int shardNumber;
         private final Damage damage;
         private final int process;
 
-        /// Durable ends of the log, as they grew.
+        /// The persisted ends of the log observed so far, in ascending order.
         private final List<Long> ends = new ArrayList<>();
 
         NewestRecords(SimulatedMember member, int shardNumber, Damage damage) {
@@ -150,7 +150,7 @@ final class DamagedLogs extends FaultSource {
             long end = shard.get().replication().persistedEnd();
             if (!ends.isEmpty() && end < ends.getLast()) return;
             if (ends.isEmpty() || end > ends.getLast()) ends.add(end);
-            // Not the last record, whose length may grow unnoticed.
+            // Spare the last record, because an increase of its length field can go undetected.
             if (ends.size() == 3) strike(newest.nextLong(ends.get(0), ends.get(1)));
             else world.after(RunPlan.MILLI, () -> watch(looksLeft - 1));
         }

@@ -21,13 +21,13 @@ import java.util.function.BooleanSupplier;
 /// The scenario of `Fault.DAYS`: four weeks with little traffic, the default retention and the default delay levels.
 /// Everything that has a time limit must expire at that time, and the nodes must stop growing.
 final class DaysScenario {
-    /// Few checks, because the cluster must run during all of them.
+    /// Limits with few transaction checks, because the cluster must keep running through all of them.
     static final TransactionLimits CHECKS = new TransactionLimits(Duration.ofSeconds(6), Duration.ofSeconds(10), 2);
 
     private static final String GROUP = "patient";
     private static final Duration PROMPTLY = Duration.ofSeconds(3);
 
-    /// For what a periodic task does.
+    /// The tolerance for events that a periodic task triggers.
     private static final Duration SOON = Duration.ofSeconds(45);
 
     private final ScenarioCluster stage;
@@ -130,7 +130,7 @@ final class DaysScenario {
                 () -> fail(retries, retryCount + 1, maxRetries));
     }
 
-    /// Each of `count` messages is sent when the one before has arrived.
+    /// Sends `count` delayed messages, each after the previous one was delivered, and expects each on time.
     private void expectDelayedMessage(QueueId queue, int count) {
         if (count == 0) return;
         var delay = stage.chance.nextInt(4) == 0 ? Duration.ofDays(3) : upTo(Duration.ofDays(3));

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 /// Heartbeats make an idle day cost millions of events. So the cluster runs around each deadline, and spends the time
 /// between them suspended, as virtual machines can be, or switched off.
 final class Deadlines {
-    /// Enough to start, elect leaders and apply retention once.
+    /// How long the cluster runs before a deadline: enough to start, elect leaders and apply retention once.
     private static final long AWAKE_NANOS = 15 * RunPlan.SECOND;
 
     private static final long LOOK_MILLIS = 500;
@@ -38,7 +38,7 @@ final class Deadlines {
         pending.add(new Deadline(what, world.nanos() + delay.toNanos(), slack, hasHappened, then));
     }
 
-    /// Keeps the cluster running for so long, for an event that needs an open connection.
+    /// Keeps the cluster running for the given time, for an event that needs an open connection.
     void stayAwake(Duration time) {
         awakeUntilNanos = world.nanos() + time.toNanos();
     }
@@ -71,7 +71,8 @@ final class Deadlines {
         world.runUntil(nanos);
     }
 
-    /// A single node is never switched off, because it would not count that time towards retention.
+    /// Suspends or powers off all nodes until the given time. A single node is never powered off, because it would
+    /// not count that time towards retention.
     private void sleepUntil(long nanos) {
         var members = stage.cluster.members();
         boolean isOff = members.size() > 2 && stage.has(Fault.BLACKOUT) && stage.chance.nextInt(4) == 0;

@@ -17,12 +17,12 @@ import java.util.function.Consumer;
 /// one message.
 final class DelayedProducer extends SimulatedApplication {
     static final String TOPIC = "reminders";
-    /// No message waits longer.
+    /// The maximum delay of a message.
     static final long LONGEST_NANOS = 8 * RunPlan.SECOND;
 
     private static final long AFTER_FAILURE_NANOS = 100 * RunPlan.MILLI;
     private static final int QUEUES = 2;
-    /// Of the first levels.
+    /// The delays of the first two delay levels.
     private static final List<Long> LEVEL_MILLIS = List.of(1_000L, 5_000L);
 
     private final List<DelayedMessages.Acknowledged> acknowledged = new ArrayList<>();
@@ -33,7 +33,7 @@ final class DelayedProducer extends SimulatedApplication {
         super(caller, TOPIC, "delayed producer " + caller.self());
     }
 
-    /// Judges the logs of all members, which are stopped.
+    /// Checks the delayed messages in the logs of all members, which must be stopped.
     void check(Guarantee promise, List<WrongClockPeriod> wrongClocks, Consumer<Violation> violated) {
         for (var member : caller.cluster().members())
             for (var log : LogDump.delayed(member, TOPIC)) {
@@ -76,7 +76,7 @@ final class DelayedProducer extends SimulatedApplication {
         });
     }
 
-    /// `level` 0 asks for so many milliseconds.
+    /// Builds a send request with the given delay level, or with a delay of `millis` if `level` is 0.
     private SimulatedClient.Ask ask(String shard, String id, int level, long millis) {
         var properties = MessageProperties.NONE
                 .with(PropertyNames.UNIQUE_KEY, id)

@@ -83,7 +83,7 @@ final class DeletionDrill implements Drill {
         stage.expect(
                 "a recreated topic has only its new messages", BlockingClient.ids(client.read(deleted)), sentSince);
         stage.expect("another topic keeps its messages", BlockingClient.ids(client.read(other)), List.of("old"));
-        // The followers catch up.
+        // Wait for the followers to catch up.
         stage.pass(1_000);
         for (var member : stage.cluster.members())
             check(SimulatedCluster.shard(member, shard).orElseThrow());

@@ -12,15 +12,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// Brings the applications to a quiet moment, and lets their ledgers judge it and the cluster's accounts. In each
-/// method, `when` names that moment in violations.
+/// Waits until the applications are idle, then checks their ledgers and compares them with the cluster's accounts. In
+/// each method, `when` labels the check in violation messages.
 final class DeliveryAudit {
-    /// Longer than a dead consumer's lock, a lost long poll and a pushed reset for each shard together.
+    /// The timeout for waits. It exceeds the sum of a dead consumer's lock expiry, a lost long poll and a pushed
+    /// reset for each shard.
     private static final long WITHIN_NANOS = 130 * RunPlan.SECOND;
 
     private static final long LOOK_MILLIS = 700;
 
-    /// What the cluster shows for one group.
+    /// The accounts and dropped messages that the cluster reports for one group.
     record Shown(List<Account> accounts, List<Drop> drops, boolean isComplete) {}
 
     private final Applications applications;
@@ -29,10 +30,11 @@ final class DeliveryAudit {
         this.applications = applications;
     }
 
-    /// Lets all subscribers work. Then they must be owed nothing, and the accounts must agree.
+    /// Resumes all subscribers, and checks that they receive every message and that the accounts match their
+    /// ledgers.
     void settle(String when) {
         awaitNothingOwed(when);
-        // A message that must not come has its chance.
+        // Allow time for any unexpected message to arrive.
         applications.stage().pass(Subscriber.COMMIT_MILLIS + 1_500);
         compareAccounts(when);
     }
@@ -45,7 +47,7 @@ final class DeliveryAudit {
             each.ledger.checkSettled(when + ", in " + each.process().orElseThrow());
     }
 
-    /// Waits until only stopped and stalled subscribers are owed any of these messages.
+    /// Waits until every subscriber that is neither stopped nor stalled has consumed the given messages.
     void awaitConsumed(List<Publisher.Published> messages) {
         var ids = Publisher.ids(messages);
         for (var each : applications.subscribers)
@@ -55,8 +57,8 @@ final class DeliveryAudit {
                         .await(each.group + " keeps up", () -> Collections.disjoint(each.ledger.owed(), ids));
     }
 
-    /// An account may owe too much until progress is committed, but never too little. What has expired may be
-    /// counted only by the next periodic sweep.
+    /// Compares each group's accounts with its ledger. An account may overstate the owed messages until offsets are
+    /// committed, but never understate them. Expired messages may not be counted until the next periodic sweep.
     void compareAccounts(String when) {
         for (var each : applications.clustered()) {
             var shown = accounts(each);
@@ -89,7 +91,7 @@ final class DeliveryAudit {
         var drops = shown.drops().stream()
                 .filter(drop -> drop.reason() == reason(excuse))
                 .toList();
-        // A cluster cannot count what it has lost, but must say so.
+        // A cluster cannot count the messages that it has lost, but must mark the count as inexact.
         if (excuse == Excuse.DATA_LOSS && drops.stream().anyMatch(drop -> !drop.isExact())) return;
         long count = drops.stream().mapToLong(Drop::count).sum();
         long pooledCount = drops.stream()
@@ -108,7 +110,7 @@ final class DeliveryAudit {
         };
     }
 
-    /// The group's accounts on all shards.
+    /// Returns the accounts of the subscriber's group on all shards.
     Shown accounts(Subscriber subscriber) {
         var ask = ClientRequests.of(RequestCode.GET_ACCOUNTS, "consumerGroup", subscriber.group);
         var parts = applications.stage().cluster.shards().stream()
@@ -125,7 +127,7 @@ final class DeliveryAudit {
         while (!holds.getAsBoolean()) if (!passBefore(endNanos)) return;
     }
 
-    /// Lets a moment pass, and returns false instead once the end is reached.
+    /// Advances time by one polling interval, or returns false if the deadline has been reached.
     private boolean passBefore(long endNanos) {
         if (applications.stage().world.nanos() >= endNanos) return false;
         applications.stage().pass(LOOK_MILLIS);

@@ -10,7 +10,7 @@ import io.trijet.grpc.wire.QueryAssignmentRequest;
 import io.trijet.grpc.wire.QueryAssignmentResponse;
 import java.util.List;
 
-/// The calls with which gRPC clients and probes find out about a cluster: assignments, health and the schema.
+/// Checks the discovery calls of gRPC clients and probes: assignments, health checks and server reflection.
 record DiscoveryChecks(ScenarioCluster stage, GrpcClient client) {
     private static final String SERVICE = "apache.rocketmq.v2.MessagingService";
 

@@ -44,8 +44,8 @@ final class DiskFailures extends FaultSource {
         member.machine().disk().faults().hangUntil(world.nanos() + upTo(5_000));
     }
 
-    /// Only one disk at a time is lost, and none while another one is damaged or behind, so that acknowledged
-    /// data exists elsewhere. Waits for such a moment.
+    /// Kills the member and erases its disk. So that acknowledged data survives elsewhere, this waits until no
+    /// other disk is lost or behind, and does nothing once any disk has been corrupted.
     void wipe(SimulatedMember member) {
         if (isOver() || injector.isAnyRotten()) return;
         if (!cluster.isWhole() || injector.isAnyRolledBack()) {
@@ -57,9 +57,10 @@ final class DiskFailures extends FaultSource {
         member.wipe();
     }
 
-    /// Every other time the process ends first, as for a backup of a stopped node.
+    /// Copies the member's disk and schedules a rollback to that copy. Half of the time it also kills the process,
+    /// as for a backup of a stopped node.
     void keepCopy(SimulatedMember member) {
-        // With two members, the only one that knows better may be down when it matters.
+        // With two members, the only one that could detect the rollback may be down at that time.
         if (cluster.members().size() < 3 || !member.machine().isUp() || injector.isAnyRotten()) return;
         if (!injector.mayKeepCopy()) return;
         var copy = new StaleDisk(member, cluster, injector);

@@ -13,13 +13,14 @@ import java.util.Set;
 
 /// Replaces the sizes and limits in one machine's configuration with those that the seed draws.
 record DrawnSettings(DrawnSizes sizes, NodeId machine, Set<Fault> faults) {
-    /// Every simulated request fits into so many bytes.
+    /// An upper bound on the size of a simulated request.
     private static final int REQUEST_BYTES = 32 << 10;
 
-    /// Version 5 consumers stay with any node, which must forward all of their long polls at once, or some starve.
+    /// The minimum number of forwarded requests in runs with version 5 consumers. They stay connected to an
+    /// arbitrary node, which must forward all their long polls at once, or some starve.
     private static final int GRPC_POLL_COUNT = 48;
 
-    /// With `keepsDiverged`, no truncated tail is deleted early.
+    /// Draws the storage settings. With `keepsDiverged`, no truncated tail is deleted early.
     StorageConfig storage(StorageConfig usual, boolean keepsDiverged) {
         return new StorageConfig(
                 usual.segmentBytes(),
@@ -79,7 +80,8 @@ record DrawnSettings(DrawnSizes sizes, NodeId machine, Set<Fault> faults) {
         return limits;
     }
 
-    /// The switch has no default, so a new limit does not compile until it is listed here.
+    /// Draws the value of one limit. The switch has no default, so a new limit does not compile until it is listed
+    /// here.
     private long value(Limit limit, long usual) {
         return switch (limit) {
             case MAX_PULL_MESSAGES, MAX_PULL_BYTES, MAX_PULL_SCANNED, FOLLOWER_READ_BYTES ->
@@ -102,7 +104,7 @@ record DrawnSettings(DrawnSizes sizes, NodeId machine, Set<Fault> faults) {
             case MAX_FORWARDED_BYTES, MAX_WAITING_PULL_BYTES -> sizes.limit(machine, limit.key(), REQUEST_BYTES, usual);
             case MAX_SEND_WAIT, SEND_PARKING, ROUTE_HOLD, MAX_PULL_HOLD ->
                 sizes.limit(machine, limit.key(), 100 * RunPlan.MILLI, usual);
-            // At these limits a retry never succeeds, so the workloads could not run.
+            // Not reduced: once one of these limits is reached, no retry succeeds and the workloads could not run.
             case MAX_TOPICS,
                     MAX_QUEUES_PER_TOPIC,
                     MAX_SUBSCRIPTION_GROUPS,
@@ -115,9 +117,9 @@ record DrawnSettings(DrawnSizes sizes, NodeId machine, Set<Fault> faults) {
                     MAX_REGISTERED_BYTES -> usual;
             // The simulator has neither RocketMQ brokers nor HTTP/2 connections.
             case MAX_FOREIGN_BROKERS, MAX_FOREIGN_TOPICS, MAX_CALLS_PER_CONNECTION -> usual;
-            // These match the timeouts of clients.
+            // Not reduced: these limits match client timeouts.
             case SLAVE_TIMEOUT, CLIENT_EXPIRY, REQUEST_BUDGET, ROUTE_REFRESH -> usual;
-            // The plan and its checks depend on these.
+            // Not reduced: the plan and its checks depend on these limits.
             case ARCHIVE_AFTER,
                     ARCHIVE_GRACE,
                     CHECKPOINT_INTERVAL,

@@ -16,7 +16,8 @@ import java.util.random.RandomGenerator;
 /// A size is drawn when a process asks for it, so no list of sizes can be incomplete. Its value depends only on the
 /// seed, its name and the machine: adding or excluding one size does not change the others.
 final class DrawnSizes {
-    /// A seed reduces few, some or most of the sizes, because one tiny size can keep the load from reaching another.
+    /// The possible percentages of sizes that a seed reduces. They vary because one tiny size can keep the load
+    /// from reaching another.
     private static final int[] PERCENTS = {15, 40, 80};
 
     private final World world;
@@ -25,7 +26,7 @@ final class DrawnSizes {
     private final int percent;
     private final SortedMap<String, SortedMap<NodeId, Long>> reduced = new TreeMap<>();
 
-    /// Unless `only` is empty, all sizes that it does not name keep their usual value.
+    /// Creates the sizes of one run. If `only` is not empty, only the sizes that it names may be reduced.
     DrawnSizes(World world, Set<Fault> faults, Set<String> only) {
         this.world = world;
         this.faults = faults;
@@ -39,7 +40,7 @@ final class DrawnSizes {
                 tunable, _ -> (int) size(machine, tunable.name(), tunable.min(), tunable.standard()));
     }
 
-    /// Returns a size that changes how work is done, from `min` to `usual`.
+    /// Draws a capacity or a batch or cache size, between `min` and `usual`.
     long size(NodeId machine, String name, long min, long usual) {
         // One sparse index entry per line can fill a heap of 1 MiB, after which a node rightly rejects new queues.
         if (faults.contains(Fault.SMALL_HEAPS) && name.equals("TablePages.LINES")) return usual;
@@ -51,7 +52,7 @@ final class DrawnSizes {
         return faults.contains(Fault.LOW_LIMITS) ? draw(machine, name, min, usual) : usual;
     }
 
-    /// The values below the usual one that were asked for so far, by name and machine.
+    /// Returns the reduced values drawn so far, by name and machine.
     SortedMap<String, SortedMap<NodeId, Long>> reduced() {
         return reduced;
     }

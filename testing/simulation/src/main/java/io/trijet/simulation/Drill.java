@@ -3,9 +3,9 @@ package io.trijet.simulation;
 
 /// One part of a `DrillScenario`. Each drill has its own topics, groups and users.
 interface Drill {
-    /// Makes its requests on a healthy cluster, and checks their outcomes.
+    /// Sends the drill's requests to a healthy cluster, and checks their outcomes.
     void run();
 
-    /// Checks what must still hold after a crash. It is called after each.
+    /// Called after each crash to check that the drill's results have survived.
     void recheck();
 }

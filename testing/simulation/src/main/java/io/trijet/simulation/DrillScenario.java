@@ -46,7 +46,8 @@ final class DrillScenario {
         cluster.situations().met(Situation.DRILLS_PASSED);
     }
 
-    /// Afterwards a checkpoint has the state, and a short retention has deleted the drills' part of the logs.
+    /// Appends filler messages and waits, so that a checkpoint contains the state and short retention deletes the
+    /// drills' part of the logs.
     private void moveLogsOn() {
         var client = new BlockingClient(stage, "filler");
         for (var shard : cluster.shards()) client.fill(new QueueId(shard, "filler", 0), 4);

@@ -27,7 +27,7 @@ import java.util.function.ToLongFunction;
 /// once every running node has it in its log.
 final class EntitlementWatcher {
     private static final long LOOK_NANOS = 20 * RunPlan.MILLI;
-    /// No report of a node's previous process is on its way any longer than this.
+    /// The longest time that a report from a node's previous process can be in flight.
     private static final long LATE_NANOS = 3 * RunPlan.SECOND;
 
     private final SimulatedCluster cluster;
@@ -38,7 +38,7 @@ final class EntitlementWatcher {
     private List<Observed> observed = List.of();
     private long previousLookNanos;
 
-    /// Everything about a machine on which the allowance depends. It rarely changes between two looks.
+    /// The state of one machine on which the allowance depends. It rarely changes between polls.
     private record Observed(
             Optional<SettingsTable> settings,
             Optional<NodeList> nodes,
@@ -46,7 +46,8 @@ final class EntitlementWatcher {
             Retention.Limits file,
             boolean isFileSettled) {}
 
-    /// The file of one machine since `sinceNanos`, and those of its files that the cluster may still go by.
+    /// One machine's configuration file, in effect since `sinceNanos`, and all its versions that the cluster may
+    /// still apply.
     private static final class Files {
         final Set<Retention.Limits> possible = new HashSet<>();
         Retention.Limits current;
@@ -67,14 +68,14 @@ final class EntitlementWatcher {
             cluster.world().observe(LOOK_NANOS, this::look);
     }
 
-    /// What retention was allowed to delete up to now.
+    /// Returns the history of what retention was allowed to delete.
     Allowance allowance() {
         var plan = cluster.plan();
         var constant = plan.keeping().allowance(plan);
         return periods.isEmpty() ? constant : constant.with(periods);
     }
 
-    /// The cluster's limits once it has come to rest.
+    /// Returns the cluster's retention limits once all changes have propagated.
     Retention.Limits settled() {
         var table = cluster.leader()
                 .flatMap(SimulatedMember::broker)
@@ -125,7 +126,8 @@ final class EntitlementWatcher {
                 .anyMatch(member -> member.node().equals(node));
     }
 
-    /// A node that is down has to learn the current settings before it deletes.
+    /// Updates the settings versions that may be in use. Only running nodes count, because a restarted node must
+    /// load the current settings before it deletes anything.
     private void lookAtSettings(List<BrokerNode> running) {
         long floor = tables.isEmpty() ? 0 : tables.firstKey();
         var shown = running.stream().map(broker -> broker.catalog().settings()).toList();
@@ -168,7 +170,7 @@ final class EntitlementWatcher {
         return member.config().live().first().retention();
     }
 
-    /// The node's file as the log has it; none if it has not.
+    /// Returns the limits of the node's file as recorded in the log, or an empty list if none are recorded.
     private static List<Retention.Limits> recorded(NodeId node, SettingsTable table) {
         var text = table.of(ClusterRetention.FILES_SCOPE).get(node.name());
         if (text == null) return List.of();
@@ -183,7 +185,7 @@ final class EntitlementWatcher {
         return ConfigurationFiles.changed(ConfigurationFiles.changed(file, changes.cluster()), changes.node());
     }
 
-    /// The least that the largest value of these nodes can be.
+    /// Returns a lower bound for the largest `value` among the given nodes.
     private long min(List<NodeId> nodes, ToLongFunction<Retention.Limits> value) {
         return tables.values().stream()
                 .mapToLong(table -> nodes.stream()

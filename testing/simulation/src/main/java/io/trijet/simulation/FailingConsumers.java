@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// The workload of `Fault.FAILING_CONSUMERS`: a topic whose consumers fail every message, during the faults. Every
 /// acknowledged message must end among each group's dead letters, and leave nothing in the broker state.
 final class FailingConsumers {
-    /// The user of version 5 clients may use topics and groups with this prefix.
+    /// The topic name. The user of version 5 clients may access topics and groups with its prefix.
     static final String TOPIC = "v5-poison";
 
     private static final NodeId MACHINE = new NodeId("failing");
@@ -40,12 +40,12 @@ final class FailingConsumers {
         chance = world.random("failing consumers");
     }
 
-    /// The client machines whose links may be cut.
+    /// Returns the client machines whose links may be cut.
     List<NodeId> machines() {
         return cluster.plan().faults().contains(Fault.FAILING_CONSUMERS) ? List.of(MACHINE) : List.of();
     }
 
-    /// Called before the faults.
+    /// Creates the topics and groups, starts the consumers and schedules the sends. Call before the faults start.
     void start() {
         if (machines().isEmpty()) return;
         var caller = new SimulatedClient(cluster, MACHINE);
@@ -87,7 +87,8 @@ final class FailingConsumers {
         });
     }
 
-    /// Called after the repair.
+    /// Waits until every group has dead-lettered every message, then stops the groups. Call after the faults are
+    /// repaired.
     void finish() {
         if (groups.isEmpty()) return;
         cluster.theArchive().ifPresent(SimulatedArchive::heal);

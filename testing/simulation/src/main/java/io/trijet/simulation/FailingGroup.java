@@ -26,7 +26,7 @@ final class FailingGroup {
     private static final int MAX_RETRIES = 3;
     private static final long MAX_DELAY_MILLIS = 1_500;
 
-    /// Longer than a response's time-out and a retry delay together.
+    /// The invisible time of a pop. It exceeds the response timeout plus a retry delay.
     private static final long INVISIBLE_MILLIS = 5_000;
 
     private static final long POLL_MILLIS = 2_000;
@@ -34,11 +34,11 @@ final class FailingGroup {
 
     /// How the consumer receives messages and reports failures.
     enum Kind {
-        /// It pulls the topic and the retry topic, and sends messages back.
+        /// Pulls the topic and the retry topic, and sends failed messages back.
         PUSH,
-        /// It pops messages, and sets their invisible time to the retry delay.
+        /// Pops messages, and sets their invisible time to the retry delay.
         POP,
-        /// It does the same as a version 5 push consumer or simple consumer.
+        /// Like `POP`, but as a version 5 push consumer or simple consumer.
         GRPC
     }
 
@@ -74,7 +74,7 @@ final class FailingGroup {
         return GroupConfig.named(name).with(settings.build());
     }
 
-    /// The group's own topics, which retention must not empty.
+    /// Returns the group's retry and dead-letter topics, which retention must not empty.
     Stream<String> topics() {
         return Stream.of(Names.retryTopic(name), Names.deadLetterTopic(name));
     }
@@ -91,7 +91,7 @@ final class FailingGroup {
         }
     }
 
-    /// True if no leader's state has an unacknowledged message of the group.
+    /// Returns true if no leader's state has an unacknowledged message of the group.
     boolean isIdle() {
         return cluster.initialShards().stream()
                 .allMatch(shard -> cluster.leader(shard)

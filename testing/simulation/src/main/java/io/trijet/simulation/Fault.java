@@ -6,7 +6,7 @@ import io.trijet.replication.ReplicationMode;
 
 /// Kinds of faults that a seed turns on or off.
 enum Fault {
-    /// kill -9 and a restart by the watchdog.
+    /// A process is killed with SIGKILL and restarted by the watchdog.
     KILL,
     /// A graceful stop, sometimes interrupted by a kill.
     LEAVE,
@@ -16,9 +16,9 @@ enum Fault {
     BLACKOUT,
     /// The process dies in one of its next disk calls.
     CRASH_IN_CALL,
-    /// SIGSTOP for a while.
+    /// A process is paused for a while, as by SIGSTOP.
     PAUSE,
-    /// A process, or all of them, rarely gets a processor for a while.
+    /// One or all processes are starved of CPU time for a while.
     STARVE,
     /// A link between two members is cut, one way or both.
     CUT,
@@ -34,13 +34,13 @@ enum Fault {
     DISK_FULL,
     /// Fsyncs hang for a while.
     DISK_STALL,
-    /// Writes hang for a while, as on a frozen file system, and with them everything that the node does.
+    /// Writes hang for a while, as on a frozen file system, and block the whole node.
     DISK_HANG,
     /// A bit in a log file of a stopped node flips.
     ROT,
     /// A machine comes back with an empty disk, while every other one has all data.
     WIPE,
-    /// A machine's disk is set back to an earlier state: a restored backup, or a volume that was rolled back.
+    /// A machine's disk is rolled back to an earlier state, as by restoring a backup or a volume snapshot.
     OLD_COPY,
     /// A bit in a log file of a running node flips.
     ROT_LIVE,
@@ -52,20 +52,21 @@ enum Fault {
     UNREADABLE_SECTOR,
     /// A member is dead or cut off until the others have deleted the log that it needs next.
     STAY_AWAY,
-    /// A node is started with the configuration of a smaller cluster, which it must reject; then with its own.
+    /// A node is started with the configuration of a smaller cluster, which it must reject, and then with the
+    /// correct one.
     OLD_CONFIG,
     /// The wall clock of one node jumps.
     CLOCK_JUMP,
-    /// Machines begin with a wall clock that is wrong by up to months, and get another one now and then, often while
-    /// they are down. With three machines or more, most clocks are right.
+    /// Machines start with wall clocks that are off by up to months. The error changes occasionally, often while
+    /// they are down. With three or more machines, a majority of the clocks is correct.
     WRONG_CLOCK,
     /// The archive is down for a while.
     ARCHIVE_DOWN,
-    /// An operator moves the leadership without need.
+    /// An operator transfers leadership although nothing has failed.
     PROMOTE,
-    /// The cluster is one of version 0.1.0 and gets this version, node by node.
+    /// The cluster starts at version 0.1.0 and gets a rolling upgrade to the current version.
     UPGRADE,
-    /// The cluster was formed with fewer members than it has now, and an operator changes who votes.
+    /// The cluster starts with only some of its members, and an operator changes the set of voters.
     CHANGE_VOTERS,
     /// The cluster was formed without its last shard, which an operator adds.
     ADD_SHARD,
@@ -77,16 +78,16 @@ enum Fault {
     OPERATORS,
     /// An operator takes backups, of which many are interrupted, and in the end restores one into a new cluster.
     BACKUP,
-    /// A second cluster is formed with the same configuration and the same archive, where there is one.
+    /// A second cluster is formed with the same configuration and, if there is one, the same archive.
     SECOND_CLUSTER,
-    /// Version 5 clients with the habits of each language.
+    /// Version 5 clients run, and mimic the SDK of each language.
     VERSION_5,
-    /// Authentication is enforced, and strangers try to use what version 5 clients use.
+    /// Authentication is enforced, and unauthorized clients try to access the resources of the version 5 clients.
     USERS,
-    /// The disk of a machine, or what it says to the other members, is slow for many seconds.
+    /// A machine's disk, or its outgoing traffic to other members, is slow for many seconds.
     SLOW,
-    /// The nodes are in two or three zones, of which one goes dark now and then. In some runs one is preferred to lead,
-    /// or acknowledgements need two.
+    /// The nodes are in two or three zones, one of which occasionally becomes unreachable. In some runs one zone is
+    /// preferred for leaders, or acknowledgements require two zones.
     ZONES,
     /// A majority of the nodes is switched off, destroyed or partitioned away, and an operator runs a forced
     /// recovery on the others: even while that majority keeps running, and on both sides of a partition.
@@ -113,19 +114,22 @@ enum Fault {
     APPLICATIONS,
     /// Two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
     MIRROR,
-    /// No fault, and never drawn: the run has only the kinds that were asked for, and each strikes more often.
+    /// An option, never drawn at random: the run has only the requested kinds of faults, and each occurs more
+    /// often.
     FOCUSED,
-    /// No fault, and never drawn: the run has transactions, delayed messages and POP consumers, even with a light load.
+    /// An option, never drawn at random: the run has transactions, delayed messages and POP consumers, even with a
+    /// light load.
     ALL_CLIENTS,
-    /// No fault, and never drawn: only plain messages, few of them, and small clusters, for many seeds in little time.
+    /// An option, never drawn at random: the run has a small cluster and only a few plain messages, so that seeds
+    /// run quickly.
     LIGHT_LOAD;
 
-    /// True if the damage is only found by the scrubber or a reader.
+    /// Returns true if this fault causes damage that only the scrubber or a reader detects.
     boolean isLatent() {
         return this == ROT_LIVE || this == STALE_SECTOR || this == MISDIRECTED_WRITE || this == UNREADABLE_SECTOR;
     }
 
-    /// True if version 0.1.0 does not notice it, or cannot do it.
+    /// Returns true if version 0.1.0 does not detect this fault or lacks the feature that it needs.
     boolean needsNewVersion() {
         return this == OLD_COPY
                 || this == CHANGE_VOTERS
@@ -138,25 +142,28 @@ enum Fault {
                 || this == LOST_MAJORITY;
     }
 
-    /// True if it cannot be combined with `LOST_MAJORITY`: it may destroy the survivor's replica, or its checks
-    /// allow no loss.
+    /// Returns true if this fault cannot be combined with `LOST_MAJORITY`, because it may destroy the survivor's
+    /// replica or its checks allow no loss.
     boolean needsMajority() {
         return takesOnlyCopy() || this == VERSION_5 || this == USERS || this == ADD_SHARD || this == FAILING_CONSUMERS;
     }
 
-    /// True if it only matters where retention deletes within seconds.
+    /// Returns true if this fault changes retention settings, which matters only in runs where retention deletes
+    /// within seconds.
     boolean variesRetention() {
         return this == OTHER_FILES || this == EDIT_SETTINGS;
     }
 
-    /// True if a single voter could lose for ever what only it had.
+    /// Returns true if this fault can permanently destroy data that only one voter has.
     boolean takesOnlyCopy() {
         return isLatent() || this == ROT || this == WIPE || this == OLD_COPY;
     }
 
-    /// False for corruption if there is only one replica, since it can only be reported there; directed tests cover
-    /// that. Also false if a replicated cluster without fsync could lose acknowledged data: its members would then
-    /// disagree about the safe end and stop, and an operator would have to decide.
+    /// Returns true if this fault can be used with the given modes.
+    ///
+    /// Corruption is excluded with only one replica, where it can only be reported; directed tests cover that. So
+    /// are faults in which a replicated cluster without fsync could lose acknowledged data: its members would then
+    /// disagree about the safe end and stop until an operator decides.
     boolean fits(ReplicationMode mode, FlushMode flush) {
         boolean keepsPages = mode == ReplicationMode.SINGLE || flush == FlushMode.SYNC;
         return switch (this) {

@@ -56,8 +56,8 @@ final class FaultInjector {
         return hasBrokenDisk;
     }
 
-    /// Only one member at a time is rolled back to an older copy of its disk. False if a copy of another member's
-    /// disk is being kept.
+    /// Reserves the right to copy a disk for a later rollback. Returns false if a copy already exists, because only
+    /// one member at a time is rolled back.
     boolean mayKeepCopy() {
         if (isCopyKept) return false;
         isCopyKept = true;
@@ -72,12 +72,13 @@ final class FaultInjector {
         isRollbackOver = hasCaughtUp;
     }
 
-    /// True while a member that was rolled back lacks data, even if the cluster still looks whole.
+    /// Returns true while a member that was rolled back lacks data, even if the cluster looks healthy.
     boolean isAnyRolledBack() {
         return !isRollbackOver.getAsBoolean();
     }
 
-    /// At most one machine's disk is corrupted, since the others hold the intact replicas.
+    /// Returns true if the given member's disk may be corrupted. At most one machine's disk is, since the others
+    /// hold the intact replicas.
     boolean mayRot(int number) {
         return rotten < 0 || rotten == number;
     }

@@ -25,7 +25,7 @@ record FaultIntensity(
         return new FaultIntensity(faultNanos, meanCalmNanos, mayLoseData, restartsFast, members, clients);
     }
 
-    /// The same with another mean time between faults, and an operator who accepts no data loss.
+    /// Returns a copy with the given mean time between faults, in which the operator accepts no data loss.
     FaultIntensity lossless(long itsCalmNanos) {
         return new FaultIntensity(faultNanos, itsCalmNanos, false, restartsFast, members, clients);
     }

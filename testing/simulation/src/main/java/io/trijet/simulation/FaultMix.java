@@ -14,7 +14,7 @@ import java.util.Set;
 final class FaultMix {
     private static final int USUAL_PERCENT = 67;
 
-    /// The percentage of seeds that draw a kind, among those whose mode allows it, if it is not the usual one.
+    /// The percentage of eligible seeds that draw each kind of fault, where it differs from `USUAL_PERCENT`.
     private static final Map<Fault, Integer> PERCENT = Map.ofEntries(
             Map.entry(Fault.ADD_SHARD, 22),
             Map.entry(Fault.ALL_CLIENTS, 0),
@@ -55,7 +55,7 @@ final class FaultMix {
             Fault.OPERATORS,
             Fault.SMALL_HEAPS);
 
-    /// These kinds are not drawn beside `LIGHT_LOAD`.
+    /// The expensive kinds, which are not drawn together with `LIGHT_LOAD`.
     private static final Set<Fault> COSTLY = Set.of(
             Fault.ADD_SHARD,
             Fault.BACKUP,
@@ -67,7 +67,7 @@ final class FaultMix {
 
     private FaultMix() {}
 
-    /// `isRetentionShort` says whether retention deletes within seconds.
+    /// Chooses the faults of a seed. `isRetentionShort` is true if retention deletes within seconds.
     static Set<Fault> draw(
             World world, ReplicationMode mode, FlushMode flush, boolean isRetentionShort, RunOptions options) {
         var chosen = EnumSet.noneOf(Fault.class);
@@ -87,7 +87,8 @@ final class FaultMix {
         return chosen;
     }
 
-    /// Each kind has its own random generator, so adding or removing one does not shift the others.
+    /// Returns true if the seed draws the fault. Each kind has its own random generator, so adding or removing one
+    /// does not affect the others.
     private static boolean isDrawn(World world, Fault fault) {
         return world.random("is there " + fault).nextInt(100) < PERCENT.getOrDefault(fault, USUAL_PERCENT);
     }
@@ -110,7 +111,7 @@ final class FaultMix {
         if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
         if (chosen.contains(Fault.LOST_MAJORITY)) chosen.removeIf(Fault::needsMajority);
         if (!chosen.contains(Fault.VERSION_5) && !chosen.contains(Fault.DRILLS)) chosen.remove(Fault.USERS);
-        // With a wrong clock, nobody can say when a retry is due.
+        // With a wrong clock, the due time of a retry is unknown.
         if (chosen.contains(Fault.FAILING_CONSUMERS)) chosen.removeAll(Set.of(Fault.CLOCK_JUMP, Fault.WRONG_CLOCK));
         // A cluster that has grown accepts a configuration with fewer members or shards.
         if (chosen.contains(Fault.CHANGE_VOTERS) || chosen.contains(Fault.ADD_SHARD)) chosen.remove(Fault.OLD_CONFIG);

@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 /// Injects one kind of fault at random times. Each kind has its own random numbers, so removing one does not
 /// shift the others.
 final class FaultSchedule extends FaultSource {
-    /// Number of kinds that together reach the planned average rate.
+    /// The number of fault kinds that together produce the planned mean fault rate.
     private static final int KINDS = 10;
 
     private static final int FOCUSED_KINDS = 3;
@@ -31,7 +31,7 @@ final class FaultSchedule extends FaultSource {
     }
 
     void start() {
-        // A copy must be old before it is useful.
+        // Copy a disk early, because a rollback needs an outdated copy.
         world.after(fault == Fault.OLD_COPY ? calm() / 8 : calm(), this::strike);
     }
 
@@ -82,7 +82,7 @@ final class FaultSchedule extends FaultSource {
             }
             case WRONG_CLOCK -> new WrongClocks(this).strike(member, machines);
             case ARCHIVE_DOWN -> cluster.theArchive().ifPresent(archive -> archive.breakDown(calm() / KINDS));
-            // These have plans of their own.
+            // These kinds are not scheduled here.
             case UPGRADE,
                     CHANGE_VOTERS,
                     ADD_SHARD,

@@ -19,12 +19,12 @@ abstract class FaultSource {
         this.chance = chance;
     }
 
-    /// Shares the random numbers of `other`.
+    /// Creates a fault source that shares the random generator of `other`.
     FaultSource(FaultSource other) {
         this(other.injector, other.cluster, other.chance);
     }
 
-    /// True once everything is being repaired: nothing may break any more.
+    /// Returns true once the final repair has started, after which no fault may be injected.
     final boolean isOver() {
         return injector.isStopped();
     }
@@ -38,7 +38,7 @@ abstract class FaultSource {
         return members.get(chance.nextInt(members.size()));
     }
 
-    /// A random time of 50 ms to about `millis`.
+    /// Returns a random duration in nanoseconds, from 50 ms to about `millis` ms.
     final long upTo(long millis) {
         return 50 * RunPlan.MILLI + chance.nextLong(millis * RunPlan.MILLI);
     }

@@ -48,14 +48,14 @@ final class FinalContents {
         demands.demand("searches by key end", READ_NANOS, searches::areDone);
     }
 
-    /// From the disks, and then what was pulled. Of a topic that is kept longer, that has
-    /// also what the logs no longer have.
+    /// Returns each replica's contents as read from disk, followed by the contents that were pulled. For a topic
+    /// with a longer retention, the latter include messages that are no longer in the logs.
     List<ReplicaContents> read(Map<String, Long> starts, RetentionPlan keeping) {
         List<ReplicaContents> replicas = new ArrayList<>();
         for (var member : cluster.members()) replicas.add(LogDump.of(member, SimulatedLoad.TOPIC, starts::get));
         for (int i = 0; i < pulled.size(); i++) {
             pulled.get(i).logDigest(replicas.get(i).logDigest());
-            // Retention may have deleted more since.
+            // Retention may have deleted more since the pull.
             if (!keeping.isTopicKept()) replicas.get(i).starts().forEach(pulled.get(i)::begins);
             if (keeping.isTopicSized()) pulled.get(i).topicBegins();
         }
@@ -63,7 +63,7 @@ final class FinalContents {
         return replicas;
     }
 
-    /// From these positions on every replica has the shard's log.
+    /// Returns the highest log start position among the replicas of each shard.
     Map<String, Long> latestStarts() {
         Map<String, Long> latest = new TreeMap<>();
         for (var member : cluster.members()) {

@@ -60,7 +60,7 @@ final class FinalKeySearches {
         });
     }
 
-    /// Retention may have deleted the message since it was pulled.
+    /// Checks that a message that was not found by its key has been deleted by retention since it was pulled.
     private void checkDeleted(SimulatedMember member, QueueId queue, ClientCall.Message message) {
         var ofQueue = SimulatedConsumer.queueFields(Names.TOOLS_GROUP, queue);
         var fields = SimulatedConsumer.pull(ofQueue, message.queueOffset(), 1, PullSysFlag.SUBSCRIPTION, 0);

@@ -41,7 +41,7 @@ final class FloodScenario {
         check(remoting, grpc, isUndisturbed);
     }
 
-    /// Returns true if there was neither a fault nor a new leader.
+    /// Runs the flood, and returns true if there was neither a fault nor a leader change.
     private boolean flood(RemotingFlood remoting, GrpcFlood grpc) {
         long termCount = stage.count(ReplicationMetric.TERMS_OPENED);
         long fsyncNanos = stage.chance.nextLong(200, 300) * RunPlan.MILLI;
@@ -49,7 +49,7 @@ final class FloodScenario {
         var faults = new FaultInjector(cluster, new SimulatedOperator(cluster), List.of());
         boolean hasFaults = stage.chance.nextBoolean();
         if (hasFaults) faults.start();
-        // Together they mostly exhaust the leader's memory; one after the other, they fill their windows.
+        // Concurrent floods usually exhaust the leader's memory; consecutive ones fill their send windows.
         int grpcStart = stage.chance.nextInt(3) == 0 ? 0 : 2 * SEND_COUNT;
         for (int step = 0; step < grpcStart + SEND_COUNT; step++) {
             if (step < SEND_COUNT) remoting.send();

@@ -26,7 +26,7 @@ final class FrameStream {
         frame.body().fill((byte) 0xDB);
     }
 
-    /// Passes every complete frame to `each`, with bytes of its own.
+    /// Appends a chunk, and passes a copy of every completed frame to `each`.
     void add(MemorySegment piece, Consumer<Frame> each) throws MalformedFrameException {
         int before = gathered.length;
         gathered = Arrays.copyOf(gathered, before + Math.toIntExact(piece.byteSize()));

@@ -13,13 +13,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Runs on a lane of that process, as the server's threads do: it pauses with the process, and its remaining
 /// steps are dropped if the process dies.
 final class GracefulStop {
-    /// Timeout of the HTTP caller, who then sends SIGTERM anyway.
+    /// The timeout of the HTTP drain request, after which the caller sends SIGTERM anyway.
     private static final long ANSWER_NANOS = 30 * RunPlan.SECOND;
     /// Time from SIGTERM until the node must have drained.
     private static final long DRAIN_NANOS = 4 * RunPlan.SECOND;
     /// Time for the process to close its lanes.
     private static final long CLOSE_NANOS = 3 * RunPlan.SECOND;
-    /// Time for clients that have not noticed the stop.
+    /// The grace period for clients that have not yet noticed the shutdown.
     private static final long STOP_NOTICE_NANOS = 100 * RunPlan.MILLI;
 
     private final SimulatedMember member;
@@ -31,16 +31,15 @@ final class GracefulStop {
     private boolean isClosing;
     private boolean isRejected;
 
-    /// Callbacks for the progress.
+    /// Receives notifications about the progress of the shutdown.
     interface Listener {
-        /// No other node could take over this node's shards: the node continues as before.
+        /// Called if no other node could take over this node's shards. The node keeps running.
         void rejected();
 
-        /// Clients had time to leave, and the node led no shard any more.
+        /// Called when clients have had time to leave and the node no longer leads any shard.
         void steppedDown();
 
-        /// The process has ended; `isDone` is false if it ran into its timeout before it was drained and
-        /// closed.
+        /// Called when the process has exited. `isDone` is false if it timed out before it was drained and closed.
         void left(boolean isDone);
     }
 
@@ -52,23 +51,23 @@ final class GracefulStop {
         lane = machine.lane("leaving");
     }
 
-    /// True from the request until the end, unless the request was rejected.
+    /// Returns true unless the shutdown request was rejected.
     boolean isUnderWay() {
         return !isRejected;
     }
 
-    /// True once no new clients are accepted.
+    /// Returns true once the node no longer accepts new clients.
     boolean isTerminating() {
         return isTerminating;
     }
 
-    /// Lets clients leave first, within `linger` at most.
+    /// Starts a shutdown that first gives clients up to `linger` to move to other nodes.
     void stepDown(Duration linger) {
         lane.post(() -> broker.stepDown(linger, isSteppedDown -> lane.post(() -> steppedDown(isSteppedDown))));
     }
 
     private void steppedDown(boolean isSteppedDown) {
-        // It may have received SIGTERM in the meantime.
+        // The process may have received SIGTERM in the meantime.
         if (isTerminating) return;
         if (!isSteppedDown) {
             isRejected = true;
@@ -80,7 +79,7 @@ final class GracefulStop {
         lane.at(machine.clock().nanos() + ANSWER_NANOS, this::terminate);
     }
 
-    /// SIGTERM.
+    /// Starts the shutdown as SIGTERM does.
     void leave() {
         lane.post(this::terminate);
     }
@@ -100,7 +99,7 @@ final class GracefulStop {
         lane.at(machine.clock().nanos() + notice, () -> close(isDrained));
     }
 
-    /// Each shard's lane still runs the tasks that closing has left.
+    /// Closes the broker, and exits once each shard's lane has run its remaining tasks.
     private void close(boolean isDrained) {
         lane.at(machine.clock().nanos() + CLOSE_NANOS, () -> end(false));
         machine.hangUp();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// The episodes in which an operator pauses or resets groups whose consumers keep running.
 final class GroupEpisodes {
     private static final long TO_END = -1;
-    /// Longer than a long poll or a pushed reset takes.
+    /// An upper bound on the duration of a long poll or a pushed reset.
     private static final long RESET_MILLIS = 20_000;
 
     private final Applications applications;
@@ -26,8 +26,8 @@ final class GroupEpisodes {
         chance = applications.chance;
     }
 
-    /// A backlog builds up during a pause, and some groups skip it. That must hold on a quiet topic, and beyond a
-    /// restart.
+    /// Pauses the groups while a backlog builds up, and resets some of them past it. The reset must take effect on
+    /// an idle topic and survive a restart.
     void pauseAndSkip() {
         var stage = applications.stage();
         var topic = stage.any(Applications.TOPICS);
@@ -64,7 +64,8 @@ final class GroupEpisodes {
         restartSomeLater();
     }
 
-    /// The ordered consumers are blocked, mostly with a full cache, and are moved past the message without a restart.
+    /// Blocks the ordered consumers on a poison message, usually with a full cache, and resets them past it without
+    /// a restart.
     void skipPoison() {
         var ordered = Stream.of(Subscriber.Kind.ORDERED, Subscriber.Kind.ORDERED_POP)
                 .map(applications::subscriber)

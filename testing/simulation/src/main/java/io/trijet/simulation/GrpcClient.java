@@ -27,20 +27,20 @@ final class GrpcClient {
 
     private static final long STREAM_NANOS = 365 * 86_400 * RunPlan.SECOND;
 
-    /// How the official clients differ.
+    /// The official SDK whose behavior a client mimics.
     enum Habit {
         /// Reopens its stream after a second.
         JAVA,
-        /// Does not reopen its stream for minutes, and its simple consumer names no polling time. Python and C# are
-        /// alike.
+        /// Does not reopen its stream for minutes, and its simple consumer sets no polling timeout. Python and C#
+        /// behave similarly.
         GO,
         /// Has a second stream on a connection of its own.
         CPP,
-        /// Makes each call at any node, and sends a heartbeat every 30 s only.
+        /// Sends each call to a random node, and a heartbeat only every 30 s.
         RUST
     }
 
-    /// The parts of an answer; none if the call has failed.
+    /// The result of a call. `parts` holds the response messages, and is empty if the call failed.
     record Answer(List<? extends MessageLite> parts, boolean isTimedOut, Optional<GrpcLine> line) {
         Status status() {
             if (parts.isEmpty()) return Status.getDefaultInstance();
@@ -75,7 +75,7 @@ final class GrpcClient {
         headers = SimulatedUsers.headers(id, habit.name(), user);
     }
 
-    /// Opens its streams and sends heartbeats from now on.
+    /// Opens the telemetry streams and starts sending heartbeats.
     void register(Settings settings, Consumer<TelemetryCommand> commands) {
         openStream(settings, commands, this::line);
         if (habit == Habit.CPP) openStream(settings, commands, () -> anyNode().map(this::connect));
@@ -112,17 +112,17 @@ final class GrpcClient {
                         again);
     }
 
-    /// Answers a command on its telemetry streams.
+    /// Sends the response to a command on all telemetry streams.
     void reply(TelemetryCommand response) {
         lines.forEach(line -> line.write(response));
     }
 
-    /// The node that has its first telemetry stream, unless that connection has closed.
+    /// Returns the node of the first telemetry stream. Valid only while that connection is open.
     SimulatedMember streamNode() {
         return lines.getFirst().member;
     }
 
-    /// Begins a call that may be a stream. A node must be reachable.
+    /// Starts a unary or streaming call. A node must be reachable.
     void open(Message request, GrpcLine.Listener listener) {
         line().orElseThrow().call(headers, request, TIMEOUT_NANOS, listener);
     }
@@ -132,7 +132,7 @@ final class GrpcClient {
         after((habit == Habit.RUST ? 30 : 10) * RunPlan.SECOND, () -> beat(request));
     }
 
-    /// Not once the process is frozen or dead.
+    /// Runs the task after the delay, unless the process has been frozen or killed by then.
     void after(long nanos, Runnable task) {
         cluster.world().after(nanos, () -> {
             if (isRunning) task.run();
@@ -143,7 +143,7 @@ final class GrpcClient {
         call(line(), request, TIMEOUT_NANOS, whenEnded);
     }
 
-    /// A connection on which several calls in a row get no answer is given up.
+    /// Makes a call on the given connection. Closes the connection after three consecutive timeouts.
     void call(Optional<GrpcLine> line, Message request, long timeoutNanos, Consumer<Answer> whenEnded) {
         if (line.isEmpty()) {
             after(100 * RunPlan.MILLI, () -> whenEnded.accept(new Answer(List.of(), false, line)));
@@ -163,7 +163,7 @@ final class GrpcClient {
         });
     }
 
-    /// The connection for the next call; empty while the node that it tries is not there.
+    /// Returns the connection for the next call, or empty if no node is reachable.
     Optional<GrpcLine> line() {
         if (habit != Habit.RUST && usual != null && usual.isOpen()) return Optional.of(usual);
         var line = anyNode()
@@ -188,12 +188,12 @@ final class GrpcClient {
         return lines.getLast();
     }
 
-    /// Its connections break, and it connects again with its next call.
+    /// Closes all connections. The next call opens a new one.
     void reconnect() {
         List.copyOf(lines).forEach(GrpcLine::hangUp);
     }
 
-    /// Its connections stay open.
+    /// Suspends the process, leaving its connections open.
     void freeze() {
         isRunning = false;
     }

@@ -27,10 +27,11 @@ import java.util.function.Consumer;
 final class GrpcConsumer {
     private static final long POLL_MILLIS = 5000;
     private static final long INVISIBLE_MILLIS = 10_000;
-    /// Official clients wait a second. Exactly that would meet a node's once-a-second append each time.
+    /// The backoff after a failed receive. Official clients wait one second, but exactly that would always coincide
+    /// with a node's once-a-second append.
     private static final long RETRY_NANOS = 1037 * RunPlan.MILLI;
 
-    /// What a consumer reads.
+    /// The group, topic and type of a consumer.
     record Source(String group, String topic, boolean isPush) {}
 
     final GrpcClient client;
@@ -42,7 +43,7 @@ final class GrpcConsumer {
     private int attempts;
     private boolean isFull;
 
-    /// `listener` gets the messages of each answer that has some.
+    /// Creates a consumer that passes the messages of each non-empty response to `listener`.
     GrpcConsumer(
             GrpcClient client,
             Source source,
@@ -58,12 +59,12 @@ final class GrpcConsumer {
         return Resource.newBuilder().setName(name).build();
     }
 
-    /// A push consumer polls all broker names at once; a simple one names them in turn.
+    /// Starts receiving. A push consumer polls all broker names concurrently; a simple consumer polls them in turn.
     GrpcConsumer start() {
         return start(_ -> {});
     }
 
-    /// `commands` gets what the nodes send on its streams.
+    /// Starts receiving, and passes the nodes' telemetry commands to `commands`.
     GrpcConsumer start(Consumer<TelemetryCommand> commands) {
         var settings = Settings.newBuilder()
                 .setClientType(source.isPush ? ClientType.PUSH_CONSUMER : ClientType.SIMPLE_CONSUMER);
@@ -75,12 +76,12 @@ final class GrpcConsumer {
         return this;
     }
 
-    /// Whether its group has an offset on every broker name that the cluster was formed with.
+    /// Returns true if the consumer's group has an offset on each of the cluster's initial broker names.
     boolean hasStarted() {
         return polled.containsAll(client.cluster.initialShards());
     }
 
-    /// Its cache is full: it makes no more receives.
+    /// Stops sending receive requests, as a client with a full cache does.
     void stopReceiving() {
         isFull = true;
     }
@@ -118,7 +119,7 @@ final class GrpcConsumer {
             int next = source.isPush
                     ? shard
                     : (shard + 1) % client.cluster.shards().size();
-            // After a time-out official clients repeat the attempt id, on the connection that they have.
+            // After a timeout, official clients retry with the same attempt id on the same connection.
             if (answer.isTimedOut() && line.orElseThrow().isOpen()) receive(next, line, attempt);
             else if (isServed) receive(next, client.line(), ++attempts);
             else client.after(RETRY_NANOS, () -> receive(next, client.line(), ++attempts));
@@ -126,7 +127,8 @@ final class GrpcConsumer {
         });
     }
 
-    /// Repeats the call until its handle is accepted or spent, as a push consumer does.
+    /// Acknowledges the messages. Like a push consumer, it retries until each receipt handle is accepted or
+    /// reported invalid.
     void acknowledge(List<Message> messages, Consumer<List<Message>> whenAccepted) {
         acknowledge(messages, whenAccepted, _ -> {});
     }
@@ -154,7 +156,7 @@ final class GrpcConsumer {
         });
     }
 
-    /// The listener has failed with the message for the last time. Repeats the call until it succeeds.
+    /// Forwards a message to the dead-letter queue after its last failed attempt. Retries until the call succeeds.
     void deadLetter(Message message) {
         var request = ForwardMessageToDeadLetterQueueRequest.newBuilder()
                 .setGroup(named(source.group))
@@ -165,7 +167,7 @@ final class GrpcConsumer {
         });
     }
 
-    /// The listener has failed with the message, which is to come again after the delay.
+    /// Reports a failed attempt, so that the message is redelivered after the delay.
     void fail(Message message, long delayMillis) {
         var request = ChangeInvisibleDurationRequest.newBuilder()
                 .setGroup(named(source.group))

@@ -38,7 +38,8 @@ final class GrpcDrill {
     private static final NodeId MACHINE = new NodeId("drill");
     private static final long WITHIN_NANOS = 30 * RunPlan.SECOND;
 
-    /// What happens to a consumer, and after how many seconds its rival must get the message.
+    /// What happens to a consumer, and the range of seconds within which its message must be redelivered to another
+    /// consumer.
     private enum Fate {
         SLOW(Integer.MAX_VALUE, Integer.MAX_VALUE),
         MOVED(Integer.MAX_VALUE, Integer.MAX_VALUE),
@@ -73,8 +74,8 @@ final class GrpcDrill {
         world = cluster.world();
     }
 
-    /// Waiting for the redeliveries costs several times as much as the rest of a run, so only a quarter of the drills
-    /// do.
+    /// Runs the drill. Only a quarter of the runs check redeliveries, because waiting for them costs several times
+    /// as much as the rest of a run.
     void run() {
         create();
         var producer = new GrpcProducer(client("producer"));
@@ -101,7 +102,7 @@ final class GrpcDrill {
                 () -> consumers.values().stream().allMatch(GrpcConsumer::hasStarted));
         producer.send(List.of(GrpcProducer.message(TOPIC, "drill", _ -> {})), () -> {});
         demands.demand("the consumers of the drill get their message", WITHIN_NANOS, () -> held.size() == fates.size());
-        // Their next receives confirm that it has arrived.
+        // The consumers' next receive requests confirm that the message has arrived.
         world.runFor(RunPlan.SECOND);
         consumers.forEach(this::befall);
         long began = world.nanos();
@@ -123,7 +124,7 @@ final class GrpcDrill {
                         kept + ",+message.type=PRIORITY",
                         PRIORITIES,
                         Stream.of(GroupConfig.named(URGENT))));
-        // The operator of the FIFO topic may have closed all broker names that these topics are on.
+        // The FIFO topic's operator may have revoked write permission on all broker names of these topics.
         for (var broker : cluster.initialShards())
             setups.getFirst()
                     .add(new SimulatedClient.Ask(
@@ -145,7 +146,8 @@ final class GrpcDrill {
         return clients.getLast();
     }
 
-    /// All are sent before the consumer starts, so each broker name's first answer has all of its own.
+    /// Checks that messages arrive in priority order. All are sent before the consumer starts, so each broker name
+    /// returns all its messages in its first response.
     private void checkPriorities(GrpcProducer producer) {
         var messages = IntStream.range(0, 12)
                 .mapToObj(i -> GrpcProducer.message(
@@ -180,7 +182,8 @@ final class GrpcDrill {
         demands.demand("messages with priorities are consumed", WITHIN_NANOS, open::isEmpty);
     }
 
-    /// With users, a guest then says that the consumer has shut down.
+    /// Applies the fate to the consumer, and starts a second consumer in its group. With authentication, a guest
+    /// user also falsely reports that the slow consumer has shut down.
     private void befall(Fate fate, GrpcConsumer consumer) {
         consumer.stopReceiving();
         switch (fate) {
@@ -190,7 +193,8 @@ final class GrpcDrill {
                 for (int i = 0; i < 2; i++)
                     guest.call(NotifyClientTerminationRequest.getDefaultInstance(), _ -> guest.kill());
             }
-            // Rust's next receive went to another node and has confirmed nothing, and its heartbeats are too rare.
+            // Skip Rust: its next receive went to another node and confirmed nothing, and its heartbeats are too
+            // rare.
             case MOVED -> {
                 if (consumer.client.habit != GrpcClient.Habit.RUST) consumer.client.reconnect();
             }

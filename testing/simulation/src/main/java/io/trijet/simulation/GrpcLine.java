@@ -30,10 +30,10 @@ final class GrpcLine implements SimulatedConnection.Client {
 
     /// The client's end of a call.
     interface Listener {
-        /// A message on a stream.
+        /// Called for each message received on a stream.
         default void received(MessageLite message) {}
 
-        /// Without parts if the call was aborted or its connection has closed.
+        /// Called when the call ends. `parts` is empty if the call was aborted or its connection closed.
         void ended(List<? extends MessageLite> parts);
     }
 
@@ -69,7 +69,7 @@ final class GrpcLine implements SimulatedConnection.Client {
         return isOpen;
     }
 
-    /// Returns what cancels the call.
+    /// Starts a call, and returns an action that cancels it.
     Runnable call(Map<String, String> headers, Message request, long timeoutNanos, Listener listener) {
         var exchange = new Exchange(Method.of(request), listener);
         atClient.add(exchange);
@@ -84,7 +84,7 @@ final class GrpcLine implements SimulatedConnection.Client {
         };
     }
 
-    /// Sends another message on the open streams of its method.
+    /// Sends the message on all open streams of its gRPC method.
     void write(Message message) {
         send(() -> {
             for (var exchange : List.copyOf(served))
@@ -93,7 +93,7 @@ final class GrpcLine implements SimulatedConnection.Client {
         });
     }
 
-    /// The transport tells the node that it has paused with calls unread, as it does when its event loop is busy.
+    /// Notifies the node that the transport has paused with unread calls, as happens when its event loop is busy.
     void reportBacklog() {
         send(() -> atNode.backlog().paused(member.machine().clock().nanos()));
     }

@@ -36,19 +36,19 @@ final class GrpcPayments {
     private boolean isStopping;
     private boolean hasStopped;
 
-    /// `whenOwed` gets the id of each message that consumers must receive.
+    /// Creates the application. `whenOwed` is called with the id of each message that consumers must receive.
     GrpcPayments(GrpcClient client, Consumer<String> whenOwed) {
         this.client = client;
         this.whenOwed = whenOwed;
     }
 
-    /// Without delayed messages if `hasWrongClocks`: nobody could say when one is due.
+    /// Starts sending. If `hasWrongClocks`, sends no delayed messages, because their due times would be unknown.
     void start(boolean hasWrongClocks) {
         answerChecksAt(client);
         next(hasWrongClocks);
     }
 
-    /// Each instance of the application knows all its decisions.
+    /// Registers a client to respond to transaction checks. Every instance of the application knows all decisions.
     void answerChecksAt(GrpcClient instance) {
         var settings = Settings.newBuilder().setClientType(ClientType.PRODUCER);
         settings.getPublishingBuilder().addTopics(GrpcConsumer.named(SimulatedGrpcLoad.TOPIC));
@@ -63,7 +63,7 @@ final class GrpcPayments {
         return hasStopped;
     }
 
-    /// Whether no consumer may receive this message now.
+    /// Returns true if the message must not be delivered at this time.
     boolean isWithheld(String id) {
         return withheld.contains(id);
     }
@@ -77,7 +77,7 @@ final class GrpcPayments {
         else delay(id, then);
     }
 
-    /// One attempt. The entry is empty if it was not acknowledged.
+    /// Sends the message once, and passes its result to `whenEnded`, or empty if it was not acknowledged.
     private void send(Message message, Consumer<Optional<SendResultEntry>> whenEnded) {
         client.call(
                 SendMessageRequest.newBuilder().addMessages(message).build(),
@@ -88,7 +88,8 @@ final class GrpcPayments {
                                 : Optional.empty()));
     }
 
-    /// Half of the decisions are reported only in response to the broker's transaction check.
+    /// Sends a transactional message and decides its outcome. Half of the decisions are reported only in response
+    /// to the broker's transaction check.
     private void transact(String id, Runnable then) {
         withheld.add(id);
         send(

@@ -12,18 +12,19 @@ import java.util.function.Consumer;
 /// The process of a version 5 consumer with its listener, which is fast, slow or failing. An ordered consumer
 /// dead-letters some of its failed messages itself, as official clients do after the last retry.
 final class GrpcWorker {
-    /// Longer than a push consumer's first invisible time.
+    /// The maximum processing time of a slow listener. It exceeds a push consumer's initial invisible time.
     private static final long SLOW_NANOS = 30 * RunPlan.SECOND;
 
     final GrpcConsumer consumer;
     private final GroupLedger ledger;
     private final Consumer<Message> inspect;
-    /// The messages that it has begun to acknowledge, unless it was told that their handles are spent.
+    /// The ids of messages for which an acknowledgement was sent, except those rejected for an invalid receipt
+    /// handle.
     private final Set<String> acknowledging = new TreeSet<>();
 
     private boolean isFinishing;
 
-    /// `inspect` gets each delivered message.
+    /// Creates a worker that passes each delivered message to `inspect`.
     GrpcWorker(
             GrpcClient client,
             GrpcConsumer.Source source,
@@ -35,12 +36,12 @@ final class GrpcWorker {
         consumer = new GrpcConsumer(client, source, (_, messages) -> consume(messages, source.isPush()), violated);
     }
 
-    /// From now on all that comes is acknowledged at once.
+    /// Makes the worker acknowledge all further messages immediately.
     void finish() {
         isFinishing = true;
     }
 
-    /// Nobody will learn what became of its last acknowledgements, so they count as accepted.
+    /// Kills the process. Acknowledgements in flight count as accepted, because their outcome will never be known.
     void kill() {
         consumer.client.kill();
         acknowledging.forEach(ledger::acknowledged);

@@ -51,8 +51,9 @@ final class HistoryEpisodes {
         renewCommits();
     }
 
-    /// The second node is partitioned away, and then is the only survivor. If acknowledgements need its zone, the
-    /// operator relaxes that rule meanwhile. A loss is excused only if the recovery has warned of it.
+    /// Partitions the second node away, stops the others, and runs a forced recovery on it. If acknowledgements
+    /// need its zone, the operator temporarily relaxes that rule. Data loss is allowed only if the recovery warned
+    /// of it.
     void recover() {
         var stage = applications.stage();
         var survivor = stage.cluster.members().get(1);
@@ -136,7 +137,7 @@ final class HistoryEpisodes {
         goOn();
     }
 
-    /// Some subscribers stop, and some only fill their caches.
+    /// Stops some subscribers, and stalls others so that they only fill their caches.
     private void holdSomeBack() {
         for (var subscriber : applications.subscribers) {
             int draw = chance.nextInt(6);
@@ -156,7 +157,8 @@ final class HistoryEpisodes {
         for (var process : applications.consumerProcesses()) if (chance.nextBoolean()) process.isOffline(true);
     }
 
-    /// The queues may or may not grow beyond the offsets that consumers hold.
+    /// Sends new messages while consumers reconnect, stall or stop. The queues may or may not grow beyond the
+    /// offsets that the consumers hold.
     private void goOn() {
         for (var each : applications.subscribers) if (chance.nextInt(4) == 0) each.isStalled(true);
         applications.sendMixed("new", MAX_MESSAGES);
@@ -167,8 +169,8 @@ final class HistoryEpisodes {
         applications.sendMixed("later", MAX_MESSAGES / 4);
     }
 
-    /// A lite pull consumer may commit an offset of the lost history until it polls a message that it has not cached.
-    /// The broker rightly rejects that, so the account is exact only after one more message in each queue.
+    /// Sends one more message to each queue, so that the accounts become exact. Until it polls an uncached message,
+    /// a lite pull consumer may keep committing an offset of the lost history, which the broker correctly rejects.
     private void renewCommits() {
         audit.awaitNothingOwed("in the new generation");
         for (var shard : applications.stage().cluster.shards())

@@ -11,10 +11,12 @@ import java.util.List;
 
 /// Checks that every replica deletes expired data in bounded time, even if nothing more is written.
 final class IdleLog {
-    /// Beyond the retention itself: for two checkpoints, the indexes, and a round each of leader and follower.
+    /// The time allowed for deletion in addition to the retention: two checkpoints, the indexes, and one retention
+    /// pass each on the leader and a follower.
     private static final long DELETION_NANOS = 30 * RunPlan.SECOND;
-    /// For each KiB of a segment. A start can replay two segments into one run of the key index, with four keys per
-    /// KiB. While idle, the leader and then a follower write it in three passes, here at 32 keys per second.
+    /// The extra time allowed for the key index, per KiB of segment size. A restart can replay two segments into
+    /// one index run, with four keys per KiB. While idle, the leader and then a follower write that run in three
+    /// passes, here at 32 keys per second.
     private static final long INDEX_NANOS_PER_KIB = 1_500 * RunPlan.MILLI;
 
     private static final long LOOK_NANOS = 97 * RunPlan.MILLI;
@@ -30,8 +32,9 @@ final class IdleLog {
         plan = cluster.plan();
     }
 
-    /// The last step of a run, whose members were stopped to be judged: it would delete what the other checks read.
-    /// In a third of the seeds that delete, the cluster starts again and gets a burst that ends in a new segment.
+    /// Restarts the stopped cluster, and checks deletion before and after a burst that starts a new segment.
+    /// Applies to a third of the seeds with short retention. Must be the last step of a run, because it deletes
+    /// data that the other checks read.
     void check(EntitlementWatcher entitlement) {
         if (!plan.keeping().isShort()
                 || plan.isLight()
@@ -71,7 +74,8 @@ final class IdleLog {
                 .orElse(0L);
     }
 
-    /// A segment that a wrong clock has dated may stay young for months, so only the size is demanded then.
+    /// Waits until retention has shortened every log, and fails on timeout. With wrong clocks only the size limit
+    /// is checked, because a segment with a future timestamp may not expire for months.
     private void demandDeletion(Retention.Limits limits) {
         boolean isByAge = RetentionPlan.isByAge(limits) && !RetentionPlan.areClocksMoved(plan);
         long maxBytes = isByAge ? plan.segmentBytes() : Math.max(plan.segmentBytes(), limits.maxBytes());
@@ -89,7 +93,8 @@ final class IdleLog {
         }
     }
 
-    /// A wrong clock may leave delayed messages pending. Neither they nor their padding count toward the size limit.
+    /// Returns an allowance in bytes for delayed messages, which a wrong clock may leave pending. Neither they nor
+    /// their padding count toward the size limit.
     private long delayedBytes() {
         return 2
                 * cluster.members().stream()

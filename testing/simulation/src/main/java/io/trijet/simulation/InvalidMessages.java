@@ -15,7 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The mistakes of a version 5 producer, each with the code that it must get.
+/// Sends invalid version 5 messages, and checks that each is rejected with the expected status code.
 record InvalidMessages(ScenarioCluster stage, GrpcClient producer) {
     private record Mistake(Code code, Consumer<Message.Builder> make) {}
 

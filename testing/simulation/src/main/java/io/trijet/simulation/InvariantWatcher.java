@@ -121,7 +121,8 @@ final class InvariantWatcher {
             report("one leader per term", "term " + term + " was led by " + before + " and by " + process);
     }
 
-    /// Only candidates raise the term, so a term without a leader is one that nobody won.
+    /// Records a contested election if a term was skipped. Only candidates raise the term, so a skipped term had no
+    /// winner.
     private void countContested(String shard, long term) {
         Long highest = terms.get(shard);
         if (highest != null

@@ -34,7 +34,7 @@ final class KeptFileBytes {
         bytes = directory.bytes(name);
     }
 
-    /// The files of one replica; none if the member has no directory for them.
+    /// Returns the kept files of one replica, or an empty list if their directory does not exist.
     static List<KeptFileBytes> of(SimulatedMember member, int shardNumber) {
         var directory = member.machine().disk();
         for (var part : List.of("group-" + shardNumber, "kept")) {
@@ -58,12 +58,12 @@ final class KeptFileBytes {
         return bytes.length;
     }
 
-    /// The end of the range of the log that it covers.
+    /// Returns the end position of the log range that the file covers.
     long to() {
         return ByteBuffer.wrap(bytes).getLong(TO);
     }
 
-    /// Where the first of its two tables begins.
+    /// Returns the offset of the first of the file's two tables.
     int tablesAt() {
         return bytes.length - FRAME_BYTES - 2 * ByteBuffer.wrap(bytes).getInt(TABLE_BYTES);
     }
@@ -78,7 +78,8 @@ final class KeptFileBytes {
         return Arrays.equals(bytes, tablesAt(), second, bytes, second, end);
     }
 
-    /// True if all between the frames has the checksum that they state. Never true of an archived file's index.
+    /// Returns true if both frames are equal and their checksum matches the bytes between them. Always false for an
+    /// archived file's index.
     private boolean isWholeAndSound() {
         var crc = new CRC32C();
         crc.update(bytes, FRAME_BYTES, bytes.length - 2 * FRAME_BYTES);
@@ -86,27 +87,27 @@ final class KeptFileBytes {
                 && (int) crc.getValue() == ByteBuffer.wrap(bytes).getInt(WHOLE_CRC);
     }
 
-    /// True if it is too small to have its records.
+    /// Returns true if the file is too small to contain its records, which makes it the index of an archived file.
     private boolean isIndexOnly() {
         var frame = ByteBuffer.wrap(bytes);
         return tablesAt() < FRAME_BYTES + frame.getLong(DATA_BYTES) + frame.getLong(PLACES) * PLACE_BYTES;
     }
 
-    /// The index of an archived file has no checksum of its own, but is the same on every replica. True if both are
-    /// indexes of the same file, and differ.
+    /// Returns true if `other` is an index of the same archived file but has different bytes. Such an index has no
+    /// checksum of its own, but must be identical on every replica.
     private boolean contradicts(KeptFileBytes other) {
         return other.isIndexOnly()
                 && Arrays.equals(bytes, 0, FRAME_BYTES, other.bytes, 0, FRAME_BYTES)
                 && !Arrays.equals(bytes, other.bytes);
     }
 
-    /// `all` are the files of all replicas of its shard.
+    /// Returns true if the file is intact. `all` holds the kept files of all replicas of the shard.
     boolean isSound(List<KeptFileBytes> all) {
         if (!hasEqualFrames() || directory.hasUnreadableSector(name)) return false;
         return isIndexOnly() ? all.stream().noneMatch(this::contradicts) : isWholeAndSound();
     }
 
-    /// Its records; none unless it is whole and sound.
+    /// Returns the locations of the file's records, or an empty list unless the file is complete and intact.
     List<Place> records() {
         var places = new ArrayList<Place>();
         if (!isWholeAndSound()) return places;

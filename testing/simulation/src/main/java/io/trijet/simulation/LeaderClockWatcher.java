@@ -13,17 +13,19 @@ import java.util.Map;
 /// Records how wrong the leaders' time was, and when a leader used its own wrong clock because no member had supplied
 /// the agreed time within two seconds. Only then do the guarantees allow mistimed delayed messages.
 final class LeaderClockWatcher {
-    /// A leader waits for two seconds by its own monotonic clock, which drifts.
+    /// The minimum time that a leader waits for the agreed time: two seconds, less a margin for the drift of its
+    /// monotonic clock.
     private static final long WAIT_MILLIS = 1_900;
 
     private static final long TOLERANCE_MILLIS = 1_000;
 
     private record NodeProcess(NodeId node, int number) {}
 
-    /// The error is part of the key because the clock may be set during a term.
+    /// A shard's term and its leader's clock error. The error is part of the key because the clock may be set
+    /// during a term.
     private record LedTerm(int shard, long term, long errorSeconds) {}
 
-    /// The first and the last time at which a process had a wrong clock and had not compared it.
+    /// The period in which a process had a wrong clock and had not yet compared it with other members' clocks.
     private record Uncompared(long fromMillis, long untilMillis) {}
 
     private final SimulatedCluster cluster;
@@ -35,7 +37,7 @@ final class LeaderClockWatcher {
         this.cluster = cluster;
     }
 
-    /// Call this before a node starts with a wrong clock.
+    /// Starts watching. Call before any node starts with a wrong clock.
     void start() {
         cluster.world().invariant(this::look);
     }
@@ -48,7 +50,7 @@ final class LeaderClockWatcher {
         return List.copyOf(periods.values());
     }
 
-    /// The largest difference between any leader's time and the true time.
+    /// Returns the largest difference between any leader's time and the true time.
     long maxErrorMillis() {
         return maxErrorMillis;
     }
