@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.dispatch.access;
 
-import java.util.stream.Collectors;
-import io.trijet.protocol.EditRequest;
-import io.trijet.protocol.Request;
 import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
 import io.trijet.protocol.Command;
+import io.trijet.protocol.EditRequest;
+import io.trijet.protocol.Request;
 import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.RequiredAccess;
 import io.trijet.shard.request.ArrivedRequest;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,14 +74,23 @@ final class AccessLog {
 
     void admitted(User user, ArrivedRequest request, List<RequiredAccess> needed) {
         if (needed.stream().noneMatch(AccessLog::isAdministration)) return;
-        AUDIT.info("user={} request={} on={} remote={}{}", user.name(), request.command(), needed, request.remote(), editTypes(request.content()));
+        AUDIT.info(
+                "user={} request={} on={} remote={}{}",
+                user.name(),
+                request.command(),
+                needed,
+                request.remote(),
+                editTypes(request.content()));
     }
 
     /// Returns a field with the types of a request's edits, or an empty string for other requests. It omits their
     /// values, which may be secret.
     static String editTypes(Request request) {
         if (!(request instanceof EditRequest.ApplyEdits apply)) return "";
-        return apply.edits().stream().map(edit -> edit.getClass().getSimpleName()).distinct().collect(Collectors.joining(",", " edits=", ""));
+        return apply.edits().stream()
+                .map(edit -> edit.getClass().getSimpleName())
+                .distinct()
+                .collect(Collectors.joining(",", " edits=", ""));
     }
 
     /// Writes an admitted HTTP request to the audit log.
