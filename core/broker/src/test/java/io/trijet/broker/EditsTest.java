@@ -13,9 +13,11 @@ import io.trijet.protocol.Limits;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.body.UserInfo;
 import io.trijet.protocol.edit.BrokerSelection;
 import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.edit.Edit;
@@ -112,6 +114,26 @@ final class EditsTest {
         assertThat(storedCount(client)).isZero();
     }
 
+    @Test
+    void a_name_that_fits_no_header_is_rejected() {
+        cluster.start();
+        var name = "x".repeat(Limits.DEFAULT.headerBytes());
+
+        for (var edit : List.<Edit>of(
+                new Edit.DeleteTopic(name, BrokerSelection.ALL), new Edit.DeleteGroup(name, true, BrokerSelection.ALL)))
+            assertThat(ask(apply(edit))).isInstanceOf(EditRejection.Invalid.class);
+    }
+
+    @Test
+    void a_rejection_that_quotes_a_long_value_reaches_the_client() {
+        cluster.start();
+        var patch = ConfigPatch.NONE.withAttribute("a", "x".repeat(Limits.DEFAULT.headerBytes()));
+        var edit = new Edit.PutTopic(
+                TopicConfig.of("T", 1, Permission.READ_WRITE), patch, Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL);
+
+        assertThat(ask(new EditRequest.PreviewEdits(List.of(edit)))).isInstanceOf(EditRejection.Invalid.class);
+    }
+
     private long storedCount(TestClient client) {
         cluster.pass(Duration.ofSeconds(1));
         var queue = Fields.of("topic", "T", "queueId", "0");
@@ -128,6 +150,26 @@ final class EditsTest {
         for (int attempt = 0; attempt < 2; attempt++)
             assertThat(ask(client, apply(QUOTA))).isInstanceOf(EditResult.Unknown.class);
         assertThat(ask(client, new EditRequest.PreviewEdits(List.of(QUOTA)))).isInstanceOf(Preview.class);
+    }
+
+    @Test
+    void a_repeated_rotation_is_not_acknowledged_before_the_first_is_replicated() {
+        cluster = new TestCluster(ReplicationMode.SYNC, 2);
+        cluster.start();
+        var client = new TestClient(cluster, cluster.node(0));
+        assertThat(ask(client, apply(new Edit.CreateUser(ann("old"))))).isInstanceOf(EditResult.Applied.class);
+        cluster.node(1).kill();
+        var fields = Fields.of("username", "ann", "overlapMillis", "3600000");
+
+        for (int code : List.of(RequestCode.AUTH_ROTATE_SECRET, RequestCode.AUTH_FINISH_ROTATION))
+            for (int attempt = 0; attempt < 2; attempt++)
+                assertThat(client.ask(code, fields, ann("new").encode()).code())
+                        .as("request %d, attempt %d", code, attempt)
+                        .isIn(ResponseCode.SLAVE_NOT_AVAILABLE, ResponseCode.FLUSH_SLAVE_TIMEOUT);
+    }
+
+    private static UserInfo ann(String secret) {
+        return new UserInfo("ann", Optional.of(secret), Optional.empty(), Optional.empty());
     }
 
     @Test

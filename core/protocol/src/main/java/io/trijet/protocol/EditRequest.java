@@ -110,6 +110,8 @@ public sealed interface EditRequest extends Request.Encodable, JsonBody {
     }
 
     private static ApplyEdits readApply(Command.Routing routing, JsonObject body) {
+        // A signature does not cover the request code, so the body of a preview must not be valid here.
+        if (body.object("expected").isEmpty()) throw new MalformedJsonException("expected is missing");
         var request =
                 new ApplyEdits(readEdits(body), new ExpectedState(body.table("expected")), routing.scope() == MEMBERS);
         if (routing.code() == RequestCode.APPLY_EDITS && isGuarded(request.edits()))

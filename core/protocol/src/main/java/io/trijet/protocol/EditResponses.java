@@ -30,7 +30,8 @@ public final class EditResponses {
     }
 
     private static Response typed(EditRejection rejection, String type) {
-        return new Response(rejection.code(), rejection.remark(), Fields.of(TYPE, type), Response.NO_BODY);
+        return new Response(
+                rejection.code(), Response.truncate(rejection.remark()), Fields.of(TYPE, type), Response.NO_BODY);
     }
 
     /// Decodes the result of a request. A result that cannot be decoded is `Unknown`.

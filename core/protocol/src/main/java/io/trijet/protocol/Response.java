@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 public record Response(int code, @Nullable String remark, Fields fields, MemorySegment body) implements Result {
     public static final MemorySegment NO_BODY = MemorySegment.NULL;
 
+    /// Fits the header limit even if every character is escaped.
+    private static final int MAX_REMARK_CHARS = 8192;
+
     public static Response ok() {
         return new Response(0, null, Fields.NONE, NO_BODY);
     }
@@ -31,6 +34,11 @@ public record Response(int code, @Nullable String remark, Fields fields, MemoryS
 
     /// Creates an error response. `remark` is shown to users: say what is wrong and what to do.
     public static Response reject(int code, String remark) {
-        return new Response(code, remark, Fields.NONE, NO_BODY);
+        return new Response(code, truncate(remark), Fields.NONE, NO_BODY);
+    }
+
+    /// Shortens a remark so that it fits a header. A remark may quote a request's body, which can be much larger.
+    static String truncate(String remark) {
+        return remark.length() <= MAX_REMARK_CHARS ? remark : remark.substring(0, MAX_REMARK_CHARS) + "...";
     }
 }

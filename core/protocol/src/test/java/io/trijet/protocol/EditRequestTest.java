@@ -17,9 +17,11 @@ import io.trijet.protocol.edit.BrokerSelection;
 import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.EditJson;
 import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.edit.EditResult;
 import io.trijet.protocol.edit.ExpectedState;
+import io.trijet.protocol.json.Json;
 import io.trijet.protocol.name.SettingScope;
 import java.util.Collections;
 import java.util.List;
@@ -96,6 +98,20 @@ final class EditRequestTest {
     void guarded_edits_are_rejected_under_the_unguarded_code() {
         assertThatThrownBy(() -> read(RequestCode.APPLY_EDITS, new EditRequest.ApplyEdits(EDITS, ExpectedState.ANY)))
                 .hasMessageContaining("need request code 4082");
+    }
+
+    @Test
+    void the_body_of_a_preview_is_not_applied() {
+        assertThatThrownBy(() -> read(RequestCode.APPLY_GUARDED_EDITS, new EditRequest.PreviewEdits(EDITS)))
+                .hasMessageContaining("expected is missing");
+    }
+
+    @Test
+    void missing_roles_do_not_mean_no_roles() {
+        assertThatThrownBy(() -> EditJson.read(Json.read("{\"type\":\"setRoles\",\"name\":\"ann\"}")))
+                .hasMessageContaining("roles is missing");
+        var none = new Edit.SetRoles("ann", List.of());
+        assertThat(EditJson.read(EditJson.write(none))).isEqualTo(none);
     }
 
     @Test

@@ -98,7 +98,7 @@ final class RequestAccessTest {
                 + "]}],\"subscriptionData\":" + subscription
                 + ",\"mqSet\":[{\"topic\":\"T\",\"brokerName\":\"b\",\"queueId\":0}]"
                 + ",\"topicConfigList\":[{\"topicName\":\"T\"}],\"groupConfigList\":[{\"groupName\":\"G\"}]"
-                + ",\"edits\":[{\"type\":\"deleteTopic\",\"name\":\"T\",\"brokers\":\"all\"}]"
+                + ",\"expected\":{},\"edits\":[{\"type\":\"deleteTopic\",\"name\":\"T\",\"brokers\":\"all\"}]"
                 + ",\"acks\":[{\"c\":\"G\",\"t\":\"T\",\"b\":\"AQ==\"}]"
                 + ",\"policies\":[{\"entries\":[{\"resource\":\"*\",\"actions\":[\"All\"],\"decision\":\"Allow\"}]}]}";
         return command.read(new Frame(

@@ -27,6 +27,7 @@ import io.trijet.shard.state.StateProposals;
 import io.trijet.shard.state.User;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -91,7 +92,7 @@ public final class SecretRotations implements Feature {
         }
         var sealed =
                 settings.secrets().seal(before.name(), request.user().password().orElseThrow());
-        if (sealed.equals(before.sealedSecret())) exchange.answer(Response.ok());
+        if (sealed.equals(before.sealedSecret())) acknowledgeUnchanged(exchange);
         else if (before.rotation().isPresent())
             exchange.reject(
                     ResponseCode.NO_PERMISSION,
@@ -113,8 +114,13 @@ public final class SecretRotations implements Feature {
     private void finish(UserRequest.FinishRotation request, Exchange exchange) {
         var user = table().user(request.name());
         if (user == null) exchange.reject(ResponseCode.NO_PERMISSION, "The user is not exist");
-        else if (user.rotation().isEmpty()) exchange.answer(Response.ok());
+        else if (user.rotation().isEmpty()) acknowledgeUnchanged(exchange);
         else put(user.withOneSecret(), exchange);
+    }
+
+    /// Responds once the catalog is committed, because an earlier attempt's record may still be rolled back.
+    private void acknowledgeUnchanged(Exchange exchange) {
+        parts.changes.free(List.of(), exchange, Response.ok());
     }
 
     private void put(User user, Exchange exchange) {

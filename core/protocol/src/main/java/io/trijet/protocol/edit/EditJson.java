@@ -12,11 +12,15 @@ import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.json.MalformedJsonException;
 import io.trijet.protocol.name.SettingScope;
 import java.util.Arrays;
+import java.util.List;
 
 /// Encodes and decodes edits. Decoding throws `MalformedJsonException`. Pure.
 public final class EditJson {
     private static final String NAME = "name";
     private static final String BROKERS = "brokers";
+
+    /// Exceeds every stored name, and fits the header of the request that passes a deletion to another shard.
+    private static final int MAX_DELETED_NAME_CHARS = 1024;
 
     private EditJson() {}
 
@@ -74,13 +78,12 @@ public final class EditJson {
                 new Edit.PutTopic(TopicConfig.fromJson(required(in, "initial")), patch(in), mode(in), brokers(in));
             case "putGroup" ->
                 new Edit.PutGroup(GroupConfig.fromJson(required(in, "initial")), patch(in), mode(in), brokers(in));
-            case "deleteTopic" -> new Edit.DeleteTopic(in.requiredText(NAME), brokers(in));
-            case "deleteGroup" ->
-                new Edit.DeleteGroup(in.requiredText(NAME), in.bool("cleanOffsets", false), brokers(in));
+            case "deleteTopic" -> new Edit.DeleteTopic(deletedName(in), brokers(in));
+            case "deleteGroup" -> new Edit.DeleteGroup(deletedName(in), in.bool("cleanOffsets", false), brokers(in));
             case "createUser" -> new Edit.CreateUser(UserInfo.fromJson(in.requiredText(NAME), required(in, "user")));
             case "alterUser" -> new Edit.AlterUser(UserInfo.fromJson(in.requiredText(NAME), required(in, "user")));
             case "deleteUser" -> new Edit.DeleteUser(in.requiredText(NAME));
-            case "setRoles" -> new Edit.SetRoles(in.requiredText(NAME), in.texts("roles"));
+            case "setRoles" -> new Edit.SetRoles(in.requiredText(NAME), roles(in));
             case "putAcl" ->
                 new Edit.PutAcl(
                         AclInfo.fromJson(subject(in), required(in, "acl")).acl());
@@ -91,6 +94,18 @@ public final class EditJson {
                 new Edit.AlterSettings(scope(in.requiredText(NAME)), SettingsChange.fromJson(required(in, "change")));
             default -> throw new MalformedJsonException("unknown type of edit '" + type + "'");
         };
+    }
+
+    private static String deletedName(JsonObject in) {
+        var name = in.requiredText(NAME);
+        if (name.length() <= MAX_DELETED_NAME_CHARS) return name;
+        throw new MalformedJsonException(
+                "a name has " + name.length() + " characters; the maximum is " + MAX_DELETED_NAME_CHARS);
+    }
+
+    private static List<String> roles(JsonObject in) {
+        if (in.get("roles").isEmpty()) throw new MalformedJsonException("roles is missing");
+        return in.texts("roles");
     }
 
     private static ConfigPatch patch(JsonObject in) {
