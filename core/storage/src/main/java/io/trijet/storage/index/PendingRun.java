@@ -82,7 +82,9 @@ final class PendingRun {
     void giveUp() throws IOException {
         var begun = draft;
         draft = null;
-        if (begun != null) begun.giveUp();
+        if (begun == null) return;
+        index.aborted();
+        begun.giveUp();
     }
 
     /// Closes the unfinished file, which the next startup deletes.

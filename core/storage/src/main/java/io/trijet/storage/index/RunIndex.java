@@ -59,6 +59,9 @@ abstract class RunIndex implements LogIndex {
     /// Called when the next run is complete, so that its entries can be removed from memory.
     abstract void written(RunFile run) throws IOException;
 
+    /// Called when the next run is aborted, so that the effects of `begin` can be undone.
+    void aborted() {}
+
     /// Returns the content of a run that merges the `old` runs.
     abstract RunFile.Content merged(List<RunFile> old) throws IOException;
 

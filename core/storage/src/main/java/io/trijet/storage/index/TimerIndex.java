@@ -194,6 +194,11 @@ public final class TimerIndex extends RunIndex {
     }
 
     @Override
+    void aborted() {
+        young.removeAll(taken);
+    }
+
+    @Override
     void written(RunFile run) throws IOException {
         runs.add(new TimerRun(run));
         raiseFloors();

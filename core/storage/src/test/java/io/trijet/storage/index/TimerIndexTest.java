@@ -301,4 +301,23 @@ final class TimerIndexTest {
                         .filter(key -> key.position() < 8_000)
                         .toList());
     }
+
+    @Test
+    void taken_timers_stay_taken_when_a_full_disk_aborts_their_run() throws IOException {
+        var index = open(new IndexConfig(100_000, 1 << 30));
+        for (int i = 0; i < 10_000; i++) index.add(new TimerKey(50, 100L * i));
+        index.fedTo(1_000_000);
+        assertThat(index.take(50, 10_000)).hasSize(10_000);
+
+        for (long free = 0;
+                node.disk().directory("group-0").directory("timers").names().isEmpty();
+                free += 1 << 15) {
+            node.disk().leaveAll();
+            node.disk().leave(free);
+            index.writeOn();
+            assertThat(index.take(50, 1)).as("%d bytes free", free).isEmpty();
+        }
+
+        assertThat(takeAll(index)).hasSize(10_000);
+    }
 }
