@@ -117,9 +117,11 @@ public final class ConsumeQueues extends RunIndex {
     public void append(QueueKey key, long queueOffset, QueueEntry entry) throws IOException {
         var queue = queues.get(key);
         if (queue == null || queueOffset != queue.maxOffset()) queue = begin(key, queue, queueOffset);
+        // An empty queue that begins at another offset discards its hidden entries.
+        int before = queue.pendingCount();
         queue.append(queueOffset, entry, blocks);
         ranges.changed(queue);
-        pending++;
+        pending += queue.pendingCount() - before;
     }
 
     /// Returns the queue to append to when the key is unknown or `queueOffset` is not its next offset, creating or

@@ -423,4 +423,18 @@ final class ConsumeQueuesTest {
         assertThatThrownBy(() -> new IndexConfig(1, 0)).hasMessageContaining("log bytes of an index must be positive");
         assertThat(new IndexConfig(1 << 22, 1).pendingEntries()).isEqualTo(1 << 22);
     }
+
+    @Test
+    void a_queue_whose_unwritten_entries_are_all_hidden_begins_at_any_offset() throws IOException {
+        var queues = open();
+        feed(queues, 1);
+        queues.topicDeleted(key(0).topic(), 100);
+
+        queues.append(key(0), 7, entry(2));
+        queues.fedTo(300);
+        queues.flush();
+        queues.close();
+
+        assertThat(open().get(key(0), 7)).contains(entry(2));
+    }
 }
