@@ -284,4 +284,31 @@ final class ArchivedMessagesTest {
 
         assertThat(test.archive.unserved(new TreeMap<>())).isEmpty();
     }
+
+    @Test
+    void an_aborted_download_that_still_completes_does_not_start_one_beside_its_successor() throws IOException {
+        test.archiveAll();
+        var lagging = new ArchiveFixture(new KeptFixture(2), test);
+        lagging.replica.write(1200);
+        lagging.replica.deleteSegments(SEGMENTS);
+        lagging.archived.putAll(test.archived);
+        var fixture = lagging.replica.fixture;
+        var kept = fixture.shard().directory("kept");
+        fixture.on(() -> {
+            lagging.archive.become(lagging.archived);
+            lagging.archive.replaceNext();
+        });
+        long patience = Duration.ofMinutes(1).toNanos();
+        assertThat(fixture.world.runUntil(() -> kept.exists("indexing"), patience))
+                .isTrue();
+        assertThat(fixture.world.runUntil(() -> !kept.exists("indexing"), patience))
+                .isTrue();
+
+        fixture.on(lagging.archive::forget);
+        lagging.follow();
+        fixture.world.runFor(patience);
+
+        assertThat(fixture.meter().count(StorageMetric.ARCHIVED_FILES_REPLACED)).isEqualTo(test.archived.size() + 1);
+        assertThat(lagging.read(QUEUES.get(0))).isEqualTo(texts(0));
+    }
 }

@@ -37,7 +37,7 @@ final class ArchivedIndex {
     private @Nullable DiskFile file;
     private boolean isOver;
 
-    /// Receives the result of the download, unless it is aborted.
+    /// Receives the result of the download, unless it is aborted before the file has its final name.
     interface Outcome {
         /// Called when the index file is durable under its final name.
         void copied(KeptFile file) throws IOException;
@@ -178,6 +178,10 @@ final class ArchivedIndex {
     private void diskFailed(IOException why) {
         giveUp();
         outcome.diskFailed(why);
+    }
+
+    boolean isOver() {
+        return isOver;
     }
 
     void giveUp() {

@@ -295,7 +295,8 @@ public final class KeptArchive implements ArchivedRecords {
 
         @Override
         public void copied(KeptFile file) throws IOException {
-            copying = null;
+            // The file may come from an aborted download, whose successor is still in progress.
+            if (copying != null && copying.isOver()) copying = null;
             kept.add(file);
             listener.moved(file.topics());
             context.meter().add(StorageMetric.ARCHIVED_FILES_REPLACED, 1);
