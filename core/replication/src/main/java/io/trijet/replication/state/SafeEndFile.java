@@ -34,11 +34,13 @@ public final class SafeEndFile {
         return file.hasRoom();
     }
 
-    /// Writes a changed safe end without waiting for the fsync. Does nothing while another fsync is in flight, or
-    /// the disk is full.
+    /// Writes a changed safe end, and waits for the fsync only if it is lower. Does nothing while another fsync is
+    /// in flight, or the disk is full.
     public void raise(long safeEnd, Lane lane, Consumer<IOException> failed) throws IOException {
         if (safeEnd == marked || !file.isFree()) return;
-        file.write(encoded(safeEnd), lane, failed);
+        // A truncation relies on `marked` never being below the value on disk.
+        if (safeEnd < marked) set(safeEnd);
+        else file.write(encoded(safeEnd), lane, failed);
     }
 
     /// Writes the safe end. Durable on return.

@@ -4,7 +4,10 @@ package io.trijet.replication.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.consensus.HardState;
+import io.trijet.environment.NodeId;
 import io.trijet.world.SimulatedDisk;
+import io.trijet.world.SimulatedNetwork;
+import io.trijet.world.SimulatedNode;
 import io.trijet.world.World;
 import java.io.IOException;
 import java.util.OptionalInt;
@@ -21,5 +24,21 @@ final class HardStateStoreTest {
         disk.losePower();
         disk.revive();
         assertThat(new HardStateStore(disk, true).remembered().hardState()).isEqualTo(hardState);
+    }
+
+    @Test
+    void a_safe_end_that_the_periodic_save_lowers_is_durable_at_once() throws IOException {
+        var world = new World(1);
+        var node = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));
+        node.start();
+        var file = new HardStateStore(node.disk(), true).safeEndFile();
+        file.set(1000);
+
+        file.raise(0, node.lane("a"), why -> {
+            throw new AssertionError(why);
+        });
+
+        assertThat(file.marked()).isZero();
+        assertThat(node.disk().durableBytes("safe")).isEqualTo(node.disk().bytes("safe"));
     }
 }
