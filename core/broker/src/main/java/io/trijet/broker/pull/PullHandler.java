@@ -37,6 +37,7 @@ import io.trijet.shard.view.SummedGauges;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /// Handles pull requests: returns stored messages, or holds the request until there are some (long polling).
@@ -240,7 +241,8 @@ public final class PullHandler implements Feature {
     private long deadline(Request.Pull pull, Exchange exchange) {
         boolean mayWait = PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUSPEND);
         long requested = mayWait ? Math.max(0, pull.suspendMillis()) : 0;
-        long held = Math.min(requested * 1_000_000, exchange.request().maxHoldNanos(maxHoldNanos));
+        long held = Math.min(
+                TimeUnit.MILLISECONDS.toNanos(requested), exchange.request().maxHoldNanos(maxHoldNanos));
         return held == 0 ? clock.nanos() : later(held);
     }
 

@@ -174,4 +174,16 @@ final class PullLimitsTest {
         for (int pull : many)
             assertThat(bodies(consumer.answer(pull).orElseThrow())).hasSize(1);
     }
+
+    @Test
+    void a_pull_that_asks_to_wait_forever_is_held() {
+        var fields = Fields.builder()
+                .addAll(pull("g", "T", 0, 0, 2, 3000, null, 1))
+                .add("suspendTimeoutMillis", Long.MAX_VALUE);
+        int waiting = world.post(leader, consumer, RequestCode.PULL_MESSAGE, fields.build());
+
+        world.world.runFor(1000 * MILLI);
+
+        assertThat(consumer.answer(waiting)).isEmpty();
+    }
 }
