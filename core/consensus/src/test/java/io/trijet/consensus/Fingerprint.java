@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Tells states of the core apart by everything in them but time: 64 bits, read by reflection, so that a field
 /// somebody adds is seen without a word here.
@@ -17,7 +18,7 @@ final class Fingerprint {
     private static final Set<String> IGNORED = Set.of(
             "nowNanos",
             "deadlineNanos",
-            "heardNanos",
+            "lastContactNanos",
             "sinceNanos",
             "echoes",
             "place",
@@ -29,6 +30,14 @@ final class Fingerprint {
             "leaderIsGone");
 
     private static final Map<Class<?>, List<Field>> FIELDS = new HashMap<>();
+
+    static {
+        var declared = Stream.of(RaftMember.class, Follower.class, Candidate.class, Leader.class)
+                .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                .map(Field::getName)
+                .toList();
+        for (var name : IGNORED) if (!declared.contains(name)) throw new AssertionError("no field is named " + name);
+    }
 
     private Fingerprint() {}
 
