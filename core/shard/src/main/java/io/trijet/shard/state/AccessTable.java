@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Users, their roles, and the policies of both, keyed by user name; a role's policies are keyed by `RoleName.asUser`.
 ///
-/// Immutable and thread-safe. Tables are compared by identity: a table remains the same object as long as its content
-/// does not change.
+/// Immutable and thread-safe. Tables are compared by identity: the same object means the same content, but different
+/// objects may have equal content.
 public final class AccessTable {
     static final AccessTable EMPTY =
             new AccessTable(StateSizes.USERS.empty(), StateSizes.ACLS.empty(), StateSizes.ROLES.empty(), 0);

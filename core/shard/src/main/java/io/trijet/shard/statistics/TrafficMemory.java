@@ -13,7 +13,7 @@ import java.util.function.IntSupplier;
 public final class TrafficMemory {
     /// The assumed number of tables in `TrafficStatistics` and `QueueReaders`, which determines each table's
     /// minimum size.
-    private static final int TABLES_PER_SHARD = 7;
+    private static final int TABLES_PER_SHARD = 9;
 
     private final MemoryAccount account;
     private final long shareBytes;
