@@ -110,8 +110,9 @@ public final class PrivateKeyFile {
         int at = contentOf(key, 0);
         while (at < key.length) {
             int from = contentOf(key, at);
+            if (from > key.length) break;
             int end = from + lengthAt(key, at);
-            if (end > key.length) break;
+            if (end < from || end > key.length) break;
             if ((key[at] & 0xff) == CURVE) return Arrays.copyOfRange(key, from, end);
             at = end;
         }
@@ -120,6 +121,7 @@ public final class PrivateKeyFile {
 
     /// Returns the offset of the content of the DER element that starts at offset `at`.
     private static int contentOf(byte[] der, int at) {
+        if (at + 1 >= der.length) throw new IllegalArgumentException("the key is truncated");
         int first = der[at + 1] & 0xff;
         return at + 2 + (first < 0x80 ? 0 : first & 0x7f);
     }

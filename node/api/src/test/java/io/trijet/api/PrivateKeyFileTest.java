@@ -9,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.Signature;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,5 +70,18 @@ class PrivateKeyFileTest {
         assertThatThrownBy(() -> PrivateKeyFile.read(other, Optional.empty())).hasMessageContaining("no private key");
         assertThatThrownBy(() -> PrivateKeyFile.read(directory.resolve("none.pem"), Optional.empty()))
                 .hasMessageContaining("does not exist");
+    }
+
+    @Test
+    void an_ec_key_that_is_truncated_or_has_impossible_lengths_is_rejected() throws Exception {
+        for (var hex : List.of("30", "307702", "30770482", "307704847fffffff", "30770484fffffffa")) {
+            var content = Base64.getEncoder().encodeToString(HexFormat.of().parseHex(hex));
+            var file = Files.writeString(
+                    directory.resolve("cut.pem"),
+                    "-----BEGIN EC PRIVATE KEY-----\n" + content + "\n-----END EC PRIVATE KEY-----\n");
+
+            assertThatThrownBy(() -> PrivateKeyFile.read(file, Optional.empty()))
+                    .hasMessageContaining("no readable private key");
+        }
     }
 }
