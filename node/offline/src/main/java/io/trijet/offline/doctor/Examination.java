@@ -15,8 +15,6 @@ import java.util.Map;
 
 /// All checks for the node that a configuration describes, on the machine where it will run.
 final class Examination {
-    /// The number of file descriptors that a node needs in addition to its client connections.
-    private static final int OWN_FILES = 512;
 
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
@@ -58,7 +56,7 @@ final class Examination {
 
     private static CheckResult files(Configuration values) {
         long allowed = OpenFiles.allowed();
-        long wanted = OWN_FILES + (long) values.get(Keys.MAX_CONNECTIONS);
+        long wanted = values.get(Keys.FILES_KEPT) + (long) values.get(Keys.MAX_CONNECTIONS);
         var found = "this shell may open " + allowed + " files";
         if (allowed >= wanted) return CheckResult.ok("files", found);
         return CheckResult.warning(

@@ -30,6 +30,10 @@ final class PortCheck {
         for (var door : listening.more())
             if (!door.isOptional())
                 addresses.put("clients of " + config.node().shards().get(door.shard()), door.listen());
+        listening
+                .grpc()
+                .filter(grpc -> !grpc.isOptional())
+                .ifPresent(grpc -> addresses.put("gRPC clients", grpc.listen()));
         listening.nameServer().ifPresent(address -> addresses.put("routes", address));
         if (config.memberAddresses().members().size() > 1)
             addresses.put("members", config.memberAddresses().listen());

@@ -193,4 +193,23 @@ class ExaminationTest {
                         .doesNotContain("0123456789abcdef");
         }
     }
+
+    @Test
+    void a_configured_grpc_port_of_another_program_is_a_problem() throws IOException {
+        try (var taken = listening()) {
+            var findings = Examination.run(
+                    settings(FreePort.next(), FreePort.next()),
+                    Map.of("grpc-listen", "127.0.0.1:" + taken.getLocalPort()));
+
+            assertThat(of(findings, Verdict.PROBLEM)).singleElement().asString().contains("for gRPC clients");
+        }
+    }
+
+    @Test
+    void the_files_that_a_node_needs_include_those_that_it_keeps_for_itself() throws IOException {
+        var findings = Examination.run(
+                settings(FreePort.next(), FreePort.next()), Map.of("files-kept", "2000000000", "max-connections", "7"));
+
+        assertThat(of(findings, Verdict.WARNING)).anyMatch(text -> text.contains("needs 2000000007"));
+    }
 }
