@@ -341,7 +341,7 @@ public final class ControlApi implements AutoCloseable {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw Problem.wrongParameter(name + " is '" + text + "'", "specify a position: ?from=0&to=4096");
+            throw Problem.wrongParameter(name + " is '" + text + "'", "specify " + name + " as a whole number");
         }
     }
 
