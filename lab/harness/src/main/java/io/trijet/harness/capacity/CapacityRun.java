@@ -53,14 +53,22 @@ final class CapacityRun {
     record Measured(List<Row> rows, long changes) {}
 
     Measured measure() throws Failure, InterruptedException {
-        long terms = cluster.terms().orElse(0);
+        long terms = terms();
         fill();
         rest();
         looks();
-        long changes = cluster.terms().orElse(0) - terms;
+        long changes = terms() - terms;
         handOver();
         restarts();
         return new Measured(rows, changes);
+    }
+
+    private long terms() throws Failure, InterruptedException {
+        return cluster.terms()
+                .orElseThrow(() -> new Failure(
+                        ExitCode.UNREACHABLE,
+                        "cannot count leader changes: a node did not answer",
+                        "check the nodes' logs"));
     }
 
     private void fill() throws Failure, InterruptedException {

@@ -253,7 +253,7 @@ final class ChaosRun {
             if (account.isEmpty()) return false;
             for (var shard : account.get().shards()) {
                 if (shard.safeEnd() != shard.end()) return false;
-                if (ends.merge(shard.brokerName(), shard.end(), Math::max) != shard.end()) return false;
+                if (ends.computeIfAbsent(shard.brokerName(), _ -> shard.end()) != shard.end()) return false;
             }
         }
         return true;
