@@ -7,10 +7,10 @@ import java.util.function.LongSupplier;
 
 /// Liveness conditions, which must become true within bounded virtual time. A run cannot continue if one does not.
 final class LivenessChecks {
-    /// To ask after every event would cost more than most events.
+    /// The initial polling interval. Evaluating the condition after every event would cost more than most events.
     private static final long LOOK_NANOS = 7 * RunPlan.MILLI;
 
-    /// The longer a wait lasts, the less often the condition is evaluated.
+    /// The maximum polling interval. The interval grows during a wait.
     private static final long MAX_LOOK_NANOS = 47 * RunPlan.MILLI;
 
     private final SimulatedCluster cluster;
@@ -23,7 +23,8 @@ final class LivenessChecks {
         demand(what, withinNanos, holds, () -> 0);
     }
 
-    /// The time starts again whenever `progress` rises. It must count work of which there is a finite amount.
+    /// Advances time until the condition holds, or throws `Unmet` on timeout. The timeout restarts whenever
+    /// `progress` increases, so `progress` must be bounded.
     void demand(String what, long withinNanos, BooleanSupplier holds, LongSupplier progress) {
         var world = cluster.world();
         long endNanos = world.nanos() + withinNanos;
@@ -43,7 +44,7 @@ final class LivenessChecks {
         }
     }
 
-    /// A demand was not met.
+    /// Thrown when a required condition is not met; ends the run.
     static final class Unmet extends RuntimeException {
         private static final long serialVersionUID = 1;
 

@@ -35,13 +35,13 @@ final class LogDump {
 
     private LogDump() {}
 
-    /// Start position of each shard's log, in the order of the shards.
+    /// Returns the start position of each shard's log, in shard order.
     static List<Long> starts(SimulatedMember member) {
         return ofEachLog(member, (_, log) -> log.startPosition());
     }
 
-    /// The messages of one topic in log order, the start of each log, the logged start positions, and a digest
-    /// of each shard's bytes from `from` on.
+    /// Reads the messages of one topic in log order, the start of each log, the logged start positions, and a
+    /// digest of each shard's bytes starting at `from`.
     static ReplicaContents of(SimulatedMember member, String topic, ToLongFunction<String> from) {
         var contents = new ReplicaContents(member.id() + " (disk)");
         var digests = ofEachLog(member, (shard, log) -> {
@@ -52,7 +52,7 @@ final class LogDump {
         return contents;
     }
 
-    /// The ids of the messages in `diverged/` of all shards.
+    /// Returns the ids of the messages in the `diverged/` directories of all shards.
     static Set<String> diverged(SimulatedMember member) {
         var ids = new HashSet<String>();
         ofEachLog(member, (shard, _) -> {
@@ -64,7 +64,7 @@ final class LogDump {
                             LogInspection.divergedBytes(disk, tail), tail.from().position());
                     while (records.next()) if (records.kind() == RecordKind.MESSAGES) addIds(records.payload(), ids);
                 } catch (IOException _) {
-                    // A crash tore it before the log was cut. The next start wrote another.
+                    // A crash tore this file before the log was truncated. The next start wrote another.
                 }
             }
             return shard;
@@ -78,7 +78,7 @@ final class LogDump {
                 ids.add(MessageBodies.message(payload, at).id());
     }
 
-    /// What each shard's log has of delayed messages to this topic.
+    /// Returns the topic's delayed messages in each shard's log.
     static List<DelayedMessages> delayed(SimulatedMember member, String topic) {
         return ofEachLog(member, (shard, log) -> {
             var found = new DelayedMessages(member.id().name(), shard, log.startPosition());

@@ -55,7 +55,7 @@ final class LogReader {
             cluster.situations().met(Situation.LOG_CHECKSUMMED);
         }
 
-        /// Another caller has requested a range with another end.
+        /// Ignores the rejection, which means that another caller has requested a range with a different end.
         @Override
         public void rejected(String why) {}
     }

@@ -16,7 +16,7 @@ final class LostMajority extends FaultSource {
         SWITCHED_OFF,
         DESTROYED,
         CUT_OFF,
-        /// Cut off, and from each other too.
+        /// The nodes are partitioned from the survivors, and also among themselves.
         SCATTERED
     }
 
@@ -44,7 +44,7 @@ final class LostMajority extends FaultSource {
         var lost = choose(present, isFirst);
         var others = present.stream().filter(member -> !lost.contains(member)).toList();
         var fate = fate(isFirst);
-        // The last that they acknowledge reaches no survivor.
+        // Partition first, so that the majority's last acknowledged records reach no survivor.
         var cutOff = withSomeSpares(lost);
         cut(
                 cutOff,
@@ -68,14 +68,16 @@ final class LostMajority extends FaultSource {
         });
     }
 
-    /// Machines that are not in the cluster yet are on either side of the partition, so that both sides can add nodes.
+    /// Returns the lost nodes plus a random subset of the machines that have not joined yet, so that both sides of
+    /// the partition can add nodes.
     private List<SimulatedMember> withSomeSpares(List<SimulatedMember> lost) {
         var side = new ArrayList<>(lost);
         for (var member : cluster.members()) if (member.isAbsent() && chance.nextBoolean()) side.add(member);
         return side;
     }
 
-    /// Disks are destroyed only while the survivors are known to have a replica.
+    /// Chooses what happens to the lost nodes. Disks are destroyed only if the survivors are known to have a
+    /// replica.
     private Fate fate(boolean isFirst) {
         var fate = Fate.values()[chance.nextInt(Fate.values().length)];
         boolean mayDestroy = isFirst
@@ -102,7 +104,7 @@ final class LostMajority extends FaultSource {
         for (var one : some) for (var other : others) cluster.network().cut(one.id(), other.id());
     }
 
-    /// Each client is on one side, or reaches both.
+    /// Partitions the clients for the given time: each reaches one side or both.
     private void splitClients(List<SimulatedMember> lost, List<SimulatedMember> others, long nanos) {
         for (var client : injector.clients()) {
             var unreached = List.of(lost, others, List.<SimulatedMember>of()).get(chance.nextInt(3));

@@ -29,8 +29,8 @@ final class MachineFailures extends FaultSource {
         keepDown(member);
     }
 
-    /// A graceful stop; every other time clients may go first, if that is done soon enough. The operator may
-    /// lose patience and kill the process.
+    /// Shuts the member down gracefully, half of the time after a grace period for clients to leave. Sometimes the
+    /// operator kills the process during the shutdown.
     void leave(SimulatedMember member) {
         long linger = chance.nextBoolean() ? (50 * RunPlan.MILLI) << (2 * chance.nextInt(4)) : 0;
         long patience = chance.nextLong(linger + 300 * RunPlan.MILLI);
@@ -62,7 +62,8 @@ final class MachineFailures extends FaultSource {
             met(Situation.RETIRED);
         }
 
-        /// Nodes are also stopped to switch their machine off; all their data must be on the disk by then.
+        /// Schedules the restart. After a clean shutdown it may also cut the power, since all data must be on disk
+        /// by then.
         @Override
         public void left(boolean isDone) {
             met(Situation.LEFT);
@@ -79,7 +80,7 @@ final class MachineFailures extends FaultSource {
         keepDown(member, downNanos());
     }
 
-    /// The latest requested time counts.
+    /// Keeps the member down for the given time, then restarts it. If such periods overlap, the latest end applies.
     private void keepDown(SimulatedMember member, long nanos) {
         member.holdDownUntil(world.nanos() + nanos);
         world.after(nanos, () -> {
@@ -89,15 +90,15 @@ final class MachineFailures extends FaultSource {
 
     private long downNanos() {
         if (cluster.plan().intensity().restartsFast()) return 200_000 + chance.nextLong(8 * RunPlan.MILLI);
-        // With short retention more often, so that the log may be deleted meanwhile.
+        // Long outages are more frequent with short retention, so that the log may be deleted meanwhile.
         int seldom = cluster.plan().keeping().isShort() ? 2 : 3;
         return chance.nextInt(seldom) == 0
                 ? 3_000 * RunPlan.MILLI + chance.nextLong(7_000 * RunPlan.MILLI)
                 : WATCHDOG_NANOS;
     }
 
-    /// Cuts the power of all machines, or all but one. Every other time it does so while the disks have not
-    /// completed an fsync for a while, so that data that was acknowledged too early is lost.
+    /// Cuts the power of the given machines. Half of the time it first stalls their fsyncs (sparing one machine if
+    /// there are several), so that prematurely acknowledged data is lost.
     void cutPowerOf(List<SimulatedMember> struck) {
         if (chance.nextBoolean()) {
             struck.forEach(this::cutPower);
@@ -110,7 +111,7 @@ final class MachineFailures extends FaultSource {
         world.at(moment, () -> {
             if (isOver()) return;
             struck.forEach(this::cutPower);
-            // The others must not go on without data that only the spared one may have kept.
+            // Keep the spared machine down, to expose acknowledged data that only its disk has.
             if (spared >= 0 && chance.nextBoolean()) keepDown(struck.get(spared), 3 * RunPlan.SECOND);
         });
     }
@@ -141,8 +142,8 @@ final class MachineFailures extends FaultSource {
         world.after(upTo(5_000), member.machine()::resume);
     }
 
-    /// A busy machine, or a CPU quota for one process: each process runs for some milliseconds and then waits
-    /// for its next turn, for up to two seconds.
+    /// Simulates a busy machine or a CPU quota: this process, or every process, alternately runs for some
+    /// milliseconds and pauses for up to two seconds.
     void starve(SimulatedMember member) {
         met(Situation.STARVED);
         long longestWait = upTo(2_000);
@@ -161,7 +162,8 @@ final class MachineFailures extends FaultSource {
         });
     }
 
-    /// One loop stands still for seconds, or random ones for milliseconds each, which reorders what they hand over.
+    /// Stalls one event loop for seconds, or random loops for milliseconds each, which reorders the tasks that they
+    /// pass to each other.
     void stallLoops(SimulatedMember member) {
         met(Situation.LOOP_STALLED);
         if (chance.nextBoolean()) member.machine().stallLoop(chance.nextInt(), world.nanos() + upTo(5_000));
@@ -175,7 +177,8 @@ final class MachineFailures extends FaultSource {
         world.after(nanos, () -> stallInTurn(member, over));
     }
 
-    /// A wiped disk does not know how large its cluster is.
+    /// Restarts the member with the configuration of a smaller cluster, which it must reject. Skips wiped members,
+    /// whose disk does not record the cluster's size.
     void startWithOldConfig(SimulatedMember member) {
         if (!member.machine().isUp() || member.wasWiped()) return;
         kill(member);

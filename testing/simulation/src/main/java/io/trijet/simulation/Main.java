@@ -27,13 +27,14 @@ import picocli.CommandLine.Option;
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {"0:every seed passed", "1:a guarantee was violated", "2:wrong usage"})
 public final class Main implements Callable<Integer> {
-    /// A suite of this size must have met every situation.
+    /// The number of seeds from which a suite must cover every `Situation`.
     static final int SEEDS_FOR_ALL_SITUATIONS = 200;
 
-    /// Some situations occur in one seed of a hundred, so such a suite goes on until it has met all, or has this size.
+    /// The number of seeds up to which a suite is extended until it covers every `Situation`, some of which occur
+    /// in only one seed of a hundred.
     private static final int MAX_SEEDS_FOR_ALL_SITUATIONS = 1_000;
 
-    /// Default of the virtual seconds with faults.
+    /// The default duration of the fault phase, in virtual seconds.
     static final int FAULT_SECONDS = 15;
 
     private static final long PROGRESS_EVERY = 10;
@@ -41,7 +42,8 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--seeds", defaultValue = "20", description = "number of seeds (default: ${DEFAULT-VALUE})")
     private int seeds = 20;
 
-    /// The operator wants each node to vote with a chance of one half, and in the end no more than nine.
+    /// The maximum cluster size. The simulated operator makes each node a voter with probability one half, and ends
+    /// with at most nine voters.
     private static final int MAX_NODES = 15;
 
     @Option(names = "--first-seed", defaultValue = "1", description = "first seed (default: ${DEFAULT-VALUE})")
@@ -107,7 +109,7 @@ public final class Main implements Callable<Integer> {
     private final Situations situations = new Situations();
     private final PhaseCosts costs = new PhaseCosts();
 
-    /// `cpuNanos` returns the CPU time of this process.
+    /// Creates the command. `cpuNanos` returns the CPU time of this process.
     Main(PrintStream out, PrintStream err, LongSupplier realNanos, LongSupplier cpuNanos) {
         this.out = out;
         this.err = err;
@@ -115,13 +117,13 @@ public final class Main implements Callable<Integer> {
         this.cpuNanos = cpuNanos;
     }
 
-    /// Real clocks serve only the progress output and the time limit.
+    /// Runs the command. Real clocks are used only for progress output and the time limit.
     public static void main(String[] arguments) {
         var main = new Main(System.out, System.err, System::nanoTime, Main::cpuNanosOfThisProcess);
         System.exit(new CommandLine(main).execute(arguments));
     }
 
-    /// Includes compiler and garbage collector.
+    /// Returns the CPU time of this process, including the JIT compiler and the garbage collector.
     private static long cpuNanosOfThisProcess() {
         return ProcessHandle.current()
                 .info()
@@ -198,7 +200,7 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    /// Returns false if a failure ended the suite early.
+    /// Reports the result of each seed. Returns false if a failure ended the suite early.
     private boolean reportAll(SeedRunner runner, RunOptions choice, long started) {
         long forNanos = minutes == null ? 0 : minutes * 60L * RunPlan.SECOND;
         for (long count = 1; needs(count, choice) || realNanos.getAsLong() - started < forNanos; count++) {

@@ -22,7 +22,7 @@ import java.util.List;
 final class MembershipDrill implements Drill {
     private static final String GROUP = "ordered";
 
-    /// A consumer relies on its lock for so long after it has renewed it.
+    /// How long a consumer relies on its lock after renewing it.
     private static final long LOCK_NANOS = 30 * RunPlan.SECOND;
 
     private final ScenarioCluster stage;
@@ -68,7 +68,8 @@ final class MembershipDrill implements Drill {
         stage.expect("a free queue can be locked", lock(owner), true);
     }
 
-    /// The request names its broker only in the body, as those of older clients do.
+    /// Tries to lock the queue, and returns true on success. Like older clients, it names the broker only in the
+    /// request body.
     private boolean lock(String clientId) {
         var response = client.call(
                 stage.any(stage.cluster.members()),
@@ -76,7 +77,7 @@ final class MembershipDrill implements Drill {
         return !LockedQueues.fromJson(Json.read(response.body())).queues().isEmpty();
     }
 
-    /// Sends a full heartbeat and a short one, and returns what unregisters the client.
+    /// Sends a full heartbeat and a short one, and returns an action that unregisters the client.
     private Runnable join(String clientId) {
         var consumer = new BlockingClient(stage, clientId);
         var node = stage.any(stage.cluster.members());

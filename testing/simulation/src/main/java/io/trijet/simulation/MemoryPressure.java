@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class MemoryPressure {
     private static final long MIN_HEAP_BYTES = 768 << 10;
     private static final String TEXT = "x".repeat(4_000);
-    /// So many texts exceed any share of the largest heap.
+    /// A number of copies of `TEXT` that exceeds any memory share of the largest heap.
     private static final int MAX_TEXTS = 160;
     private static final int CHANGES_IN_FLIGHT = 16;
     private static final long HOLD_MILLIS = 2_000;
@@ -39,12 +39,13 @@ final class MemoryPressure {
         isPlanned = cluster.plan().faults().contains(Fault.SMALL_HEAPS);
     }
 
-    /// Heaps differ by less than a factor of two, so a node that joins later can load what the others admitted.
+    /// Draws the node's heap size. Heaps differ by less than a factor of two, so a node that joins later can load
+    /// the state that the others admitted.
     static long heapBytes(World world, NodeId node) {
         return world.random("heap of " + node).nextLong(MIN_HEAP_BYTES, 2 * MIN_HEAP_BYTES);
     }
 
-    /// Before the faults.
+    /// Schedules both clients. Call before the faults start.
     void start() {
         if (!isPlanned) return;
         // The nodes exchange and record their limits once a second.
@@ -73,7 +74,7 @@ final class MemoryPressure {
         });
     }
 
-    /// Each pull has an expression of its own, and waits at an empty retry topic.
+    /// Sends long polls that wait on an empty retry topic, each with a distinct filter expression.
     private void poll(SimulatedClient caller) {
         if (isRelieved) return;
         var node = cluster.leader().filter(SimulatedMember::letsIn);
@@ -90,7 +91,8 @@ final class MemoryPressure {
         return ask(RequestCode.PULL_MESSAGE, fields.build());
     }
 
-    /// After the repair: deletions must be accepted although the state is full.
+    /// Deletes the stored values, which must succeed although the state is at its memory limit. Call after the
+    /// faults are repaired.
     void relieve() {
         if (!isPlanned) return;
         isRelieved = true;

@@ -13,9 +13,10 @@ import java.util.function.Consumer;
 /// remains reserved for requests and polls after the load.
 final class MemoryWatcher {
     private static final long LOOK_NANOS = 10 * RunPlan.MILLI;
-    /// Longer than any long poll.
+    /// The timeout for memory to be released. It exceeds any long poll.
     private static final long RELEASE_NANOS = 60 * RunPlan.SECOND;
-    /// Several leaders admit state at once, and redeliveries go on at the budget.
+    /// The tolerated size of the state, in percent of its limit. Several leaders admit state concurrently, and
+    /// redeliveries continue at the limit.
     private static final int MAX_STATE_PERCENT = 125;
     private static final Map<MemoryShare, Situation> WHEN_FULL = Map.of(
             MemoryShare.STATE, Situation.STATE_SHARE_FULL,
@@ -24,7 +25,7 @@ final class MemoryWatcher {
 
     private final SimulatedCluster cluster;
     private final Consumer<Violation> violated;
-    /// Leaders do not know the heap of a node that joins later, or that has an earlier version.
+    /// Whether leaders know all heap sizes. They do not for a node that joins later or runs an earlier version.
     private final boolean areHeapsKnown;
 
     MemoryWatcher(SimulatedCluster cluster, Consumer<Violation> violated) {
@@ -52,7 +53,8 @@ final class MemoryWatcher {
             report("state fits every replica", member, MemoryShare.STATE);
     }
 
-    /// After the load. Nodes also send requests of their own, so each share need only be empty for a moment.
+    /// Checks that the memory for requests and polls is released after the load. Nodes also send requests of their
+    /// own, so each share need only be empty for a moment.
     void checkReleased() {
         for (var member : cluster.members())
             for (var share : List.of(MemoryShare.REQUESTS, MemoryShare.POLLS))

@@ -38,7 +38,7 @@ final class MessageBodies {
         return (int) crc.getValue();
     }
 
-    /// The messages in a pull response, in order.
+    /// Returns the messages in a pull response, in order.
     static List<ClientCall.Message> messages(MemorySegment stored) {
         List<ClientCall.Message> all = new ArrayList<>();
         for (long at = 0; at < stored.byteSize(); at += MessageCodec.storedBytes(stored, at)) {

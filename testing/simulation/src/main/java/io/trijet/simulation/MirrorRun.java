@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /// At the end `MirrorKeepsAll` or `MirrorRefills` checks both directions. Each group must have consumed every message
 /// at one of the sites, unless a mirror has warned about its retry, and then have nothing left to read at the other.
 final class MirrorRun {
-    /// Those that the clusters may have.
+    /// The kinds of faults allowed in a mirror run.
     static final Set<Fault> FAULTS = Set.of(
             Fault.MIRROR,
             Fault.KILL,
@@ -52,7 +52,7 @@ final class MirrorRun {
             Fault.ADD_SHARD);
 
     private static final int MAX_VIOLATIONS = 5;
-    /// After so long an operator who waits for a mirror has the faults repaired.
+    /// How long the operator waits for a mirror before all faults are repaired.
     private static final long WAITS_NANOS = 20 * RunPlan.SECOND;
 
     private final World world;
@@ -67,11 +67,11 @@ final class MirrorRun {
     private final SimulatedMirror back;
     private final Optional<TakenOverDeadLetters> deadLetters;
     private final MirroredProducer moving;
-    /// Sends to the site where the others are not, if mirrors run in both directions.
+    /// The producer at the standby site; active only if mirrors run in both directions.
     private final MirroredProducer local;
     private final List<MirroredGroup> groups;
     private final boolean isTwoWay;
-    /// The site that is to lose its disks.
+    /// The site that will lose its disks, if any.
     private Optional<MirroredSite> doomed;
 
     private Optional<MirroredSiteLoss> loss = Optional.empty();
@@ -166,7 +166,7 @@ final class MirrorRun {
         judge();
     }
 
-    /// The applications work at `here` for a third of the time with faults.
+    /// Runs the applications at site `here` for a third of the fault phase.
     private void work(MirroredSite here, MirroredSite other, SimulatedMirror out, SimulatedMirror in)
             throws IOException {
         out.run();
@@ -179,7 +179,8 @@ final class MirrorRun {
         world.runFor(before);
         if (doomed.isPresent() && loss.isEmpty()) prepareLoss(doomed.get());
         if (chance.nextBoolean()) here.grow();
-        // While the mirror creates the topic, its request might come after the operator's.
+        // Do not grow the second site's topic: the mirror's request to create it might arrive after the operator's
+        // change.
         if (other == first && chance.nextBoolean()) other.grow();
         world.runFor(plan.faultNanos() / 3 - before);
         if (doomed.equals(Optional.of(other))) replace(other, out);
@@ -193,7 +194,8 @@ final class MirrorRun {
         loss.get().backUp();
     }
 
-    /// The mirror into the site either keeps running or is restarted.
+    /// Destroys the site's cluster and replaces it with a new one. The mirror into the site keeps running or is
+    /// restarted.
     private void replace(MirroredSite site, SimulatedMirror into) throws IOException {
         doomed = Optional.empty();
         site.repair();
@@ -207,7 +209,8 @@ final class MirrorRun {
         world.runFor(chance.nextLong(4 * RunPlan.SECOND));
     }
 
-    /// Either the site is lost after a brief partition, or the applications stop and the mirror copies the rest.
+    /// Takes the applications off the active site. Either the site is lost after a brief partition, or the
+    /// applications stop and the mirror copies the remaining messages.
     private void leave(SimulatedMirror out, SimulatedMirror in) {
         boolean isLost = chance.nextBoolean();
         situations.met(isLost ? Situation.SITE_LOST : Situation.SITE_LEFT_AS_PLANNED);
@@ -221,7 +224,7 @@ final class MirrorRun {
         if (!isLost) finish(out);
     }
 
-    /// The first step of going back.
+    /// Copies the messages left at the first site, as the first step of a failback.
     private void bringLeftovers() {
         finish(there);
         world.runFor(RunPlan.SECOND);
@@ -239,7 +242,7 @@ final class MirrorRun {
     }
 
     private void finish(SimulatedMirror mirror) {
-        // It ends when nothing waits.
+        // Stop the local producer, because the mirror exits only when nothing is left to copy.
         local.sendTo(Optional.empty());
         mirror.runOnce();
         await("a mirror with --once ends", mirror::isStopped);
@@ -262,7 +265,7 @@ final class MirrorRun {
         first.awaitWhole();
         second.awaitWhole();
         first.demand("late sends arrive", () -> there.isQuiet() && back.isQuiet());
-        // Delayed messages come, sends that were given up end, and routes name the last queues.
+        // Wait until delayed messages are delivered, abandoned sends complete, and routes list the newest queues.
         world.runFor(4 * RunPlan.SECOND);
         deadLetters.ifPresent(TakenOverDeadLetters::judge);
         finish(back);
@@ -300,7 +303,8 @@ final class MirrorRun {
         if (again > 0) violated(new Violation("mirrors come to rest", again + " more messages were copied"));
     }
 
-    /// A retry whose response was lost is reported too, so the number may be higher.
+    /// Excuses the retries left at the mirror's source if the mirror has warned about all of them. It may report
+    /// more, because it also counts retries whose response was lost.
     private void giveUpReportedRetries(SimulatedMirror mirror) {
         for (var group : groups) {
             long reported = Pattern.compile("([0-9]+) retry messages of group " + group.name())
@@ -322,7 +326,7 @@ final class MirrorRun {
                 throw new LivenessChecks.Unmet("the groups reach the end", "not in time");
             world.runFor(RunPlan.SECOND);
         }
-        // What was popped and not acknowledged comes again.
+        // Wait for the redelivery of popped but unacknowledged messages.
         world.runFor(3 * RunPlan.SECOND);
         stopConsumers();
     }

@@ -27,19 +27,19 @@ import java.util.random.RandomGenerator;
 /// it has no offset, it starts from the beginning.
 final class MirroredGroup {
     private static final long INVISIBLE_MILLIS = 1_500;
-    /// Two hours, so no retry becomes due.
+    /// The delay level for two hours, so that no retry becomes due during a run.
     private static final int DELAY_LEVEL = 18;
 
-    /// How it consumes.
+    /// The consumption behavior of a group.
     enum Kind {
         PULLS,
-        /// Pulls those with tag `a`.
+        /// Pulls only messages with tag `a`.
         FILTERS,
-        /// Acknowledges in any order, and some only at a later attempt.
+        /// Pops messages and acknowledges them in any order, some only after a redelivery.
         POPS,
-        /// Pulls, and sends some back for a retry.
+        /// Pulls messages, and sends some back for a retry.
         FAILS,
-        /// Pulls, and is mostly away until the end.
+        /// Pulls only rarely until the end of the run.
         LAGS;
 
         String group() {
@@ -73,7 +73,7 @@ final class MirroredGroup {
         site = other;
     }
 
-    /// From now on it is never away, and acknowledges all.
+    /// Makes the group consume without long pauses and acknowledge every message.
     void hurry() {
         isEager = true;
     }
@@ -82,19 +82,19 @@ final class MirroredGroup {
         return !isBusy;
     }
 
-    /// It must have consumed all of these that it wants, except for retries that were given up.
+    /// Checks that the group has consumed all given messages that match its filter, except abandoned retries.
     void checkConsumed(List<MirrorHistory.Stored> messages) {
         for (var message : messages)
             if (kind != Kind.FILTERS || message.content().contains(", a, ")) ledger.acknowledged(message.id());
         ledger.checkSettled("at either site");
     }
 
-    /// The messages whose retries wait at the site, and are not given up.
+    /// Returns the ids of the messages with a pending, not abandoned retry at the site.
     List<String> retriesAt(MirroredSite at) {
         return retries.computeIfAbsent(at.name(), _ -> new ArrayList<>());
     }
 
-    /// The operator knows that these retries stay behind.
+    /// Abandons the pending retries at the site, as a loss that the operator knows about.
     void giveUpRetries(MirroredSite at) {
         at.cluster()
                 .situations()
@@ -178,7 +178,7 @@ final class MirroredGroup {
                 rest();
                 return;
             }
-            // Until now it was owed like any unread message: only if it survives at a site.
+            // From now on the message is owed unconditionally; before, only if it survived at some site.
             ledger.acknowledged(id);
             retriesAt(at).add(id);
             commit(at, queue, message.queueOffset() + 1);

@@ -131,7 +131,8 @@ final class MirroredProducer {
                 MirroredSite.TIMEOUT_NANOS);
     }
 
-    /// Five large ones are more than the destination takes at once. Nobody unpacks what claims to be in zstd.
+    /// Builds a message body. Five large bodies exceed what the destination accepts at once. Bodies flagged as zstd
+    /// are not compressed, since nothing decompresses them.
     private MemorySegment body(String id, Kind kind, long segmentBytes) {
         int padding =
                 kind == Kind.LARGE ? (int) (segmentBytes / 5) : chance.nextInt(kind == Kind.IN_ZLIB ? 6_000 : 100);
@@ -163,7 +164,7 @@ final class MirroredProducer {
         };
     }
 
-    /// A commit that is lost leaves the message undecided.
+    /// Sends the transaction's commit once. If it is lost, the message stays undecided.
     private void commit(MirroredSite to, QueueId queue, String id, Frame stored) {
         var reply = new SimulatedClient.Reply.Answered(stored);
         var fields = Fields.builder()

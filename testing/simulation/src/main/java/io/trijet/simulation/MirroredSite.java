@@ -47,7 +47,7 @@ final class MirroredSite {
     private TopicSetup setup;
     private boolean isSizedByOperator;
 
-    /// `mirrors` are the machines of the mirrors.
+    /// Creates a site. `mirrors` are the machines on which the mirrors run.
     MirroredSite(String name, SimulatedCluster cluster, List<NodeId> mirrors) {
         this.name = name;
         this.cluster = cluster;
@@ -68,7 +68,7 @@ final class MirroredSite {
         return cluster;
     }
 
-    /// The queues that routes have named so far.
+    /// Returns the queues that routes have listed so far.
     List<QueueId> queues() {
         return List.copyOf(queues);
     }
@@ -85,7 +85,7 @@ final class MirroredSite {
         pollRoute();
     }
 
-    /// Another cluster has this site's addresses from now on. It has no faults.
+    /// Replaces the site's cluster with a fault-free one at the same addresses.
     void replaceBy(SimulatedCluster successor) {
         cluster = successor;
         demands = new LivenessChecks(cluster);
@@ -107,8 +107,9 @@ final class MirroredSite {
                 });
     }
 
-    /// A route can show a creation that is not committed. If a crash loses it, a producer may create the topic with
-    /// fewer queues. The operator repeats a change until it is acknowledged, so those queues must stay.
+    /// Updates the known queues from a route. A route can show an uncommitted topic; if a crash loses it, a
+    /// producer may recreate it with fewer queues. Queues that the operator created must stay, because the operator
+    /// retries until the change is acknowledged.
     private void learn(TopicRoute route) {
         for (var counts : route.queues()) {
             var broker = counts.brokerName();
@@ -130,7 +131,7 @@ final class MirroredSite {
         new TopicSetup(client, List.of(), "", 0, groups).start();
     }
 
-    /// Gives the topic one more queue, unless the last change is still under way.
+    /// Adds a queue to the topic, unless the previous change is still in progress.
     void grow() {
         if (!setup.isDone()) return;
         isSizedByOperator = true;
@@ -183,7 +184,8 @@ final class MirroredSite {
         return answer.filter(frame -> frame.code() == ResponseCode.SUCCESS).isPresent();
     }
 
-    /// From outside the world's events. Asks until the answer has one of these codes.
+    /// Repeats the request until the response has one of the given codes. Advances time, so it must not be called
+    /// from a simulated event.
     Frame call(String broker, int code, Fields fields, Integer... codes) {
         var answers = new ArrayList<Frame>();
         askUntil(broker, code, fields, List.of(codes), answers);
@@ -216,7 +218,7 @@ final class MirroredSite {
                 "offset");
     }
 
-    /// -1 if the group has no offset there.
+    /// Returns the group's committed offset in the queue, or -1 if it has none.
     long committed(String group, QueueId queue) {
         var fields = SimulatedConsumer.queueFields(group, queue)
                 .add("setZeroIfNotFound", false)

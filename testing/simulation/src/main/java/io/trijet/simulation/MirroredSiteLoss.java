@@ -32,7 +32,7 @@ final class MirroredSiteLoss implements BackupLink.Conditions {
         world = lost.world();
     }
 
-    /// The cluster must be free of faults.
+    /// Takes a backup of the cluster, which must be free of faults.
     void backUp() throws IOException {
         var machine = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("backup"));
         var links = lost.members().stream()
@@ -46,7 +46,7 @@ final class MirroredSiteLoss implements BackupLink.Conditions {
         backup = Optional.of(machine.disk());
     }
 
-    /// Ends the cluster, and returns its successor, which is started.
+    /// Kills the cluster, then starts and returns its replacement.
     SimulatedCluster replace() throws IOException {
         for (var member : lost.members()) {
             member.isAbsent(true);
@@ -91,7 +91,7 @@ final class MirroredSiteLoss implements BackupLink.Conditions {
         world.runFor(5 * RunPlan.MILLI);
     }
 
-    /// No check depends on where the backup ends.
+    /// Does nothing, because no check depends on where the backup ends.
     @Override
     public void unconfirmed() {}
 }

@@ -34,7 +34,7 @@ final class NetworkFailures extends FaultSource {
         world.after(upTo(8_000), () -> others.forEach(other -> cluster.network().heal(member.id(), other)));
     }
 
-    /// The zone's nodes can reach each other, but no other member.
+    /// Temporarily partitions a zone: its nodes reach each other, but no other member.
     void darken(String zone) {
         met(Situation.ZONE_DARK);
         long over = upTo(6_000);

@@ -27,7 +27,7 @@ final class OtherCluster {
     private final SimulatedProducer producer;
     private int clients;
 
-    /// `name` is that of the cluster in violations.
+    /// Wraps a cluster. `name` identifies it in violation messages.
     OtherCluster(SimulatedCluster cluster, String name, Consumer<Violation> violated) {
         this.cluster = cluster;
         this.name = name;
@@ -47,7 +47,7 @@ final class OtherCluster {
         demands.demand("the " + name + " cluster forms", PATIENCE_NANOS, cluster::isLed);
     }
 
-    /// Creates what the cluster lacks of the topic, and begins to send.
+    /// Creates the topic where it is missing, and starts the producer.
     void startLoad() {
         var plan = cluster.plan();
         var setup = new TopicSetup(
@@ -67,7 +67,8 @@ final class OtherCluster {
         demands.demand("the producer of the " + name + " cluster finishes", PATIENCE_NANOS, producer::isIdle);
     }
 
-    /// Reads every replica. It must have these messages of a backup, and all that the cluster has acknowledged.
+    /// Checks that every replica serves the messages `inherited` from a backup, and all messages that this cluster
+    /// has acknowledged.
     void check(List<ClientCall.Send> inherited) {
         demands.demand(
                 "the replicas of the " + name + " cluster become equal",

@@ -38,7 +38,7 @@ final class PhaseCosts {
     private Phase current = Phase.FORM;
     private Cost charged = Cost.NONE;
 
-    /// `total` is the cost of the run so far.
+    /// Ends the current phase and starts the next. `total` is the cost of the run so far.
     void begin(Phase next, Cost total) {
         end(total);
         current = next;
@@ -53,7 +53,8 @@ final class PhaseCosts {
         other.costs.forEach((phase, cost) -> costs.merge(phase, cost, Cost::plus));
     }
 
-    /// The CPU time is that of the runs' own threads, without compiler and garbage collector.
+    /// Prints the cost of each phase. CPU time covers only the runs' own threads, not the JIT compiler or the
+    /// garbage collector.
     void print(PrintStream out) {
         costs.forEach((phase, cost) -> out.printf(
                 Locale.ROOT,

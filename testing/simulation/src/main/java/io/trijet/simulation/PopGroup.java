@@ -8,20 +8,20 @@ import java.util.Locale;
 /// The POP consumer groups.
 enum PopGroup {
     WORKERS(16),
-    /// Its messages are among the dead letters soon, and an operator redrives some.
+    /// Retries only once, so its messages are soon dead-lettered. An operator redrives some of them.
     IMPATIENT(1),
-    /// Never acknowledges anything: what it popped is in the state until the end of the run.
+    /// Never acknowledges, so its popped messages stay in the broker state until the end of the run.
     SLEEPERS(16),
     /// Has an SQL filter, and an operator resets its offsets.
     SELECTIVE(16),
-    /// Is away while its topic grows (`AbsentGroup`).
+    /// Is offline while its topic grows (`AbsentGroup`).
     RETURNING(16);
 
-    /// Longer than any run.
+    /// An invisible time that is longer than any run.
     static final long FOR_GOOD_MILLIS = 3_600_000;
 
     private static final String SELECTED_SUFFIX = "7";
-    /// The filter of `SELECTIVE`. It is so long that one step of a search looks at a few messages only.
+    /// The SQL filter of `SELECTIVE`. It is so long that each step of a search evaluates only a few messages.
     static final String FILTER = "KEYS ENDSWITH '" + SELECTED_SUFFIX + "' OR KEYS = '" + "x".repeat(4000) + "'";
 
     private final int retries;
@@ -34,7 +34,7 @@ enum PopGroup {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// Whether the message with this id matches `FILTER`.
+    /// Returns true if the message with this id matches `FILTER`.
     static boolean isSelected(String id) {
         return id.endsWith(SELECTED_SUFFIX);
     }
@@ -47,7 +47,7 @@ enum PopGroup {
         return this != SLEEPERS;
     }
 
-    /// A message is given out so often.
+    /// Returns the maximum number of delivery attempts per message.
     int attempts() {
         return 1 + retries;
     }

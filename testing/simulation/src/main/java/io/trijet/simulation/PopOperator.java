@@ -24,9 +24,9 @@ final class PopOperator extends SimulatedApplication {
     private static final long MAX_PAUSE_NANOS = 400 * RunPlan.MILLI;
     private static final long TIMEOUT_NANOS = 2 * RunPlan.SECOND;
 
-    /// By broker name: when the last reset that succeeded was requested.
+    /// The time at which the last successful reset was requested, by broker name.
     private final Map<String, Long> resetNanos = new TreeMap<>();
-    /// By broker name: the offset of the next dead letter.
+    /// The offset of the next dead letter to read, by broker name.
     private final Map<String, Long> nextLetters = new TreeMap<>();
 
     PopOperator(SimulatedClient caller) {
@@ -92,7 +92,7 @@ final class PopOperator extends SimulatedApplication {
         var header = Fields.builder().addAll(call.header()).add("n", broker).build();
         var frame = RequestEncoder.frame(call.content(), header);
         var redrive = ask(frame.code(), frame.fields(), frame.body());
-        // A second operator does the same, at once or when another node may lead.
+        // A second operator repeats the redrive, either immediately or after the leader may have changed.
         world.after(chance.nextBoolean() ? 0 : chance.nextLong(TIMEOUT_NANOS), () -> {
             if (!hasEnded()) router.leader(broker).ifPresent(next -> caller.ask(next, redrive, _ -> {}));
         });

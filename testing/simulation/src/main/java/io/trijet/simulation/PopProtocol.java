@@ -31,7 +31,7 @@ final class PopProtocol {
                     .write();
         }
 
-        /// With the handle that the answer to a change of its time has.
+        /// Returns this message with the new receipt handle from the response to a change of its invisible time.
         Popped after(Frame answer) {
             return new Popped(
                     given,
@@ -40,7 +40,7 @@ final class PopProtocol {
         }
     }
 
-    /// From any queue of the topic on the broker.
+    /// Builds a request that pops from any queue of the group's topic on the broker.
     static SimulatedClient.Ask pop(PopGroup group, String broker, int messages, long invisibleMillis, long pollMillis) {
         var fields = SimulatedConsumer.queueFields(group.named(), new QueueId(broker, group.topic(), -1))
                 .add("maxMsgNums", messages)
@@ -83,7 +83,7 @@ final class PopProtocol {
                 .add("extraInfo", message.handle());
     }
 
-    /// All at once. None may be missing in `messages`, which are of one broker.
+    /// Builds a batch acknowledgement. `messages` must not be empty, and must all be from one broker.
     static SimulatedClient.Ask acknowledgeAll(String group, List<Popped> messages) {
         var broker = messages.getFirst().given.queue().broker();
         var body = JsonObject.builder()

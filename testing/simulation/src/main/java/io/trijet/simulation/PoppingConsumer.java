@@ -20,7 +20,7 @@ final class PoppingConsumer extends SimulatedApplication {
 
     private static final long PAUSE_NANOS = 100 * RunPlan.MILLI;
     private static final long AFTER_FAILURE_NANOS = 200 * RunPlan.MILLI;
-    /// After so long without a message there is none left, by any clock.
+    /// The time without messages after which none can be left, whatever the clock.
     private static final long QUIET_NANOS = (LONGEST_MILLIS + 2_500) * RunPlan.MILLI;
 
     private final PopGroup group;
@@ -29,12 +29,12 @@ final class PoppingConsumer extends SimulatedApplication {
     private final Set<String> received = new HashSet<>();
 
     private boolean isFinishing;
-    /// When it last got something else than the answer that there is nothing.
+    /// The time of the last pop that ended with anything but an empty result.
     private long busyNanos;
 
     /// True if the last pop was rejected for overload, which does not say whether messages are left.
     private boolean isOverloaded;
-    /// The first rejection for `max-invisible-per-group` since the last message.
+    /// The time of the first rejection for `max-invisible-per-group` since the last received message.
     private long atLimitNanos = Long.MAX_VALUE;
 
     PoppingConsumer(SimulatedClient caller, PopGroup group, ClientHistory history) {
@@ -56,7 +56,7 @@ final class PoppingConsumer extends SimulatedApplication {
         return !group.acknowledges() || (isFinishing && !isOverloaded && world.nanos() - busyNanos > QUIET_NANOS);
     }
 
-    /// True if its group has been at its limit of invisible messages for longer than any invisible time.
+    /// Returns true if the group has been at its limit of invisible messages for longer than any invisible time.
     boolean isHeldAtLimit() {
         return world.nanos() - QUIET_NANOS > atLimitNanos;
     }
@@ -111,14 +111,15 @@ final class PoppingConsumer extends SimulatedApplication {
                 atLimitNanos = Long.MAX_VALUE;
                 count(messages);
                 if (group.acknowledges()) use(leader, messages);
-                // A filter or a low limit may leave one message for each pop, of thousands.
+                // Pop again quickly: with a filter or a low limit, each pop may return just one of thousands of
+                // messages.
                 if (isFinishing && group.acknowledges())
                     world.after(chance.nextLong(PAUSE_NANOS / 10), () -> next(broker));
                 else world.after(chance.nextLong(PAUSE_NANOS), this::next);
             }
             case SimulatedClient.Reply.Answered(var frame)
             when frame.code() == ResponseCode.POLLING_TIMEOUT -> world.after(chance.nextLong(PAUSE_NANOS), this::next);
-            // This is the response to an idle consumer while other pops use up the limit for waiting.
+            // An idle consumer gets this response while other pops exhaust the limit on long polls.
             case SimulatedClient.Reply.Answered(var frame)
             when frame.code() == ResponseCode.POLLING_FULL -> world.after(AFTER_FAILURE_NANOS, this::next);
             case SimulatedClient.Reply.Answered(var frame) -> {
@@ -158,9 +159,9 @@ final class PoppingConsumer extends SimulatedApplication {
 
     private void use(SimulatedMember leader, Popped message) {
         switch (chance.nextInt(8)) {
-            // It fails with the message.
+            // Processing fails, so the message is not acknowledged.
             case 0 -> {}
-            // Perhaps too late.
+            // Acknowledge late, possibly after the receipt has expired.
             case 1 ->
                 world.after(
                         chance.nextLong(2 * LONGEST_MILLIS * RunPlan.MILLI),
@@ -179,7 +180,8 @@ final class PoppingConsumer extends SimulatedApplication {
         });
     }
 
-    /// The answer is one for all, also where a handle is spent: nobody knows of which message it is true.
+    /// Acknowledges the messages in one batch. Success is recorded as an unknown outcome, because the single
+    /// response does not say which receipt handles were invalid.
     private void acknowledgeAll(SimulatedMember leader, List<Popped> messages) {
         long started = world.nanos();
         caller.ask(leader, PopProtocol.acknowledgeAll(group.named(), messages), reply -> {
@@ -199,7 +201,8 @@ final class PoppingConsumer extends SimulatedApplication {
                 outcome));
     }
 
-    /// Then it acknowledges the message with its new handle, or fails with it.
+    /// Changes the message's invisible time, then either acknowledges it with the new handle or lets it be
+    /// redelivered.
     private void postpone(SimulatedMember leader, Popped message) {
         long started = world.nanos();
         long millis = 1 + chance.nextLong(LONGEST_MILLIS);

@@ -62,12 +62,12 @@ final class Publisher {
         return acknowledged.size();
     }
 
-    /// The messages that were acknowledged after the first `count`.
+    /// Returns the acknowledged messages, skipping the first `count`.
     List<Published> since(int count) {
         return List.copyOf(acknowledged.subList(count, acknowledged.size()));
     }
 
-    /// The message's id begins with `prefix`.
+    /// Sends one message whose id starts with `prefix`.
     void send(QueueId queue, String prefix, int bytes, MessageProperties properties, Consumer<Boolean> isAcknowledged) {
         var id = nextId(prefix, queue);
         process().ask(queue.broker(), ClientRequests.send(queue, id, bytes, properties), response -> {
@@ -76,7 +76,8 @@ final class Publisher {
         });
     }
 
-    /// The broker learns the outcome only through a check.
+    /// Sends a half message and decides its transaction. The broker learns the outcome only through a transaction
+    /// check.
     void transact(QueueId queue, boolean commits, Consumer<Boolean> isAcknowledged) {
         var id = nextId("transaction", queue);
         var half = MessageProperties.of(PropertyNames.TRANSACTION_PREPARED, "true")

@@ -30,7 +30,7 @@ final class PushAssignment implements Subscriber.Assignment {
     private final PushedResets resets;
     private final boolean isOrdered;
     private final boolean isBroadcasting;
-    /// Empty while the queue is being assigned.
+    /// The cache of the current assignment; empty while the queue is being assigned.
     private Optional<Cache> current = Optional.empty();
 
     private long offset;
@@ -86,7 +86,7 @@ final class PushAssignment implements Subscriber.Assignment {
         else requests.pull(cache.pullOffset, 0, isBroadcasting ? 0 : offset, result -> pulled(cache, result), again);
     }
 
-    /// As in the official client, the response counts even if its cache was dropped meanwhile.
+    /// Handles a pull response. As in the official client, it is processed even if its cache was dropped meanwhile.
     private void pulled(Cache cache, QueueRequests.Pulled result) {
         cache.pullOffset = result.nextOffset();
         if (result.isMoved()) {

@@ -27,7 +27,8 @@ final class QueueReader {
     private long next;
     private int tries;
 
-    /// `whenDone` gets the empty string, or why the queue could not be read.
+    /// Creates a reader. `whenDone` receives an empty string on success, or the reason why the queue could not be
+    /// read.
     QueueReader(
             SimulatedClient caller,
             SimulatedMember member,

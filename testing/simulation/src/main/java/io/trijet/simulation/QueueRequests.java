@@ -22,7 +22,8 @@ import java.util.function.LongConsumer;
 
 /// The requests that a consumer's process makes for one queue.
 record QueueRequests(ClientProcess process, String group, QueueId queue) {
-    /// The official clients stop pulling above 1,000 cached messages, and pull 32 at once. Both are scaled down.
+    /// The number of cached messages above which pulls stop. This and `BATCH_COUNT` are scaled down from the
+    /// official clients' 1,000 and 32.
     static final int MAX_CACHED = 10;
 
     static final int BATCH_COUNT = 4;
@@ -36,12 +37,12 @@ record QueueRequests(ClientProcess process, String group, QueueId queue) {
         process.ask(queue.broker(), ask, then);
     }
 
-    /// The same for a request that the broker may hold for `HOLD_MILLIS`.
+    /// Sends a request that the broker may hold for up to `HOLD_MILLIS`.
     void poll(SimulatedClient.Ask ask, Consumer<Optional<Frame>> then) {
         ask(new SimulatedClient.Ask(ask.code(), ask.fields(), ask.body(), 2 * HOLD_MILLIS * RunPlan.MILLI), then);
     }
 
-    /// Asks until the broker reports the group's offset, or that it has none.
+    /// Reads the group's offset, retrying on failure. Passes 0 to `then` if the group has none.
     void readOffset(LongConsumer then) {
         ask(ClientRequests.of(RequestCode.QUERY_CONSUMER_OFFSET, fields()), response -> {
             if (ClientProcess.isSuccess(response))
@@ -55,7 +56,8 @@ record QueueRequests(ClientProcess process, String group, QueueId queue) {
         process.sendOneWay(queue.broker(), RequestCode.UPDATE_CONSUMER_OFFSET, fields().add("commitOffset", offset));
     }
 
-    /// A positive `commitOffset` is committed. After a failure, `again` runs when the backoff has passed.
+    /// Pulls from `offset`, and also commits `commitOffset` if it is positive. On failure, runs `again` after a
+    /// backoff.
     void pull(long offset, int sysFlag, long commitOffset, Consumer<Pulled> then, Runnable again) {
         int flags = sysFlag | PullSysFlag.SUSPEND | (commitOffset > 0 ? PullSysFlag.COMMIT_OFFSET : 0);
         int code = PullSysFlag.has(flags, PullSysFlag.LITE_PULL)
@@ -97,7 +99,7 @@ record QueueRequests(ClientProcess process, String group, QueueId queue) {
         ask(ClientRequests.lock(RequestCode.UNLOCK_BATCH_MQ, group, process.id, queue), _ -> {});
     }
 
-    /// If the broker rejects the request, the client sends its own copy to the retry topic.
+    /// Sends a failed message back for a retry. If that fails, sends a copy directly to the retry topic.
     void sendBack(StoredMessage message, Consumer<Boolean> isStored) {
         var id = ClientRequests.id(message);
         var ask = ClientRequests.sendBack(group, message, Subscriber.MAX_RETRIES);

@@ -64,7 +64,8 @@ final class QuotaDrill implements Drill {
                 ClientRequests.of(RequestCode.CHANGE_SETTINGS, Fields.of("scope", scope), change.encode()));
     }
 
-    /// Makes three seconds' worth of requests. An idle client may use one second's worth at once.
+    /// Sends three seconds' worth of requests, and checks that they are throttled. An idle client may use one
+    /// second's worth at once.
     private void checkRate(String what, Supplier<Frame> request) {
         long began = stage.world.nanos();
         for (int number = 0; number < 3 * perSecond; number++)
@@ -83,7 +84,7 @@ final class QuotaDrill implements Drill {
         stage.expect("the metrics show who is throttled", counted.collect(Collectors.toSet()), expected);
     }
 
-    /// Sends five seconds' worth at once.
+    /// Sends five seconds' worth of messages at once, and checks that the excess is rejected and not stored.
     @Override
     public void recheck() {
         var node = stage.any(stage.cluster.members());

@@ -32,7 +32,8 @@ final class RecoveringOperator {
         return hasAcceptedLoss;
     }
 
-    /// Recovers every shard that has no majority among these, until it `isOver`.
+    /// Periodically recovers every shard that lacks a majority among the `reached` members, until `isOver` returns
+    /// true.
     void lookAfter(List<SimulatedMember> reached, BooleanSupplier isOver) {
         if (isOver.getAsBoolean()) return;
         var serving = reached.stream().filter(SimulatedMember::isServing).toList();
@@ -52,7 +53,8 @@ final class RecoveringOperator {
                                 chance.nextLong(20 * RunPlan.MILLI), () -> carryOut(founder, shard, plan))));
     }
 
-    /// Its answer may die with the node.
+    /// Runs the planned recovery. Records any accepted loss first, because the response is lost if the node
+    /// crashes.
     private void carryOut(SimulatedMember founder, String shard, RecoveryOutcome plan) {
         hasAcceptedLoss |= plan.mayLose();
         ask(founder, shard, new RecoveryRequest(false, plan.mayLose(), true), _ -> {});

@@ -52,7 +52,7 @@ final class RecoveryWatcher {
         destroyedNanos = cluster.world().nanos();
     }
 
-    /// True if in every shard all are in sync and vote again, in one generation.
+    /// Returns true if, in every shard, all members are in sync, vote again and are in the same generation.
     boolean isRestored() {
         return cluster.isWhole()
                 && cluster.initialShards().stream().allMatch(shard -> {
@@ -69,7 +69,7 @@ final class RecoveryWatcher {
                 });
     }
 
-    /// Once the members are stopped.
+    /// Runs the `RecoveriesKeepTheRest` check. The members must be stopped.
     void check(RunEvidence evidence, Consumer<Violation> violated) {
         var diverged = new HashSet<String>();
         for (var member : cluster.members()) diverged.addAll(LogDump.diverged(member));

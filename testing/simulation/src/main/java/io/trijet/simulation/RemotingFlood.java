@@ -28,7 +28,7 @@ final class RemotingFlood {
     private static final NodeId MACHINE = new NodeId("flood");
     private static final String GROUP = "flooders";
 
-    /// The request numbers of a process that also floods other clusters advance by this much with each send.
+    /// The increment of the request id per send, which simulates a process that also floods other clusters.
     private static final int BUSY_OPAQUE_STEP = 64;
 
     final FloodSends sends = new FloodSends("remoting");
@@ -46,7 +46,7 @@ final class RemotingFlood {
         isMostlyOneWay = stage.chance.nextBoolean();
     }
 
-    /// True if the client has made so many requests that a node may drop its one-way sends.
+    /// Returns true if the client has made so many requests that a node may drop its one-way sends.
     boolean mayHang() {
         return opaque > 65_535;
     }
@@ -62,7 +62,8 @@ final class RemotingFlood {
         line.get().send(sends.begin(isOneWay ? FloodSends.Kind.ONE_WAY : stage.any(List.of(FloodSends.Kind.values()))));
     }
 
-    /// True once every send is answered and has left the window, or the connection is lost.
+    /// Returns true once every send has a response and has left the node's in-flight window, or the connection is
+    /// lost.
     boolean isIdle() {
         return line.filter(Line::isOpen)
                 .map(open -> open.waiting.isEmpty() && open.atNode.isIdle())

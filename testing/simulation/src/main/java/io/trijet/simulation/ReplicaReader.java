@@ -17,8 +17,8 @@ final class ReplicaReader {
         this.member = member;
     }
 
-    /// Sets whether `view` and `leadership` return the node's own last view, which is up to half a second old. That
-    /// suits directed tests, which ask after every event and wait until the node itself has seen a change.
+    /// Sets whether `view` and `leadership` return the node's last published view, which is up to half a second
+    /// old. That suits directed tests, which poll after every event until the node itself has seen a change.
     void readsPublished(boolean published) {
         readsPublished = published;
     }

@@ -37,7 +37,7 @@ final class RetentionEpisodes {
         chance = applications.chance;
     }
 
-    /// Consumers fail messages of the kept topic, and then stay away for longer than the log lasts.
+    /// Lets consumers fail messages of the kept topic, then keeps them offline for longer than the log's retention.
     void outlastLog() {
         var stage = applications.stage();
         var push = applications.subscriber(Subscriber.Kind.PUSH);
@@ -56,7 +56,8 @@ final class RetentionEpisodes {
         audit.compareAccounts("after the log has expired");
     }
 
-    /// Producers try to store more delayed messages than the log may hold. The few newest messages must stay.
+    /// Tries to store more delayed messages than the log's size limit allows. The newest plain messages must not be
+    /// deleted.
     void crowdLog() {
         var stage = applications.stage();
         var delayed = applications.anyQueue(Applications.KEPT_TOPIC);
@@ -71,12 +72,12 @@ final class RetentionEpisodes {
         for (var each : applications.subscribers) if (chance.nextBoolean()) each.stop();
         applications.send(new QueueId(delayed.broker(), Applications.LOG_TOPIC, 0), "newest", 5);
         stage.pass(DELAY_MILLIS * 2 / 3);
-        // Once delivered, they count like any other messages.
+        // Lift the limit, because delivered messages count toward it like any others.
         unset(ConfigurationFiles.RETENTION_SIZE);
         audit.compareAccounts("while delayed messages wait");
     }
 
-    /// An operator redrives a group's dead letters, and repeats the command after the log has expired.
+    /// Redrives a group's dead letters, and repeats the command after the log has expired.
     void redriveTwice() {
         var stage = applications.stage();
         var failing = applications.subscriber(chance.nextBoolean() ? Subscriber.Kind.PUSH : Subscriber.Kind.POP);
@@ -105,7 +106,7 @@ final class RetentionEpisodes {
         for (var letter : letters) redrive(failing, queue, letter);
     }
 
-    /// Returns whether the cluster accepts it as the first redrive of this dead letter.
+    /// Redrives a dead letter, and returns true if the cluster accepts that as its first redrive.
     private boolean redrive(Subscriber subscriber, QueueId queue, StoredMessage letter) {
         var history = new RedriveHistory(
                 subscriber.group, letter.offsetMessageId(), letter.properties().get(PropertyNames.UNIQUE_KEY));
@@ -122,7 +123,7 @@ final class RetentionEpisodes {
                 .build();
         var frame = RequestEncoder.frame(redrive.content(), header);
         var ask = ClientRequests.of(frame.code(), frame.fields(), frame.body());
-        // The consumer must not be faster than the response.
+        // Stall the consumer, so that it cannot consume the message before the response arrives.
         subscriber.isStalled(true);
         boolean isAccepted = applications.operator().call(queue.broker(), ask).code() == ResponseCode.SUCCESS;
         if (isAccepted) subscriber.ledger.redriven(letter.offsetMessageId(), ClientRequests.id(letter));
@@ -143,7 +144,7 @@ final class RetentionEpisodes {
         }
         set(ConfigurationFiles.RETENTION, RETENTION_MILLIS);
         ends.forEach((queue, end) -> stage.await("the log expires", () -> operator.minOffset(queue) > end));
-        // The followers delete too.
+        // Wait until the followers have also deleted their segments.
         stage.pass(RETENTION_MILLIS);
         unset(ConfigurationFiles.RETENTION);
     }
@@ -162,7 +163,7 @@ final class RetentionEpisodes {
                 .operator()
                 .succeed(
                         SimulatedCluster.SHARD, ClientRequests.of(RequestCode.CHANGE_SETTINGS, scope, change.encode()));
-        // The nodes agree on it.
+        // Wait for the change to reach all nodes.
         applications.stage().pass(1_500);
     }
 }

@@ -19,7 +19,7 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
     static final long ALL = Long.MAX_VALUE >> 10;
     static final RetentionPlan EVERYTHING = new RetentionPlan(Retention.Limits.DEFAULT, 16L << 30, false, 0);
 
-    /// Most runs write more.
+    /// The smallest size limit of the topic. Most runs write more than this.
     private static final long MIN_KIBIBYTES = 32;
 
     private static final long MIN_AGE_MILLIS = 500;
@@ -51,17 +51,19 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
         return topicKibibytes > 0;
     }
 
-    /// The clients' topic is kept, and loses what does not fit.
+    /// Returns true if the clients' topic has its own retention with a size limit.
     boolean isTopicSized() {
         return isTopicKept() && topicKibibytes < ALL;
     }
 
-    /// Attributes of the clients' topics: ten years, whatever the clocks show.
+    /// Returns the attributes of the clients' topics. A kept topic is retained for ten years, which exceeds any
+    /// clock error.
     String topicAttributes() {
         return topicAttributes(1);
     }
 
-    /// The same with a size that is so many times larger, and a time that is a year shorter for each step.
+    /// Returns the topic attributes with the size limit multiplied by `factor`, and the retention shortened by
+    /// `factor - 1` years.
     String topicAttributes(int factor) {
         var size = isTopicSized() ? ",+reserve.size=" + topicKibibytes * factor + "KiB" : "";
         return isTopicKept() ? "+reserve.time=" + (87_600 - 8_760 * (factor - 1)) + size : "";
@@ -76,7 +78,7 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
                 0);
     }
 
-    /// Other limits of the same kind: each that deletes is up to four times smaller or larger.
+    /// Returns a random variation of the limits, in which each active limit is up to four times smaller or larger.
     Retention.Limits varied(RandomGenerator chance, long segmentBytes) {
         long millis = Math.max(MIN_AGE_MILLIS, (limits.keep().toMillis() << chance.nextInt(5)) / 4);
         boolean isBySize = limits.maxBytes() != Retention.Limits.DEFAULT.maxBytes();
@@ -96,13 +98,14 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
         return plan.faults().contains(Fault.CLOCK_JUMP) || plan.faults().contains(Fault.WRONG_CLOCK);
     }
 
-    /// A clock that is wrong by less than a second counts as right.
+    /// Returns the minimum age at which the checks allow deletion. It tolerates a clock error of up to a second in
+    /// runs with clock faults.
     static long judgedAge(RunPlan plan, long keepNanos) {
         return Math.max(0, keepNanos - (areClocksMoved(plan) ? RunPlan.SECOND : 0));
     }
 
-    /// What retention may delete under this plan, for the checks. Only foreign files fill a simulated disk, so a
-    /// full one entitles to nothing.
+    /// Returns what the checks allow retention to delete under this plan. A full disk allows nothing extra, because
+    /// only other programs' files fill a simulated disk.
     Allowance allowance(RunPlan plan) {
         return new Allowance(
                 plan.segmentBytes(),

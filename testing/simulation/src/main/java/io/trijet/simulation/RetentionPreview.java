@@ -26,7 +26,8 @@ final class RetentionPreview {
         change = new SettingsChange(new TreeMap<>(Map.of(ConfigurationFiles.RETENTION_SIZE, size)), List.of());
     }
 
-    /// The queue has the log's only messages without a retention of their own, in several segments.
+    /// Runs the previews and changes. `queue` must span several segments, and hold the log's only messages without
+    /// a retention of their own.
     void run(QueueId queue) {
         if (stage.cluster.members().size() > 1) {
             var node = stage.any(stage.cluster.members());

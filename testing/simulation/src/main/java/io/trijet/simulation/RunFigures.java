@@ -25,7 +25,7 @@ record RunFigures(long events, long acknowledged, long elections, long cuts, lon
                 virtualNanos + other.virtualNanos);
     }
 
-    /// `cpuNanos` is the CPU time of all runs.
+    /// Formats the figures as rates per CPU minute. `cpuNanos` is the CPU time of all runs.
     String perCpuMinute(long cpuNanos) {
         double minutes = Math.max(1, cpuNanos) / MINUTE;
         return String.format(

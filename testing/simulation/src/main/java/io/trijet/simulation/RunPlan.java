@@ -25,32 +25,33 @@ record RunPlan(
     static final long MILLI = 1_000_000;
     static final long SECOND = 1_000 * MILLI;
 
-    /// With short retention there is enough load to delete what an absent member needs.
+    /// The smallest segment size with short retention. It is small enough that retention deletes records that an
+    /// offline member still needs.
     private static final long MIN_SHORT_SEGMENT = 16 * 1024;
 
     RunPlan {
         faults = Collections.unmodifiableSet(faults.isEmpty() ? EnumSet.noneOf(Fault.class) : EnumSet.copyOf(faults));
     }
 
-    /// The minimum number of voters while the voters change: three, if one of them may lose its replica or have a
-    /// wrong clock. Before the first change, that many of the first nodes vote.
+    /// Returns the minimum number of voters during membership changes: three if a voter may lose its replica or
+    /// have a wrong clock, otherwise one. The cluster starts with this number of voters.
     int minVoters() {
         boolean isOneEnough =
                 !faults.contains(Fault.WRONG_CLOCK) && faults.stream().noneMatch(Fault::takesOnlyCopy);
         return isOneEnough ? 1 : 3;
     }
 
-    /// With how many members the cluster is formed.
+    /// Returns the number of members with which the cluster is formed.
     int initialMembers() {
         return faults.contains(Fault.CHANGE_VOTERS) ? minVoters() : nodes;
     }
 
-    /// How many shards the cluster is formed with.
+    /// Returns the number of shards with which the cluster is formed.
     int initialShards() {
         return faults.contains(Fault.ADD_SHARD) ? shards - 1 : shards;
     }
 
-    /// The plan of another cluster of the run, which has the same settings and no faults.
+    /// Returns the plan for an additional cluster with the same settings and no faults.
     RunPlan calm(int itsNodes, int itsShards) {
         return new RunPlan(
                 mode,
@@ -73,12 +74,12 @@ record RunPlan(
         return load.queues();
     }
 
-    /// The fewest nodes that a cluster in this mode can have.
+    /// Returns the minimum number of nodes for the replication mode.
     int fewestNodes() {
         return mode == ReplicationMode.SYNC ? 2 : 1;
     }
 
-    /// Draws everything first and then applies the overrides.
+    /// Draws the plan from the seed, then applies the overrides in `choice`.
     static RunPlan draw(World world, RunOptions choice) {
         var chance = world.random("plan");
         var chosen = choice.mode().orElse(mode(chance));
@@ -86,7 +87,7 @@ record RunPlan(
         boolean mayNotFsync = choice.with().stream().allMatch(fault -> fault.fits(chosen, FlushMode.ASYNC));
         var flush = chance.nextInt(6) == 0 && mayNotFsync ? FlushMode.ASYNC : FlushMode.SYNC;
         var keeping = world.random("keeping");
-        // A second cluster meets the first one in the archive.
+        // A second cluster interacts with the first only through the shared archive.
         boolean needsArchive = choice.with().contains(Fault.SECOND_CLUSTER);
         boolean isShort =
                 keeping.nextInt(3) > 0 || needsArchive || choice.with().stream().anyMatch(Fault::variesRetention);
@@ -116,7 +117,7 @@ record RunPlan(
         return plan.isLight() ? plan.lightened(choice.nodes().orElse(Math.min(nodes, 5))) : plan;
     }
 
-    /// The plan of the other cluster of a run with `Fault.MIRROR`, which has another size, and faults at other times.
+    /// Returns the plan for the second cluster of a mirror run, with its own size and fault schedule.
     RunPlan secondSite(RandomGenerator chance) {
         int itsShards = 1 + chance.nextInt(3);
         var its = EnumSet.of(Fault.MIRROR);
@@ -125,7 +126,8 @@ record RunPlan(
         return site(chance.nextBoolean() ? 1 : 3, itsShards, (400 + chance.nextInt(2_000)) * MILLI, its);
     }
 
-    /// Nothing is deleted, so that every copy can be compared with its original.
+    /// Returns the plan for one site of a mirror run. Nothing is deleted, so that every copy can be compared with
+    /// its original.
     private RunPlan site(int itsNodes, int itsShards, long itsCalmNanos, Set<Fault> its) {
         return new RunPlan(
                 mode,
@@ -140,8 +142,8 @@ record RunPlan(
                 onlySizes);
     }
 
-    /// Scenarios set their topics' retention themselves, and only drills may have a short one for the log.
-    /// Applications shorten it when they need to.
+    /// Returns this plan adapted to a scenario. Scenarios set their topics' retention themselves. Only drills may
+    /// start with a short log retention; `ApplicationScenario` shortens it when needed.
     private RunPlan scenario(int fewerNodes) {
         var retention = faults.contains(Fault.DRILLS) ? keeping.keepingTopic(0) : RetentionPlan.EVERYTHING;
         int fewerShards = shards == 3 && !faults.contains(Fault.DAYS) ? 2 : 1;
@@ -191,7 +193,8 @@ record RunPlan(
                 onlySizes);
     }
 
-    /// Half of the seeds have the default mode: growth, zones and version 5 clients run only there.
+    /// Draws the replication mode. Half of the seeds use `raft`, the only mode with growth, zones and version 5
+    /// clients.
     private static ReplicationMode mode(RandomGenerator chance) {
         return switch (chance.nextInt(6)) {
             case 0 -> ReplicationMode.SINGLE;
@@ -202,11 +205,11 @@ record RunPlan(
     }
 
     private static RetentionPlan keeping(RetentionPlan drawn, Set<Fault> faults, World world) {
-        // Version 0.1.0 keeps no topic longer.
+        // Version 0.1.0 has no per-topic retention.
         if (faults.contains(Fault.UPGRADE)) return drawn.keepingTopic(0);
-        // What version 5 consumers are owed must not be deleted.
+        // Messages that version 5 consumers have yet to receive must not be deleted.
         if (faults.contains(Fault.VERSION_5)) return drawn.keepingTopic(RetentionPlan.ALL);
-        // A message that had to leave may never have been popped.
+        // A size limit could delete a message before it is popped.
         return drawn.isTopicSized() && SimulatedPops.areIn(world, faults)
                 ? drawn.keepingTopic(RetentionPlan.ALL)
                 : drawn;
@@ -225,14 +228,16 @@ record RunPlan(
         };
     }
 
-    /// No cluster is formed with so many nodes: the others are added later.
+    /// Adjusts the faults for a cluster that exceeds the maximum initial size, so that the remaining nodes are
+    /// added later.
     private static void grow(Set<Fault> faults) {
         faults.add(Fault.CHANGE_VOTERS);
         faults.remove(Fault.UPGRADE);
         faults.remove(Fault.OLD_CONFIG);
     }
 
-    /// Of the clusters with more than three nodes most have five, as a run costs about as much as it has nodes.
+    /// Draws a cluster size above three. It is usually five, because a run's cost is proportional to the number of
+    /// nodes.
     private static int largerCluster(World world) {
         return switch (world.random("larger cluster").nextInt(8)) {
             case 0 -> 9;

@@ -94,14 +94,15 @@ final class ScenarioCluster {
     }
 
     void awaitWhole() {
-        // A leader needs that long to notice a failure.
+        // Give the leaders time to notice a failure.
         pass(1_000);
         await(
                 "all nodes serve",
                 () -> cluster.isWhole() && cluster.members().stream().allMatch(ScenarioCluster::isReady));
     }
 
-    /// A node that has just started closes its clients' connections until it has read its log and knows the users.
+    /// Returns true if the member serves clients. A starting node closes their connections until it has read its
+    /// log and loaded the users.
     private static boolean isReady(SimulatedMember member) {
         return member.letsIn()
                 && member.broker().orElseThrow().view().serving()
@@ -125,7 +126,7 @@ final class ScenarioCluster {
         return answer;
     }
 
-    /// Lets the console of any node ask a member about its replica.
+    /// Sends a console request about the member's replica, from a random node.
     <T> T askAsConsole(SimulatedMember member, String shard, OperatorCall<T> call) {
         var requests = any(cluster.members()).broker().orElseThrow().requests();
         var outcome = call.outcome(result(then -> requests.submitTo(member.id(), shard, call, then)));

@@ -15,7 +15,7 @@ import java.util.Set;
 /// Runs one seed in which a scenario replaces the usual load: one of `SCENARIOS`. These need
 /// a cluster that is otherwise idle, and choose the times of their faults themselves.
 final class ScenarioRun {
-    /// A seed that draws several runs the first.
+    /// The scenarios in order of precedence: a seed that draws several runs the first.
     static final List<Fault> SCENARIOS = List.of(Fault.DAYS, Fault.FLOOD, Fault.DRILLS, Fault.APPLICATIONS);
 
     private static final int MAX_VIOLATIONS = 5;
@@ -34,7 +34,7 @@ final class ScenarioRun {
         return SCENARIOS.stream().filter(faults::contains).findFirst();
     }
 
-    /// The kinds that a run of this scenario may have.
+    /// Returns the kinds of faults allowed in the given scenario.
     static Set<Fault> faultsOf(Fault scenario) {
         var kinds = EnumSet.of(scenario, Fault.LOOPS, Fault.KILL, Fault.POWER_CUT, Fault.BLACKOUT);
         if (scenario == Fault.FLOOD)
