@@ -2,9 +2,11 @@
 import java.util.TreeSet;
 import picocli.CommandLine;
 
-/// `Commands.java MAIN`, on the class path of a program: prints a line for each of its commands and sub-commands. Its
-/// cells, between tabs: the name, as `topic create`; the summary; the long options; and the options that take a value,
-/// as `--type=NORMAL,FIFO` or `--queues=`. For `completion`, and the test of `commands`.
+/// Lists a program's commands and subcommands, for `completion` and the test of `commands`. Usage: `Commands.java
+/// MAIN`, on the program's class path.
+///
+/// Each line has four tab-separated fields: the name, such as `topic create`; the summary; the long options; and the
+/// options that take a value, such as `--type=NORMAL,FIFO` or `--queues=`.
 public final class Commands {
     private Commands() {}
 
@@ -33,7 +35,8 @@ public final class Commands {
         });
     }
 
-    /// The formats of `-o` are documented in lower case.
+    /// Returns an option's allowed values, separated by commas. The formats of `-o` are in lower case, as
+    /// documented.
     private static String choices(CommandLine.Model.OptionSpec option) {
         var candidates = option.completionCandidates();
         var all = candidates == null ? "" : String.join(",", candidates);

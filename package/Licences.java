@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/// Copies the licence and notice that each library carries: `Licences JARS TO`, to `TO/NAME.jar/`.
+/// Extracts each library's licence and notice files to `TO/NAME.jar/`. Usage: `Licences JARS TO`.
 void main(String[] arguments) throws IOException {
     try (var jars = Files.newDirectoryStream(Path.of(arguments[0]), "*.jar")) {
         for (var jar : jars) copy(jar, Path.of(arguments[1], jar.getFileName().toString()));

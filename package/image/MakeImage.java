@@ -15,10 +15,11 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 
-/// Makes an image, as a file, from a directory with all that is in it: `MakeImage ROOT TAR VERSION EPOCH PROCESSOR`.
+/// Builds a container image archive from a root directory. Usage: `MakeImage ROOT TAR VERSION EPOCH PROCESSOR`.
 ///
-/// Two layers: what the system has, and Trijet. Same files, same bytes. It is written as `docker save` does: every version
-/// of Docker, containerd and Podman loads that, and under this name. What Jib writes in OCI's format, Docker does not load.
+/// The image is reproducible and has two layers: the system files and Trijet. It uses the format of `docker save`,
+/// which every version of Docker, containerd and Podman loads with the image's name. Docker cannot load Jib's OCI
+/// output.
 void main(String[] arguments) throws Exception {
     var root = Path.of(arguments[0]);
     var time = Instant.ofEpochSecond(Long.parseLong(arguments[3]));

@@ -98,7 +98,7 @@ record SavedMessages(Path file, long skip) {
             return result.getSendStatus() == SendStatus.SEND_OK ? "" : "stored, but " + result.getSendStatus();
         } catch (InterruptedException e) {
             throw e;
-        } catch (Exception e) { // The client declares and throws anything.
+        } catch (Exception e) { // The client throws many exception types.
             return SendCommand.reason(e);
         }
     }

@@ -255,7 +255,7 @@ public final class SendCommand implements Callable<Integer> {
             return before.and(AckStatus.of(result.getSendStatus()), result.getOffsetMsgId(), null);
         } catch (InterruptedException e) {
             throw e;
-        } catch (Exception e) { // The client declares and throws anything.
+        } catch (Exception e) { // The client throws many exception types.
             return before.and(AckStatus.of(e), null, reason(e));
         }
     }

@@ -25,7 +25,7 @@ final class TopicArgument {
         return argument.isPresent();
     }
 
-    /// Fails unless one valid name was given.
+    /// Returns the topic name. Throws a usage error unless exactly one valid name was given.
     String name() throws Failure {
         if (argument.isPresent() == option.isPresent())
             throw new Failure(ExitCode.USAGE, "specify exactly one topic", "as an argument or with --topic");

@@ -19,7 +19,8 @@ final class TopicListing {
 
     private TopicListing() {}
 
-    /// A topic's settings on these broker names. `retention` and `retentionSize` are empty without one of its own.
+    /// The settings that a topic has on the listed broker names. `retention` and `retentionSize` are empty unless
+    /// the topic sets them.
     record Variant(
             int readQueues,
             int writeQueues,
@@ -40,7 +41,8 @@ final class TopicListing {
         }
     }
 
-    /// One topic as the first broker name has it. `variants` has one entry if all its broker names agree.
+    /// One topic, with the settings of its first broker name. `variants` has a single entry if all its broker names
+    /// agree.
     record Row(
             String topic,
             int readQueues,
@@ -71,7 +73,8 @@ final class TopicListing {
         }
     }
 
-    /// One line for each variant. Types and broker names are shown if some topic is not the same on all broker names.
+    /// Returns a table with one row per variant. Adds columns for the type and broker names if any topic differs
+    /// between broker names.
     static TextTable table(List<Row> rows, int brokerCount) {
         boolean differ = rows.stream()
                 .anyMatch(row -> row.variants.getFirst().brokerNames.size() < brokerCount);

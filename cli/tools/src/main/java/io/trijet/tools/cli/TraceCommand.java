@@ -43,7 +43,7 @@ final class TraceCommand implements Callable<Integer> {
     @ArgGroup(multiplicity = "1")
     private Which which = new Which();
 
-    /// The message that is meant.
+    /// The options that select the message to trace.
     static final class Which {
         @Option(names = "--id", description = "the message id: its unique key (msgId) or its position (offsetMsgId)")
         private Optional<String> id = Optional.empty();
@@ -56,7 +56,7 @@ final class TraceCommand implements Callable<Integer> {
             return id.map(text -> "the id " + text).orElseGet(() -> "the key " + key.orElse(""));
         }
 
-        /// Messages are listed by their ids and keys alike.
+        /// Returns whether the message matches `--id`, if given. The node's search matches keys as well as ids.
         private boolean isMeant(FoundMessage message) {
             return id.isEmpty() || isId(message, id.get());
         }
@@ -108,7 +108,7 @@ final class TraceCommand implements Callable<Integer> {
         return message.id().equals(text) || message.uniqueKey().equals(Optional.of(text));
     }
 
-    /// Those with this id or key.
+    /// Returns the topic's messages whose id or key equals `text`.
     private static List<FoundMessage> find(ConsoleClient node, String topic, String text)
             throws Failure, InterruptedException {
         return node

@@ -44,7 +44,7 @@ public final class TransactionCommand {
         private Set<String> ids = new LinkedHashSet<>();
     }
 
-    /// One transaction, as it is shown.
+    /// One transaction in the output of `transaction list`.
     record Row(String topic, String id, String state, String sent, String producerGroup, String broker, String keys) {
         static Row of(String broker, Entry entry) {
             return new Row(
@@ -58,7 +58,8 @@ public final class TransactionCommand {
         }
     }
 
-    /// `decided` transactions got the state now, and `unchanged` ones had it already.
+    /// The result of a commit or rollback. `decided` counts the transactions that this command moved to `state`,
+    /// and `unchanged` those that were already in it.
     record Decided(String state, long decided, long unchanged) {}
 
     @Command(description = "Lists undecided and given-up transactions.")
@@ -99,7 +100,8 @@ public final class TransactionCommand {
         return decide(context, brokers, State.ROLLED_BACK);
     }
 
-    /// Fails unless every id can get the outcome. An id has several transactions if its producer repeated the send.
+    /// Looks up the selected transactions. Throws if an id is unknown or already has the opposite outcome. An id
+    /// matches several transactions if its producer repeated the send.
     private static List<TransactionAdmin> find(CommandContext context, Selection selection, State outcome)
             throws Failure, InterruptedException {
         var brokers = TransactionAdmin.list(

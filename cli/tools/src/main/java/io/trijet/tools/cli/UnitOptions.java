@@ -14,7 +14,7 @@ import picocli.CommandLine.TypeConversionException;
 final class UnitOptions {
     private UnitOptions() {}
 
-    /// A time with its unit.
+    /// Parses a duration, which must have a unit.
     static final class Time implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
@@ -22,7 +22,7 @@ final class UnitOptions {
         }
     }
 
-    /// A time, or a number of seconds.
+    /// Parses a duration; a bare number means seconds.
     static final class TimeOrSeconds implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
@@ -30,7 +30,7 @@ final class UnitOptions {
         }
     }
 
-    /// A time, or a number of milliseconds.
+    /// Parses a duration; a bare number means milliseconds.
     static final class TimeOrMillis implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
@@ -38,7 +38,7 @@ final class UnitOptions {
         }
     }
 
-    /// Bytes per second, with or without `/s`.
+    /// Parses a rate in bytes per second, with or without `/s`.
     static final class ByteRate implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {
@@ -46,7 +46,8 @@ final class UnitOptions {
         }
     }
 
-    /// The library prints other exceptions with the name of their class.
+    /// Parses an option's value. Converts errors to `TypeConversionException`, because picocli prints other
+    /// exceptions with their class name.
     static <T> T converted(String text, Function<String, T> parser) {
         try {
             return parser.apply(text);

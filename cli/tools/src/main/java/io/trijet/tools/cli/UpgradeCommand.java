@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         })
 public final class UpgradeCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    /// The level of versions that do not report one.
+    /// The feature level assumed for versions that do not report one.
     private static final int FIRST_LEVEL = 1;
 
     @Mixin
@@ -35,7 +35,8 @@ public final class UpgradeCommand implements Callable<Integer> {
     @Option(names = "--finish", description = "finish the upgrade, once every node has the new version")
     private boolean finish;
 
-    /// Progress of an upgrade. `featureLevel` is the cluster's. A node that does not answer has an empty version.
+    /// The progress of an upgrade. `featureLevel` is the cluster's level. A node that does not respond has an empty
+    /// version.
     record Progress(int featureLevel, boolean finished, List<Version> nodes) {}
 
     record Version(String node, String version, int newestFeatureLevel) {}

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 public final class UserCommand {
     private static final String USER = "USER";
 
-    /// One user, as it is shown.
+    /// One user in the output of `user list`.
     record Row(
             String user,
             String type,
@@ -61,7 +61,7 @@ public final class UserCommand {
         }
     }
 
-    /// The secret that a user is given.
+    /// The options for where a user's new secret comes from, and where it is saved.
     static final class NewSecret {
         private static final int BYTES = 24;
 
@@ -78,7 +78,7 @@ public final class UserCommand {
                         + " once the cluster has them (default: print them)")
         private Optional<Path> save = Optional.empty();
 
-        /// Lets `change` give the user a secret, and then prints or saves the secret as requested.
+        /// Generates or reads a secret, stores it in the cluster through `change`, and then prints or saves it.
         int give(CommandContext context, String user, Change change) throws Failure, InterruptedException {
             var value = value();
             if (save.isEmpty()) {
@@ -106,7 +106,8 @@ public final class UserCommand {
             }
         }
 
-        /// As a file that clients, `mqadmin` and TRIJET_CREDENTIALS take.
+        /// Prints a generated secret in the file format that clients, `mqadmin` and `TRIJET_CREDENTIALS` accept.
+        /// For a secret read from a file, prints only the path.
         private int report(CommandContext context, String user, String value) {
             var lines = new LinkedHashMap<String, String>();
             lines.put("accessKey", user);
@@ -119,7 +120,7 @@ public final class UserCommand {
         }
     }
 
-    /// Gives the user this secret.
+    /// The request that sets a user's secret.
     @FunctionalInterface
     interface Change {
         void make(String secret) throws Failure, InterruptedException;

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 public final class ZoneCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(35);
 
-    /// `missed`: why each of the other nodes has not changed.
+    /// The result of `relax` or `enforce`. `missed` maps each unchanged node to the reason.
     record Outcome(boolean relaxed, List<String> changed, Map<String, String> missed) {
         String toText() {
             var text = new StringBuilder(String.join(", ", changed)

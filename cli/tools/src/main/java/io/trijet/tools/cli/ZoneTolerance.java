@@ -22,7 +22,8 @@ record ZoneTolerance(
         Map<String, List<String>> mustNotFail,
         Map<String, List<String>> stopsSends,
         List<String> inOneZone) {
-    /// `isKnown`: the leader of every shard has answered. `accounts` are by node.
+    /// Computes the tolerance from the shards and the zone reports, which are keyed by node. `isKnown` is whether
+    /// every shard's leader responded.
     static ZoneTolerance of(List<Shard> shards, Map<String, ZoneReport> accounts, boolean isKnown) {
         var ofNodes = new TreeMap<String, String>();
         accounts.values().forEach(account -> ofNodes.putAll(account.ofNodes()));
@@ -71,7 +72,7 @@ record ZoneTolerance(
                 .count();
     }
 
-    /// Sentences for people.
+    /// Returns human-readable lines that say which zone failures the cluster tolerates.
     List<String> toText() {
         if (!mayFail.isEmpty() && mustNotFail.isEmpty() && stopsSends.isEmpty())
             return List.of("the cluster can tolerate the failure of any one zone");

@@ -16,38 +16,39 @@ import java.util.function.Consumer;
 public record RollingRestart<E extends Exception>(
         RollingRestart.Nodes<E> nodes, Duration linger, Consumer<String> progress) {
     private static final Duration SETTLES_WITHIN = Duration.ofSeconds(60);
-    /// The official client polls its routes every 30 s.
+    /// The default time to wait for clients to leave a node. The official client polls its routes every 30 s.
     public static final Duration LINGER = Duration.ofSeconds(35);
 
     private static final long POLL_MILLIS = 50;
 
-    /// For clients with default settings.
+    /// Creates a restart whose linger time suits clients with default settings.
     public RollingRestart(Nodes<E> nodes, Consumer<String> progress) {
         this(nodes, LINGER, progress);
     }
 
-    /// The nodes, by name. `E` is how a caller says that something cannot be done.
+    /// The operations that a restart needs on nodes, which are identified by name. `E` is the exception thrown when
+    /// one fails.
     public interface Nodes<E extends Exception> {
         List<String> names();
 
-        /// What the node says of its groups (`GET /v1/replication`); empty if it does not answer.
+        /// Returns the node's report on its shards (`GET /v1/replication`), or empty if it does not respond.
         Optional<ReplicationReport> replication(String node) throws InterruptedException;
 
         /// Has the node transfer its leadership, wait at most `linger` for clients to move to other nodes, and
         /// then stop accepting requests.
         void drain(String node, Duration linger) throws E, InterruptedException;
 
-        /// Lets the node leave by itself.
+        /// Shuts the node down gracefully.
         void stop(String node) throws E, InterruptedException;
 
-        /// Starts it again; it may have to catch up.
+        /// Starts the node, without waiting for it to catch up.
         void start(String node) throws E, InterruptedException;
 
-        /// How to say that something did not happen in time.
+        /// Creates the exception that reports a timeout.
         E tooLate(String what);
     }
 
-    /// All nodes, in their order.
+    /// Restarts all nodes, one at a time, in the order in which they are listed.
     public void run() throws E, InterruptedException {
         awaitSettled("before anything is stopped");
         for (var node : nodes.names()) restart(node);

@@ -9,8 +9,8 @@ import java.util.List;
 public final class SettledRule {
     private SettledRule() {}
 
-    /// True if every shard has one leader that all nodes know, all replicas are in sync, and no node rejects
-    /// clients, as one does briefly after it has regained a majority, or is otherwise not ready for them.
+    /// Returns whether every shard has one leader known to all nodes, all replicas are in sync, and every node is
+    /// ready and accepts clients. A node still rejects clients briefly after it regains a majority.
     public static boolean isSettled(List<ReplicationReport> accounts) {
         return !accounts.isEmpty()
                 && !accounts.getFirst().shards().isEmpty()

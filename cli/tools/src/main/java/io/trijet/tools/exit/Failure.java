@@ -22,7 +22,7 @@ public class Failure extends Exception {
         this.hint = hint;
     }
 
-    /// Returns what `typed` parses from the command line. If it rejects the input, its message is reported as a
+    /// Runs a parser of command-line input and returns its result. Converts an `IllegalArgumentException` to a
     /// usage error.
     public static <T> T checked(Supplier<T> typed, String hint) throws Failure {
         try {
@@ -32,17 +32,17 @@ public class Failure extends Exception {
         }
     }
 
-    /// The same failure with another hint.
+    /// Returns a failure with the same exit code and message, and the given hint.
     public Failure withHint(String other) {
         return new Failure(code, String.valueOf(getMessage()), other, this);
     }
 
-    /// Of `ExitCode`.
+    /// Returns the exit code, one of the `ExitCode` constants.
     public int code() {
         return code;
     }
 
-    /// Empty if there is nothing to say.
+    /// Returns advice on what to do next, or an empty string if there is none.
     public String hint() {
         return hint;
     }

@@ -13,7 +13,8 @@ import java.util.TreeMap;
 
 /// A mirror's Prometheus metrics, written to a file for the textfile collector of `node_exporter`.
 public record MirrorMetrics(Path file, String mirror) {
-    /// Sums of a topic's queues; the times are those of the slowest. `waiting` is -1 if it is unknown for one queue.
+    /// The totals over a topic's queues; the times come from the slowest queue. `waiting` is -1 if any queue's
+    /// backlog is unknown.
     private record Sums(long copied, long bytes, long waiting, long behindMillis, long succeededMillis, long gone) {
         private static final Sums NONE = new Sums(0, 0, 0, 0, Long.MAX_VALUE, 0);
 
@@ -32,7 +33,7 @@ public record MirrorMetrics(Path file, String mirror) {
         Object of(Sums sums);
     }
 
-    /// Replaces the file as a whole, so that no reader sees half of it.
+    /// Replaces the metrics file atomically, so that no reader sees a partial file.
     public void write(List<QueueStatus> queues) throws IOException {
         var unfinished = file.resolveSibling(file.getFileName() + ".new");
         Files.writeString(unfinished, text(queues));

@@ -35,7 +35,7 @@ public final class MirrorRuntime implements MirrorTimer, AutoCloseable {
         thread.setRemoveOnCancelPolicy(true);
     }
 
-    /// A cluster that is asked as this user.
+    /// Returns a client for the cluster with the given name servers, which authenticates as `caller`.
     public MirrorSite site(List<Address> nameServers, CallerIdentity caller) {
         var clients = new ConcurrentHashMap<Address, PipelinedClient>();
         connections.add(clients);
@@ -50,7 +50,7 @@ public final class MirrorRuntime implements MirrorTimer, AutoCloseable {
                         call));
     }
 
-    /// A time-out ends the connection, as the node may hang.
+    /// Sends a request. A timeout closes the connection, because the node may be hung.
     private CompletableFuture<Frame> ask(PipelinedClient client, Address to, MirrorLink.Call call) {
         var timeout = thread.schedule(
                 () -> client.end(new IOException("no response within "
@@ -69,12 +69,13 @@ public final class MirrorRuntime implements MirrorTimer, AutoCloseable {
                         thread);
     }
 
-    /// Begins the work on the mirror's thread.
+    /// Starts the work on the mirror's thread.
     public <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> work) {
         return after(0).thenComposeAsync(_ -> work.get(), thread);
     }
 
-    /// Does the work on the mirror's thread, and waits for it. `hint` says what to do about a failed request.
+    /// Runs the work on the mirror's thread, and waits for its result. `hint` supplies the advice for a failed
+    /// request.
     public <T> T await(Supplier<CompletableFuture<T>> work, Function<SiteException.Kind, String> hint)
             throws Failure, InterruptedException {
         try {

@@ -22,12 +22,14 @@ import java.util.stream.Collectors;
 /// when it registers again, so `watch` checks repeatedly.
 public record BrokerGate(RemoteCluster cluster, String broker) {
     private static final String BROKER = "brokerName";
-    /// Between two registrations of a broker: its default, and the bounds that it keeps whatever is configured.
+    /// The interval at which a RocketMQ broker registers with its name servers: the default, and the bounds to
+    /// which it clamps the configured value.
     private static final int USUAL_PERIOD_MILLIS = 30_000,
             SHORTEST_PERIOD_MILLIS = 10_000,
             LONGEST_PERIOD_MILLIS = 60_000;
 
-    /// Fails if a topic would have no other broker, unless it no longer has producers.
+    /// Closes the broker to producers. Throws if a topic not listed in `unused` has no other writable broker, or is
+    /// ordered and has not moved yet.
     public void close(InventoryReader reader, Set<String> unused) throws Failure {
         var topics = topics(reader);
         topics.removeAll(unused);
@@ -42,9 +44,8 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
         wipe();
     }
 
-    /// How long after a change of its topics the broker may still reopen itself. It notifies the name servers with
-    /// its next periodic registration. It also learns of a changed order configuration only through a registration,
-    /// so that takes two.
+    /// Returns how long after a topic change the broker may still reopen itself. This is two registration periods:
+    /// one to learn of a changed order configuration, and one to notify the name servers.
     Duration mayOpenWithin(InventoryReader reader) throws Failure {
         var period = cluster.settings(address(reader)).getOrDefault("registerNameServerPeriod", "");
         long millis = period.matches("[0-9]{1,9}") ? Long.parseLong(period) : USUAL_PERIOD_MILLIS;
@@ -55,12 +56,13 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
         for (var nameServer : cluster.present().nameServers()) wipe(nameServer);
     }
 
-    /// At one name server.
+    /// Removes the broker's write permission on one name server.
     void wipe(Address nameServer) throws Failure {
         cluster.ask(nameServer, RequestCode.WIPE_WRITE_PERM_OF_BROKER, Fields.of(BROKER, broker));
     }
 
-    /// A topic that has moved stays closed there: the broker's own settings say so.
+    /// Reopens the broker to producers. Topics that have moved stay closed, because the broker's own configuration
+    /// marks them as not writable.
     public void open(InventoryReader reader) throws Failure {
         var address = address(reader);
         var moved = reader.topics(address).stream()
@@ -97,7 +99,7 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
                         .build());
     }
 
-    /// Those of these topics that some name server sends producers to this broker with.
+    /// Returns the given topics for which any name server still routes producers to this broker.
     List<String> open(Collection<String> topics) throws Failure {
         var open = new ArrayList<String>();
         var present = cluster.present().nameServers();
@@ -114,7 +116,8 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
         return queues.brokerName().equals(broker) && Permission.isWritable(queues.permission());
     }
 
-    /// Topics that producers find only on this broker, and ordered topics that have not yet moved to `ours`.
+    /// Returns the topics that are writable only on this broker, and the ordered topics that have not yet moved to
+    /// the broker names in `ours`.
     private List<String> stranded(Collection<String> topics, Set<String> ours) throws Failure {
         var stranded = new ArrayList<String>();
         var present = cluster.present().nameServers();

@@ -36,7 +36,7 @@ record BrokerInventory(
         return runtime.getOrDefault("brokerVersionDesc", "unknown");
     }
 
-    /// Messages that wait for their time, by delay level: delayed ones and retries.
+    /// Returns the number of pending delayed messages and retries, by delay level.
     SortedMap<Integer, Long> delayed() {
         var waiting = new TreeMap<Integer, Long>();
         runtime.forEach((name, value) -> {
@@ -48,12 +48,12 @@ record BrokerInventory(
         return waiting;
     }
 
-    /// Messages that wait for a time of their own.
+    /// Returns the number of pending timer messages, which have an arbitrary delivery time.
     long timed() {
         return number(runtime.getOrDefault("timerCongestNum", "0"));
     }
 
-    /// Messages that were stored each second, lately.
+    /// Returns the recent rate of stored messages per second.
     double sendsPerSecond() {
         var rates = runtime.getOrDefault("putTps", "0").strip().split(" +", -1);
         try {

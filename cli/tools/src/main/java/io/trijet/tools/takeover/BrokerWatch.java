@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 /// during a rollback. `routesLast` is how long producers may use an old route.
 public record BrokerWatch(
         BrokerGate gate, InventoryReader reader, boolean isOwn, Set<String> ignored, Duration routesLast) {
-    /// Topics whose routes are looked at each time: whatever opens the broker opens all, or goes on for long.
+    /// The maximum number of topics whose routes are sampled per check. A sample suffices, because a reopening
+    /// either affects all topics or lasts a long time.
     private static final int MAX = 200;
 
     private static final Duration LOOK = Duration.ofSeconds(5);
@@ -34,19 +35,21 @@ public record BrokerWatch(
                 routesLast);
     }
 
-    /// What is there now. Changes nothing.
+    /// Returns the work that is currently pending on the broker. Changes nothing.
     public Remainder look() throws Failure {
         var topics = gate.topics(reader);
         Collections.shuffle(topics);
-        // Each of ours is opened and closed by itself.
+        // Check all topics of a Trijet broker name, because they are opened and closed individually.
         int max = isOwn ? topics.size() : MAX;
         return Remainder.of(
                 reader.read(), gate.broker(), ignored, gate.open(topics.subList(0, Math.min(max, topics.size()))));
     }
 
-    /// Fails if the broker is open at the start, unless it `wasClosed` by an operator: `BrokerGate` decides whether
-    /// it may be closed. If something reopens it, it is closed again. Returns once nothing has been left and
-    /// nothing has arrived for `routesLast`, and earlier changes can no longer reopen the broker.
+    /// Waits until the broker has been drained and idle for `routesLast`, and earlier changes can no longer reopen
+    /// it. Closes an old broker again whenever it reopens.
+    ///
+    /// Throws if the broker is open at the start, unless it is an old broker that an operator closed (`wasClosed`):
+    /// only `BrokerGate.close` checks that closing is safe.
     public Remainder untilEmpty(boolean wasClosed, Consumer<Remainder> progress, Consumer<Failure> trouble)
             throws Failure, InterruptedException {
         var open = look().openTopics();

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /// The broker settings that affect applications, compared under RocketMQ's names. Pure.
 final class CarriedSettings {
-    /// `key` is its name here, `usual` its default. Unless it `isLive`, it takes a node's file and a restart.
+    /// A RocketMQ setting, with its Trijet `key` and its default value, `usual`. Unless `isLive`, changing it
+    /// requires editing each node's file and restarting.
     private record Known(String name, String key, String usual, boolean isLive) {}
 
     private static final String RETENTION = "fileReservedTime";
@@ -29,21 +30,23 @@ final class CarriedSettings {
             new Known("transactionCheckMax", "transaction-check-max", "15", true),
             new Known("transactionTimeOut", "transaction-timeout", "6000", true));
 
-    /// What `copy` does about a difference.
+    /// How `takeover copy` handles a setting that differs.
     enum Remedy {
         CARRIED,
-        /// Somebody has chosen the value here.
+        /// Copied only with `--replace`, because this cluster has a non-default value.
         IF_REPLACING,
-        /// It needs a restart, the old brokers disagree, or it would delete messages.
+        /// Left to the operator, because the change needs a restart or would delete messages, or the old brokers
+        /// disagree.
         BY_HAND
     }
 
-    /// `there` is the value of the first old broker that differs.
+    /// A setting that differs between the clusters. `there` is its value on the first old broker that differs.
     record Difference(String name, String there, Remedy remedy, String why) {}
 
     private CarriedSettings() {}
 
-    /// `here` may lack any: then it has the default.
+    /// Returns the settings that differ between the old brokers and this cluster. A setting missing from `here` has
+    /// its default value.
     static List<Difference> between(Collection<Map<String, String>> oldBrokers, Map<String, String> here) {
         var differences = new ArrayList<Difference>();
         for (var known : ALL) {

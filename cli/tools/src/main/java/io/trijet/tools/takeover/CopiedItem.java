@@ -5,14 +5,14 @@ import java.util.Locale;
 
 /// The outcome of copying one topic, group or user from the old cluster.
 public record CopiedItem(Outcome outcome, String what, String name, String why) {
-    /// In the order in which people want to know.
+    /// The possible outcomes, most important first.
     public enum Outcome {
-        /// It was not made: this cluster cannot have it.
+        /// The item was not created, because this cluster cannot accept it.
         REFUSED,
-        /// It was there with other settings, which stay.
+        /// The item already exists with different settings, which were left unchanged.
         DIFFERS,
         MADE,
-        /// It was there with the same settings.
+        /// The item already exists with the same settings.
         EQUAL;
 
         @Override

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 final class Differences {
     private Differences() {}
 
-    /// As `name is THERE there, HERE here`, for each setting that differs.
+    /// Describes each differing setting as `NAME is X there, Y here`.
     static String between(NamedConfig<?> there, NamedConfig<?> here) {
         var words = new ArrayList<String>();
         var other = here.toJson();

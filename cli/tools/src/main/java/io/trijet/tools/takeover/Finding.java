@@ -5,13 +5,13 @@ import java.util.Locale;
 
 /// The assessment of one item of the old cluster.
 public record Finding(Verdict verdict, String what, String name, String why) {
-    /// In the order in which people want to know.
+    /// The possible verdicts, most important first.
     public enum Verdict {
-        /// It has no place here: an application has to change, or do without.
+        /// The item is not supported: applications must change, or stop using it.
         REFUSED,
-        /// It works otherwise, or needs a step of its own.
+        /// The item behaves differently in Trijet, or needs a separate migration step.
         DIFFERS,
-        /// It waits on an old broker, and has to leave before that is switched off.
+        /// Messages are pending on an old broker, and must drain before it is shut down.
         PENDING,
         WORKS;
 

@@ -31,7 +31,7 @@ record Inventory(
         acls = List.copyOf(acls);
     }
 
-    /// Each topic as the broker has it that has most queues of it.
+    /// Returns all topics by name, each with the config from the broker that has the most write queues for it.
     SortedMap<String, TopicConfig> topics() {
         var topics = new TreeMap<String, TopicConfig>();
         for (var broker : brokers)
@@ -43,7 +43,7 @@ record Inventory(
         return other.writeQueues() > one.writeQueues() ? other : one;
     }
 
-    /// Topics of the broadcasting consumers that are connected now.
+    /// Returns the topics to which connected broadcasting consumers subscribe.
     Set<String> broadcastTopics() {
         return consumers.stream()
                 .filter(ConsumerInventory::broadcasts)
@@ -51,7 +51,7 @@ record Inventory(
                 .collect(Collectors.toSet());
     }
 
-    /// Ordered topics: by their settings, or because a connected consumer reads them in order.
+    /// Returns the topics that are configured as ordered, or that a connected consumer reads in order.
     SortedSet<String> orderedTopics() {
         var ordered = new TreeSet<String>();
         topics().forEach((name, topic) -> {

@@ -39,14 +39,14 @@ import java.util.stream.Collectors;
 /// which may be registered with the same name servers.
 public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
     private static final String GROUP = "consumerGroup";
-    /// Only Trijet's brokers have this statistic.
+    /// The runtime statistic that counts undecided transactions. Only Trijet brokers report it.
     private static final String UNDECIDED = "undecidedTransactions";
 
     public InventoryReader {
         ours = Set.copyOf(ours);
     }
 
-    /// The old brokers by name; a failure if there is none.
+    /// Returns the master address of each old broker, by name. Throws if there is none.
     public SortedMap<String, Address> oldLeaders() throws Failure {
         var leaders = cluster.leaders();
         leaders.keySet().removeAll(ours);
@@ -84,7 +84,8 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                 name, address, topics, statics, groups, runtime, undecided, deadLetters(address, all.keySet()));
     }
 
-    /// A Trijet broker reports the number itself.
+    /// Returns the number of undecided transactions. Trijet reports it directly; for RocketMQ it is the backlog of
+    /// half messages.
     private long undecided(Address address, Map<String, String> runtime) throws Failure {
         var reported = runtime.getOrDefault(UNDECIDED, "");
         if (reported.matches("[0-9]{1,18}")) return Long.parseLong(reported);
@@ -95,7 +96,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         return lag == null ? new PendingMessages(cluster, address).halfMessages() : lag;
     }
 
-    /// Those that were not copied, by group, where there are any.
+    /// Returns the number of dead letters not yet copied, for each group that has any.
     private SortedMap<String, Long> deadLetters(Address address, Set<String> topics) throws Failure {
         var counts = new TreeMap<String, Long>();
         for (var topic : topics) {
@@ -117,7 +118,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         return counts;
     }
 
-    /// An error response counts as none copied.
+    /// Returns the offset up to which a dead-letter queue has been copied, or 0 if the broker reports none.
     private long copiedTo(Address address, MessageQueue queue) throws Failure {
         var fields = Fields.builder()
                 .add(GROUP, DeadLetterCopier.GROUP)
@@ -131,14 +132,14 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                 .orElse(0L);
     }
 
-    /// The settings of each old broker.
+    /// Returns the settings of each old broker.
     List<Map<String, String>> settings() throws Failure {
         var each = new ArrayList<Map<String, String>>();
         for (var address : oldLeaders().values()) each.add(cluster.settings(address));
         return each;
     }
 
-    /// Reads one broker name of `own` as if it were an old broker.
+    /// Returns a reader that treats one broker name of the Trijet cluster, `own`, as an old broker.
     static InventoryReader ofOwn(RemoteCluster own, String broker) throws Failure {
         var others = new HashSet<>(own.leaders().keySet());
         others.remove(broker);
@@ -146,12 +147,13 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                 new RemoteCluster(own.nameServers(), own.caller(), Fields.of("bname", broker)), others);
     }
 
-    /// Those of a broker, without the system's.
+    /// Returns a broker's topics, excluding system topics.
     Collection<TopicConfig> topics(Address address) throws Failure {
         return withoutSystem(address, allTopics(address, new TreeSet<>())).values();
     }
 
-    /// Adds those whose queues are mapped to other brokers to `statics`.
+    /// Returns all topics of a broker. Adds the static topics, whose queues are mapped to other brokers, to
+    /// `statics`.
     private SortedMap<String, JsonObject> allTopics(Address address, Set<String> statics) throws Failure {
         return pages(
                 address,
@@ -181,7 +183,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         return groups;
     }
 
-    /// How many messages of the topic each group has yet to read on the old brokers, if any.
+    /// Returns each group's lag for the topic on the old brokers, omitting groups without lag.
     TreeMap<String, Long> lagOf(String topic) throws Failure {
         var missing = new TreeMap<String, Long>();
         for (var address : oldLeaders().values())
@@ -230,12 +232,13 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                     .sum();
             lag.put(leader.getKey(), missing);
         }
-        // Broadcasting consumers keep their offsets to themselves: what a broker counts for them never falls.
+        // Broadcasting consumers store their offsets locally, so the lag that a broker reports for them never
+        // decreases.
         if (broadcasts) lag.clear();
         return new ConsumerInventory(group, List.copyOf(clients.values()), topics, isOrderly, broadcasts, lag, rate);
     }
 
-    /// Nobody, if no consumer of the group is connected.
+    /// Returns the group's consumer connections, which are empty if no consumer is online.
     private ConsumerConnections connections(Address address, String group) throws Failure {
         var fields = Fields.of(GROUP, group);
         return ifPresent(
@@ -246,7 +249,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                         () -> ConsumerConnections.fromJson(JsonObject.builder().build()));
     }
 
-    /// What the consumer says of itself; false if it does not answer.
+    /// Returns whether the client reports that it consumes in order; false if it does not respond.
     private boolean isOrderly(Address address, String group, ClientConnection client) throws Failure {
         var fields = Fields.builder()
                 .add(GROUP, group)
@@ -259,7 +262,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                 .orElse(false);
     }
 
-    /// How many messages of each topic the group has yet to read there.
+    /// Returns the group's lag on one broker, by topic.
     SortedMap<String, Long> lag(Address address, String group) throws Failure {
         return stats(address, group).queues().entrySet().stream()
                 .collect(Collectors.toMap(
@@ -277,7 +280,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                 .orElseGet(() -> new ConsumeStats(new TreeMap<>(), 0));
     }
 
-    /// Brokers of early versions do not report this.
+    /// Returns the connected producers by producer group. Skips brokers too old to report them.
     private SortedMap<String, List<ClientConnection>> producers(SortedMap<String, Address> leaders) throws Failure {
         var producers = new TreeMap<String, List<ClientConnection>>();
         for (var address : leaders.values()) {
@@ -297,7 +300,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         return producers;
     }
 
-    /// A question to a broker.
+    /// A read-only request to a broker or name server.
     @FunctionalInterface
     interface Query<T> {
         T ask() throws Failure;
@@ -314,7 +317,8 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         }
     }
 
-    /// Empty only if the broker responds with `none`. Any other error says nothing about what exists.
+    /// Runs a query, and returns empty if the response code is `none`. Any other error is thrown, because it does
+    /// not prove that the resource is absent.
     static <T> Optional<T> ifPresent(int none, Query<T> query) throws Failure {
         try {
             return Optional.of(query.ask());
@@ -324,7 +328,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         }
     }
 
-    /// Whether the same question may get an answer later.
+    /// Returns whether the failure is transient, so that a retry may succeed.
     static boolean isPassing(Failure failure) {
         return failure.code() == ExitCode.UNREACHABLE || failure.code() == ExitCode.TRY_AGAIN;
     }

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 /// moved by `OrderedMove`. A broadcast topic is read-only at first: a broadcasting consumer starts at the end of a
 /// queue that is new to it, so it must discover the queues before producers do.
 public final class MetadataCopy {
-    /// A consumer takes new queues with its next rebalance.
+    /// The client's rebalance interval. A consumer picks up new queues at its next rebalance.
     private static final Duration REBALANCES_EVERY = Duration.ofSeconds(20);
 
     private final RemoteCluster own;
@@ -48,7 +48,7 @@ public final class MetadataCopy {
     private final Consumer<String> progress;
     private final List<CopiedItem> items = new ArrayList<>();
 
-    /// `own` is this cluster. `routesLast` is how long clients may use an old route.
+    /// Prepares a copy into the Trijet cluster, `own`. `routesLast` is how long clients may use an old route.
     public MetadataCopy(RemoteCluster own, boolean replaces, Duration routesLast, Consumer<String> progress) {
         this.own = own;
         this.routesLast = routesLast;
@@ -59,7 +59,8 @@ public final class MetadataCopy {
         this.replaces = replaces;
     }
 
-    /// `ordered` are ordered topics in addition to those that the old cluster knows to be ordered.
+    /// Copies the metadata and returns the outcome for each item. `ordered` lists topics to treat as ordered, in
+    /// addition to those detected in the old cluster.
     public List<CopiedItem> copy(InventoryReader from, Set<String> ordered) throws Failure, InterruptedException {
         var old = from.read();
         copyUsers(old);
@@ -121,7 +122,7 @@ public final class MetadataCopy {
                 else wanted.put(name, GroupConfig.fromJson(group));
             });
         var known = byName(here.groups());
-        // The heartbeats of consumers have made these, and nobody has chosen their settings.
+        // Overwrite groups that have only default settings: consumer heartbeats created them automatically.
         known.values()
                 .removeIf(group ->
                         group.equals(GroupConfig.named(group.name())) && !group.equals(wanted.get(group.name())));
@@ -218,14 +219,15 @@ public final class MetadataCopy {
                         .toList());
     }
 
-    /// What is there keeps its permission: the topic may have moved already.
+    /// Returns the topic with the permission that it gets in this cluster: none if it is ordered. An existing topic
+    /// keeps its permission, because it may have moved already.
     private static TopicConfig permitted(TopicConfig topic, boolean isOrdered, Map<String, TopicConfig> known) {
         var here = known.get(topic.name());
         int permission = isOrdered ? 0 : topic.permission() & Permission.READ_WRITE;
         return Permissions.with(here == null ? permission : here.permission(), topic);
     }
 
-    /// Those to be made, or made anew.
+    /// Returns the topics or groups to create or replace, and records the outcome for every wanted one.
     private <C extends NamedConfig<C>> List<C> missing(String what, SortedMap<String, C> wanted, Map<String, C> known) {
         var missing = new ArrayList<C>();
         wanted.forEach((name, config) -> {

@@ -39,7 +39,7 @@ record OldUsers(RemoteCluster cluster, Collection<Address> brokers) {
         return List.copyOf(acls.values());
     }
 
-    /// Of brokers of version 4. One without accounts would not answer.
+    /// Returns the accounts of RocketMQ 4 brokers. Skips brokers with ACLs disabled, which would not respond.
     private List<PlainAccount> accounts() throws Failure {
         var accounts = new ArrayList<PlainAccount>();
         for (var broker : brokers) {

@@ -25,15 +25,17 @@ record OrderConfiguration(RemoteCluster cluster, Address nameServer) {
     static final String SWITCH = "orderMessageEnable";
 
     private static final String NOTES = "TRIJET_TAKEOVER";
-    /// Among the notes; no topic has such a name.
+    /// The key in the `NOTES` namespace that records that this tool enabled `orderMessageEnable`. It cannot collide
+    /// with a topic name.
     private static final String SWITCHED_ON = SWITCH + "=true";
-    /// The note of a topic whose configuration was in use before, and stays, or was not.
+    /// The values recorded per topic in `NOTES`: whether its order configuration was in use before the move, and so
+    /// must be kept afterwards.
     private static final String USED = "used";
 
     private static final String UNUSED = "unused";
 
-    /// From their next look at the routes on, producers use so many queues of these broker names. They number them
-    /// as without it, which is by name.
+    /// Directs producers to the given number of queues on each broker name, from their next route refresh. The
+    /// queues are sorted by broker name, as in a normal route.
     void put(String topic, SortedMap<String, Integer> queues) throws Failure {
         var notes = values(NOTES);
         if (!notes.containsKey(topic)) {
@@ -48,8 +50,8 @@ record OrderConfiguration(RemoteCluster cluster, Address nameServer) {
         turn(true);
     }
 
-    /// Producers go on with these queues, which they use now, whatever brokers register. A configuration that is in use
-    /// does that already.
+    /// Pins producers to their current queues, regardless of what brokers register. Does nothing if the topic
+    /// already has an active order configuration.
     void hold(String topic, SortedMap<String, Integer> queues) throws Failure {
         if (!isOn() || !values(Names.ORDERED_TOPICS_NAMESPACE).containsKey(topic)) put(topic, queues);
     }
@@ -60,19 +62,19 @@ record OrderConfiguration(RemoteCluster cluster, Address nameServer) {
                 .collect(Collectors.joining(";"));
     }
 
-    /// Whether what `put` said still holds.
+    /// Returns whether the name server still directs the topic's producers to the given queues.
     boolean isSet(String topic, SortedMap<String, Integer> queues) throws Failure {
         return isOn()
                 && text(queues).equals(values(Names.ORDERED_TOPICS_NAMESPACE).get(topic));
     }
 
-    /// Whether `put` changed this topic, and `release` did not yet undo it.
+    /// Returns whether `put` has changed the topic's configuration and `release` has not been called since.
     boolean isChanged(String topic) throws Failure {
         return values(NOTES).containsKey(topic);
     }
 
-    /// Producers go by what brokers offer again, unless the topic had a configuration before. Does nothing for a
-    /// topic that `put` did not change.
+    /// Lets producers use the brokers' registered queues again, unless the topic had an order configuration before.
+    /// Leaves a topic unchanged if `put` did not change it.
     void release(String topic) throws Failure {
         var note = values(NOTES).get(topic);
         if (note != null) {
@@ -94,7 +96,7 @@ record OrderConfiguration(RemoteCluster cluster, Address nameServer) {
         cluster.ask(nameServer, RequestCode.UPDATE_NAMESRV_CONFIG, Fields.NONE, MemorySegment.ofArray(text));
     }
 
-    /// Without any, the name server does not know the namespace.
+    /// Returns the key-value pairs of a namespace. The name server reports a namespace without any as not found.
     private Map<String, String> values(String namespace) throws Failure {
         try {
             var answer =

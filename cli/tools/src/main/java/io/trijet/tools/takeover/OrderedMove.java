@@ -32,7 +32,7 @@ public final class OrderedMove {
     private final String topic;
     private final Duration routesLast;
     private final Consumer<String> progress;
-    /// The topic on each old broker that has it.
+    /// The topic's config and the broker's address, for each old broker that has the topic.
     private final SortedMap<String, OldTopic> there = new TreeMap<>();
 
     private record OldTopic(Address broker, TopicConfig config) {}
@@ -41,7 +41,8 @@ public final class OrderedMove {
         boolean test(Address nameServer) throws Failure;
     }
 
-    /// `routesLast` is how long producers may use an old route; `progress` receives a message for each step.
+    /// Prepares the move of one topic. `routesLast` is how long producers may use an old route; `progress` receives
+    /// a message for each step.
     public OrderedMove(
             InventoryReader old, RemoteCluster own, String topic, Duration routesLast, Consumer<String> progress) {
         this.old = old;
@@ -51,8 +52,8 @@ public final class OrderedMove {
         this.progress = progress;
     }
 
-    /// `ignored` are consumer groups that are no longer needed. If it `pauses`, this cluster rejects sends until no
-    /// producer can still have the old route, so that no producer overtakes another.
+    /// Moves the topic, without waiting for the `ignored` consumer groups. If `pauses` is true, this cluster
+    /// rejects sends until no producer can still have the old route, so that no producer overtakes another.
     public void run(Set<String> ignored, boolean pauses) throws Failure, InterruptedException {
         var here = here();
         for (var broker : old.oldLeaders().entrySet())
@@ -132,7 +133,7 @@ public final class OrderedMove {
         return queues;
     }
 
-    /// Those that producers use before the move.
+    /// Returns the number of writable queues on each old broker, which producers use before the move.
     private SortedMap<String, Integer> oldQueues() {
         var queues = new TreeMap<String, Integer>();
         there.forEach((broker, known) -> {
@@ -146,7 +147,8 @@ public final class OrderedMove {
         own.admin().editor().applyWithRetries(List.of(Permissions.edit(permission, here, Edit.Mode.CREATE_OR_ALTER)));
     }
 
-    /// A name server that was down in the meantime still has to be updated.
+    /// Waits until all producers have refreshed their routes. If a name server lacks the new route, as after an
+    /// outage, updates it and restarts the wait.
     private void awaitProducers(TopicConfig here) throws Failure, InterruptedException {
         long since = System.nanoTime();
         while (System.nanoTime() - since < routesLast.toNanos()) {
@@ -167,7 +169,8 @@ public final class OrderedMove {
         return isChangedOver;
     }
 
-    /// Producers go by what brokers say again, once these say the same.
+    /// Releases the order configuration on each name server, once the brokers' own registrations direct producers
+    /// to this cluster only.
     private void release() throws Failure, InterruptedException {
         for (var nameServer : present()) {
             var configuration = configuration(nameServer);
@@ -206,8 +209,8 @@ public final class OrderedMove {
                 .containsAll(old.ours());
     }
 
-    /// From now on the broker itself reports this whenever it registers. Done any earlier, it would have rejected
-    /// producers that still had the old route.
+    /// Removes the topic's write permission on an old broker, so that its future registrations omit it. Doing so
+    /// earlier would reject producers that still have the old route.
     private void closeAtBroker(String name, OldTopic known) throws Failure {
         var close = Permissions.edit(known.config().permission() & ~Permission.WRITE, known.config(), Edit.Mode.ALTER);
         old.cluster().admin().editor().applyOn(name, known.broker(), close);

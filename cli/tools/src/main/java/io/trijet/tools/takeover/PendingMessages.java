@@ -16,7 +16,7 @@ import java.util.Map;
 record PendingMessages(RemoteCluster cluster, Address broker) {
     private static final int DEFAULT_DELAY_LEVELS = 18;
 
-    /// The broker's statistics, with an entry for every delay level.
+    /// Returns the broker's runtime statistics, completed with an entry for every delay level.
     Map<String, String> withAllDelayLevels(Map<String, String> runtime) throws Failure {
         var all = new HashMap<>(runtime);
         var delays = cluster.settings(broker).get("messageDelayLevel");

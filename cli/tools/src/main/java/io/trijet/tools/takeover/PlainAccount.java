@@ -30,7 +30,7 @@ record PlainAccount(UserInfo user, Acl acl) {
         return new PlainAccount(user, new Acl(name, custom, defaults));
     }
 
-    /// Written `name=PUB|SUB`.
+    /// Parses a permission of the form `name=PUB|SUB`; empty if it has no `=`.
     private static Optional<PolicyEntry> named(String type, String permission) {
         int end = permission.indexOf('=');
         if (end < 0) return Optional.empty();

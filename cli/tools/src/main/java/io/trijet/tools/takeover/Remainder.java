@@ -17,7 +17,7 @@ public record Remainder(String broker, double sendsPerSecond, List<Finding> find
         openTopics = List.copyOf(openTopics);
     }
 
-    /// `ignored` are groups of consumers that nobody needs any more.
+    /// Computes what is pending on one broker. `ignored` lists consumer groups that are no longer needed.
     static Remainder of(Inventory old, String broker, Set<String> ignored, List<String> openTopics) {
         var findings = new ArrayList<Finding>();
         double rate = 0;
@@ -39,7 +39,8 @@ public record Remainder(String broker, double sendsPerSecond, List<Finding> find
         return new Remainder(broker, rate, findings, openTopics);
     }
 
-    /// Other findings may be left: they do not go away by waiting.
+    /// Returns whether the broker is closed, idle and drained. Ignores findings that waiting cannot resolve, such
+    /// as dead letters.
     public boolean isEmpty() {
         return findings.stream().noneMatch(finding -> finding.verdict() == Finding.Verdict.PENDING)
                 && openTopics.isEmpty()

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 /// RocketMQ's name servers do not communicate with each other, so every update must be sent to all of them. Each
 /// request has the fields `always`.
 public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fields always) {
-    /// A broker waits 10 s for a client that it asks on our behalf.
+    /// The request timeout. It exceeds the 10 s that a broker waits when it relays a request to a client.
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     public RemoteCluster {
@@ -47,13 +47,13 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
         this(nameServers, caller, Fields.NONE);
     }
 
-    /// For what is done to all of its broker names.
+    /// Returns an admin client for operations on all of the cluster's broker names.
     ClusterAdmin admin() {
         return new ClusterAdmin(nameServers, caller);
     }
 
-    /// This cluster with only the name servers that currently respond; fails if none does. One that is down serves
-    /// no clients, and has lost its updates when it comes back.
+    /// Returns a copy with only the responding name servers, or throws if there is none. A name server that is down
+    /// serves no clients, and loses its updates when it restarts.
     RemoteCluster present() throws Failure {
         var absent = absent();
         if (absent.size() == nameServers.size())
@@ -76,20 +76,21 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
                 Json.writeBytes(route.toJson()));
     }
 
-    /// The topic's queues as a name server reports them; empty if it does not know the topic.
+    /// Returns the topic's queues as one name server reports them; empty if it does not know the topic.
     List<QueueCounts> queues(Address nameServer, String topic) throws Failure {
         return InventoryReader.ifPresent(ResponseCode.TOPIC_NOT_EXIST, () -> route(nameServer, topic))
                 .map(TopicRoute::queues)
                 .orElse(List.of());
     }
 
-    /// Whether a name server does not know `REGISTER_TOPIC_IN_NAMESRV`. One of ours has neither setting.
+    /// Returns whether a name server runs RocketMQ 4, and so lacks `REGISTER_TOPIC_IN_NAMESRV`. The version is
+    /// inferred from two of its settings; Trijet reports neither.
     boolean isVersion4(Address nameServer) throws Failure {
         var settings = settings(nameServer, RequestCode.GET_NAMESRV_CONFIG);
         return settings.containsKey(OrderConfiguration.SWITCH) && !settings.containsKey("supportActingMaster");
     }
 
-    /// The name servers that do not answer now.
+    /// Returns the name servers that are currently unreachable.
     public List<Address> absent() throws Failure {
         var absent = new ArrayList<Address>();
         for (var nameServer : nameServers) {
@@ -103,17 +104,19 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
         return absent;
     }
 
-    /// The address of id 0 of each broker name that has one, whatever cluster it is of.
+    /// Returns the leader's address (broker id 0) for each registered broker name that has one, including those of
+    /// other clusters.
     SortedMap<String, Address> leaders() throws Failure {
         return leaders(info().brokers());
     }
 
-    /// The same without brokers of other clusters that only register with it.
+    /// Returns the leader's address by broker name, excluding other clusters' brokers that register with these name
+    /// servers.
     public SortedMap<String, Address> ownLeaders() throws Failure {
         return leaders(info().ownBrokers());
     }
 
-    /// Its own broker names, also those that have no leader now.
+    /// Returns the cluster's own broker names, including those without a leader.
     public Set<String> ownBrokerNames() throws Failure {
         return info().ownBrokers().stream().map(BrokerAddresses::brokerName).collect(Collectors.toSet());
     }
@@ -127,7 +130,7 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
         return leaders;
     }
 
-    /// As the first name server knows it that answers.
+    /// Returns the cluster info from the first name server that responds.
     private ClusterInfo info() throws Failure {
         for (var nameServer : nameServers.subList(0, nameServers.size() - 1)) {
             try {
@@ -143,22 +146,22 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
         return ClusterInfo.fromJson(ask(nameServer, RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE));
     }
 
-    /// The route as one name server returns it to clients.
+    /// Returns the topic's route as one name server serves it to clients.
     TopicRoute route(Address nameServer, String topic) throws Failure {
         return TopicRoute.fromJson(ask(nameServer, RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", topic)));
     }
 
-    /// The configuration of a broker.
+    /// Returns the configuration of a broker.
     Map<String, String> settings(Address broker) throws Failure {
         return settings(broker, RequestCode.GET_BROKER_CONFIG);
     }
 
-    /// The same of one of our clusters, whose broker names all have the same.
+    /// Returns the broker configuration of a Trijet cluster, which all its broker names share.
     Map<String, String> ownSettings() throws Failure {
         return settings(admin().leaders().firstEntry().getValue());
     }
 
-    /// The same of a name server with its own request.
+    /// Returns the configuration of a broker or name server, fetched with the given request code.
     Map<String, String> settings(Address node, int code) throws Failure {
         var text = new String(
                 requests()
@@ -172,7 +175,8 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
                 .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (_, last) -> last));
     }
 
-    /// The body of a successful answer; an empty object without one.
+    /// Sends a request and returns the JSON body of the response, or an empty object if it has none. Throws on an
+    /// error response.
     JsonValue ask(Address node, int code, Fields fields) throws Failure {
         return requests()
                 .json(
@@ -181,7 +185,7 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
                         Fields.builder().addAll(always).addAll(fields).build());
     }
 
-    /// The whole of a successful answer.
+    /// Sends a request and returns the whole response. Throws on an error response.
     Frame answer(Address node, int code, Fields fields) throws Failure {
         return requests()
                 .success(
@@ -195,7 +199,8 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
         requests().success(List.of(node), code, fields, body);
     }
 
-    /// A busy broker is asked twice: all that is asked here may be done twice.
+    /// Returns a sender that retries once after a timeout, which is safe because all requests sent through this
+    /// class are idempotent.
     private Requests requests() {
         return new Requests(caller, PATIENCE, 2);
     }

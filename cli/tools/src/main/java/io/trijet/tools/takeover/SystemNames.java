@@ -6,9 +6,9 @@ import java.util.Set;
 
 /// The groups that RocketMQ's brokers and tools use internally (`MixAll`). Pure.
 public final class SystemNames {
-    /// The group that looks after transactions; what it has yet to read is undecided.
+    /// The consumer group of RocketMQ's transaction checker. Its lag counts the undecided transactions.
     static final String TRANSACTION_GROUP = "CID_RMQ_SYS_TRANS";
-    /// Instances of `rocketmq-proxy` use it to notify each other of their clients.
+    /// The topic through which `rocketmq-proxy` instances notify each other of their clients.
     static final String PROXY_TOPIC = "DefaultHeartBeatSyncerTopic";
 
     private static final Set<String> GROUPS = Set.of(

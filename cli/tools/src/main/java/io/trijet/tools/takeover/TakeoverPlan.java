@@ -19,7 +19,8 @@ public record TakeoverPlan(List<Broker> brokers, List<Finding> findings) {
         findings = List.copyOf(findings);
     }
 
-    /// Asks both clusters; changes nothing. `own` is empty if this one does not run yet.
+    /// Builds the plan by querying both clusters; changes nothing. `own` is empty if the Trijet cluster is not
+    /// running yet.
     public static TakeoverPlan of(InventoryReader reader, Optional<RemoteCluster> own) throws Failure {
         var old = reader.read();
         var brokers = old.brokers().stream()

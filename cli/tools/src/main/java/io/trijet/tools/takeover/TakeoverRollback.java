@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 /// An ordered topic that has moved stays where it is, because another switch would break its order. `routesLast` is how
 /// long producers may use an old route.
 public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration routesLast) {
-    /// Closes the topics here, and returns their names. First the old name servers alone say so, while what still
-    /// comes is taken: so no send fails.
+    /// Closes the topics to producers in this cluster, and returns their names. Where possible, first changes the
+    /// routes on the old name servers and waits for producers to follow, so that no send fails.
     public List<String> begin() throws Failure, InterruptedException {
         var there = openThere();
         var open = topics(Permission.READ_WRITE, there);
@@ -32,8 +32,8 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
         return open.stream().map(TopicConfig::name).toList();
     }
 
-    /// Name servers of version 4 close a broker name for all of its topics or for none: false if it has others,
-    /// too.
+    /// Marks this cluster's queues of the topics as read-only on the old name servers. Version 4 name servers can
+    /// only close a whole broker name, so this returns false without a change if that would close other topics too.
     private boolean closeRoutes(List<TopicConfig> topics) throws Failure {
         var nameServers = old.cluster().present().nameServers();
         var early = new ArrayList<Address>();
@@ -57,7 +57,7 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
         }
     }
 
-    /// Whether producers send to further topics here.
+    /// Returns whether this cluster has writable user topics besides the given ones.
     private boolean hasOthers(List<TopicConfig> topics) throws Failure {
         var admin = new ClusterAdmin(own.nameServers());
         var system = admin.systemTopics();
@@ -70,7 +70,7 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
                         && Names.groupOf(name).isEmpty());
     }
 
-    /// Opens those that `begin` closed, and returns their names.
+    /// Reopens the topics that the rollback closed, and returns their names.
     public List<String> undo() throws Failure, InterruptedException {
         var there = new HashSet<String>();
         for (var broker : old.oldLeaders().values()) for (var topic : old.topics(broker)) there.add(topic.name());
@@ -94,7 +94,7 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
                         .toList());
     }
 
-    /// Topics that producers find on an old broker. Fails if an old broker is closed.
+    /// Returns the topics that are open to producers on an old broker. Throws if an old broker is closed.
     private Set<String> openThere() throws Failure {
         var open = new HashSet<String>();
         var closed = new ArrayList<String>();

@@ -23,7 +23,7 @@ import org.apache.rocketmq.common.MQVersion;
 final class TakeoverRules {
     private TakeoverRules() {}
 
-    /// Rejected items first, and those that work last.
+    /// Returns the findings for all items of the old cluster, unsupported items first and working ones last.
     static List<Finding> judge(Inventory old) {
         var findings = new ArrayList<Finding>();
         var ordered = old.orderedTopics();
@@ -78,14 +78,14 @@ final class TakeoverRules {
         return new Finding(Verdict.WORKS, "topic", topic.name(), topic.writeQueues() + " queues on each broker name");
     }
 
-    /// Why this topic cannot be made here; empty if it can.
+    /// Returns the reason why the topic cannot be created in Trijet, or empty if it can.
     static Optional<String> fault(TopicConfig topic) {
         return NameRules.topicFault(topic.name(), Limits.DEFAULT)
                 .or(() -> Attributes.OF_TOPIC.fault(
                         "topic " + topic.name(), Collections.emptySortedMap(), topic.attributes()));
     }
 
-    /// The same of a group.
+    /// Returns the reason why the consumer group cannot be created in Trijet, or empty if it can.
     static Optional<String> fault(String name, JsonObject group) {
         try {
             var config = GroupConfig.fromJson(group);
@@ -152,7 +152,8 @@ final class TakeoverRules {
         return "about " + Math.max(1, seconds) + " s at the current rate";
     }
 
-    /// What waits on a broker besides what consumers have yet to read, and for how long at most.
+    /// Returns findings for a broker's pending delayed messages, timer messages and transactions, each with the
+    /// maximum time to drain.
     static List<Finding> pending(BrokerInventory broker) {
         var findings = new ArrayList<Finding>();
         var delayed = broker.delayed();
@@ -179,7 +180,7 @@ final class TakeoverRules {
         return findings;
     }
 
-    /// How many clients, in which languages and versions.
+    /// Describes the clients by their number, languages and versions.
     private static String words(List<ClientConnection> clients) {
         var kinds = clients.stream()
                 .map(client -> client.language() + " " + MQVersion.getVersionDesc(client.version()))

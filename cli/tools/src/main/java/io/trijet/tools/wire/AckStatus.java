@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
 
 /// Outcome of one send, as far as its sender can know.
 public enum AckStatus {
-    /// The broker says it is safe.
+    /// The broker acknowledged the message as committed.
     ACKNOWLEDGED,
-    /// The broker has it but does not say that it is safe (codes 10, 11, 12).
+    /// The broker stored the message, but did not confirm its flush or replication (response codes 10, 11 and 12).
     STORED_NOT_SAFE,
-    /// The broker rejected it, or never received it.
+    /// The broker rejected the message, or never received it.
     FAILED,
-    /// It may or may not be stored: no answer.
+    /// No response arrived, so the message may or may not be stored.
     UNKNOWN;
 
     public static AckStatus of(SendStatus status) {
         return status == SendStatus.SEND_OK ? ACKNOWLEDGED : STORED_NOT_SAFE;
     }
 
-    /// Of a response code on the wire.
+    /// Classifies a remoting response code.
     public static AckStatus ofCode(int code) {
         return switch (code) {
             case 0 -> ACKNOWLEDGED;

@@ -28,7 +28,7 @@ record BlockingTransport(
     /// The time for a leader to commit a full batch of edits.
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /// Asks a name server for the cluster's broker names, leaders and dialect.
+    /// Creates a transport, fetching the cluster's broker names, leaders and dialect from a name server.
     static BlockingTransport to(ClusterAdmin cluster) throws Failure {
         var response = cluster.requests()
                 .success(cluster.nameServers(), RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE, Response.NO_BODY);

@@ -17,18 +17,19 @@ import org.apache.rocketmq.remoting.netty.TlsHelper;
 /// TLS for programs that talk to a cluster, enabled if the environment names trusted issuers (`ApiTls`). It applies to
 /// the whole process, including the official client.
 public final class ClientTls {
-    /// The official client's own property.
+    /// The system property that enables TLS in the official client.
     private static final String ENABLED = "tls.enable";
 
     private ClientTls() {}
 
-    /// Call it first: the official client reads its properties once.
+    /// Enables TLS if the environment names trusted issuers. Must be called before the official client is used,
+    /// because it reads its properties only once.
     public static void configure(Map<String, String> environment) throws IOException {
         var named = ApiTls.of(environment);
         if (named.isPresent()) use(named.get());
     }
 
-    /// The same with the file of issuers itself.
+    /// Enables TLS for this process, trusting the issuer certificates in the given file.
     public static void trust(Path issuers) throws IOException {
         use(new ApiTls(issuers, Optional.empty()));
     }
@@ -36,8 +37,8 @@ public final class ClientTls {
     private static void use(ApiTls tls) throws IOException {
         tls.use();
         System.setProperty(ENABLED, "true");
-        // Otherwise the official client trusts whatever certificate it is shown. A file on this machine may set the
-        // same.
+        // Disable test mode, in which the official client trusts any certificate. Also ignore its local
+        // configuration file, which could enable that mode again.
         System.setProperty("tls.test.mode.enable", "false");
         System.setProperty("tls.config.file", "");
         System.setProperty("tls.client.authServer", "true");
@@ -45,7 +46,8 @@ public final class ClientTls {
         if (tls.identity().isPresent()) show(tls.identity().get());
     }
 
-    /// The official client reads keys in PKCS#8 only, so it gets ours in that form.
+    /// Sets the official client's certificate and key. The key is converted to PKCS#8, the only format that the
+    /// client reads.
     private static void show(ApiTls.Identity own) throws IOException {
         var key = PrivateKeyFile.read(own.key(), Optional.empty()).getEncoded();
         var pem = "-----BEGIN PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(key)
@@ -56,12 +58,12 @@ public final class ClientTls {
         System.setProperty("tls.client.keyPath", own.key().toString());
     }
 
-    /// True if this process speaks TLS with clusters.
+    /// Returns whether this process connects to clusters over TLS.
     public static boolean isOn() {
         return Boolean.getBoolean(ENABLED);
     }
 
-    /// What connections are secured with; empty if they are plain text.
+    /// Returns the SSL context for connections, or empty if TLS is disabled.
     static Optional<SSLContext> context() {
         try {
             return isOn() ? Optional.of(SSLContext.getDefault()) : Optional.empty();

@@ -46,7 +46,7 @@ import java.util.function.Predicate;
 /// node understands. Changes of topics and groups go through the `editor`.
 public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
 
-    /// The longest that one takes on a starved machine.
+    /// The maximum time to wait for a leader election, long enough for an overloaded machine.
     private static final Duration ELECTION = Duration.ofSeconds(10);
 
     private static final Duration LOOK = Duration.ofMillis(200);
@@ -55,12 +55,13 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         nameServers = List.copyOf(nameServers);
     }
 
-    /// As this process itself.
+    /// Creates a client that uses this process's credentials.
     public ClusterAdmin(List<Address> nameServers) {
         this(nameServers, OwnCredentials.identity());
     }
 
-    /// Who leads each broker name: the address of id 0, or a failure if one has none for longer than an election takes.
+    /// Returns the leader's address (broker id 0) for each broker name. Waits for elections, and throws if a broker
+    /// name still has no leader.
     public SortedMap<String, Address> leaders() throws Failure {
         var leaders = new TreeMap<String, Address>();
         for (var broker : awaitLeaders(_ -> true)) leaders.put(broker.brokerName(), leaderOf(broker));
@@ -92,7 +93,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return new ClusterEditor(this);
     }
 
-    /// The broker names that have no leader now.
+    /// Returns the broker names that currently have no leader.
     public List<String> leaderless() throws Failure {
         return info().ownBrokers().stream()
                 .filter(broker -> !broker.addresses().containsKey(0L))
@@ -140,17 +141,18 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return ask(nameServers, RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", topic), TopicRoute::fromJson);
     }
 
-    /// Those of all broker names, by name, whatever their number: as the first has them that has them.
+    /// Returns all topics, sorted by name and fetched in pages. Each config comes from the first broker name that
+    /// has the topic.
     public List<TopicConfig> topics() throws Failure {
         return merged(topicsByBroker());
     }
 
-    /// Those of each broker name, by name.
+    /// Returns the topic configs, by broker name and then topic name.
     public SortedMap<String, SortedMap<String, TopicConfig>> topicsByBroker() throws Failure {
         return allPages(CatalogPages.Table.TOPICS, TopicConfig::fromJson);
     }
 
-    /// Topics that belong to the system, by what the cluster itself says.
+    /// Returns the topics that the cluster reports as system topics.
     public Set<String> systemTopics() throws Failure {
         var names = ask(
                 nameServers,
@@ -179,7 +181,8 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         editor().apply(new Edit.PutTopic(topic, ConfigPatch.NONE, Edit.Mode.CREATE_IF_MISSING, BrokerSelection.ALL));
     }
 
-    /// All queues of the topic on the broker names that have it.
+    /// Returns the offset range of each queue of the topic, across all broker names. Throws if the topic does not
+    /// exist.
     public SortedMap<MessageQueue, TopicStats.QueueRange> topicStats(String topic) throws Failure {
         var admin = TopicAdmin.of(this);
         var queues = new TreeMap<MessageQueue, TopicStats.QueueRange>();
@@ -194,12 +197,13 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return queues;
     }
 
-    /// Those of all broker names, by name, whatever their number: as the first has them that has them.
+    /// Returns all consumer groups, sorted by name and fetched in pages. Each config comes from the first broker
+    /// name that has the group.
     public List<GroupConfig> groups() throws Failure {
         return merged(groupsByBroker());
     }
 
-    /// Those of each broker name, by name.
+    /// Returns the consumer group configs, by broker name and then group name.
     public SortedMap<String, SortedMap<String, GroupConfig>> groupsByBroker() throws Failure {
         return allPages(CatalogPages.Table.GROUPS, GroupConfig::fromJson);
     }
@@ -210,12 +214,12 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         editor().apply(new Edit.PutGroup(group, patch, Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL));
     }
 
-    /// Whether a group of the remoting protocol pulls or pops a topic.
+    /// Sets whether a remoting consumer group consumes a topic in pull or POP mode.
     public void setRequestMode(RequestModeSetting setting) throws Failure {
         broadcast(RequestCode.SET_MESSAGE_REQUEST_MODE, Fields.NONE, setting.encode());
     }
 
-    /// How far the group is in every queue of every broker.
+    /// Returns the group's progress in each queue, across all broker names.
     public SortedMap<MessageQueue, ConsumeStats.Progress> consumeStats(String group) throws Failure {
         var fields = Fields.of("consumerGroup", group);
         var queues = new TreeMap<MessageQueue, ConsumeStats.Progress>();
@@ -254,7 +258,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         }
     }
 
-    /// From now on the group goes on at this offset.
+    /// Commits the group's offset for one queue.
     public void commit(String group, MessageQueue queue, long offset) throws Failure {
         var leader = leaderOf(queue.brokerName());
         var fields = of(queue.brokerName())
@@ -305,7 +309,8 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         int code = isOffered ? RequestCode.ADD_WRITE_PERM_OF_BROKER : RequestCode.WIPE_WRITE_PERM_OF_BROKER;
         var fields = Fields.of("brokerName", broker);
         var answer = requests().success(nameServers, code, fields, Response.NO_BODY);
-        // The number of its topics whose route has changed. Every broker name has some.
+        // The response counts the topics whose route changed. Every broker name has topics, so 0 means an unknown
+        // name.
         if ("0".equals(answer.fields().get(isOffered ? "addTopicCount" : "wipeTopicCount")))
             throw new Failure(ExitCode.NO, "unknown broker name " + broker, "trijet broker list");
     }

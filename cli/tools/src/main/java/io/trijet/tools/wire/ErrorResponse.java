@@ -21,7 +21,7 @@ public final class ErrorResponse extends Failure {
         return responseCode;
     }
 
-    /// The reason in the broker's own words.
+    /// Returns the error message from the response.
     public String remark() {
         return remark;
     }

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 /// The user as which this process talks to clusters. It comes from the environment (`Credentials.of`), never from the
 /// command line, which other users can read. Read once, on first use. Anonymous if the environment names no user.
 public final class OwnCredentials {
-    /// System property: the file to read instead of what the environment names.
+    /// The system property that names a credentials file, overriding the environment.
     private static final String FILE = "trijet.credentials";
 
-    /// Read at the first use, which `use` is not.
+    /// Loads the credentials lazily, so that `use` can select a file first.
     private static final class Holder {
         private static final OwnCredentials OWN = new OwnCredentials();
     }
@@ -53,7 +53,7 @@ public final class OwnCredentials {
                 user, ClientTls.context(), "specify its issuer's certificate with TRIJET_TLS_TRUST=FILE");
     }
 
-    /// Another user from this process.
+    /// Returns an identity for the given user, with this process's TLS settings.
     public static CallerIdentity identityOf(Credentials user) {
         return identityOf(Optional.of(user));
     }
@@ -62,7 +62,7 @@ public final class OwnCredentials {
         return new AclClientRPCHook(new SessionCredentials(user.user(), user.secret()));
     }
 
-    /// Empty for nobody.
+    /// Returns this process's credentials, or empty if it is anonymous.
     public static Optional<Credentials> known() {
         return Holder.OWN.known;
     }
@@ -72,7 +72,7 @@ public final class OwnCredentials {
         return file.isEmpty() ? System.getenv() : Map.of(Credentials.FILE, file);
     }
 
-    /// From now on this process is the user in this file. Call it before anything talks to a cluster.
+    /// Selects the credentials file for this process. Must be called before the first request to a cluster.
     public static void use(Path file) {
         System.setProperty(FILE, file.toString());
     }
@@ -86,12 +86,12 @@ public final class OwnCredentials {
                     "TRIJET_CREDENTIALS must name a file with the lines 'accessKey: name' and 'secretKey: secret'");
     }
 
-    /// False if this process is nobody.
+    /// Returns whether this process has credentials.
     public static boolean areKnown() {
         return known().isPresent();
     }
 
-    /// True if these are this process's own. Takes the same time wherever they differ.
+    /// Returns whether the given credentials equal this process's, using a constant-time comparison.
     public static boolean are(Credentials given) {
         return known().filter(own -> MessageDigest.isEqual(
                         own.basic().getBytes(StandardCharsets.UTF_8),
@@ -99,17 +99,18 @@ public final class OwnCredentials {
                 .isPresent();
     }
 
-    /// This user, over TLS if this process speaks it.
+    /// Returns this process's identity: its credentials, and its TLS context if TLS is enabled.
     public static CallerIdentity identity() {
         return Holder.OWN.identity;
     }
 
-    /// A connection as this user. `patience` is for connecting, and then for each answer.
+    /// Opens a connection with this process's identity. The timeout applies to connecting, and to each response.
     public static RemotingClient connect(Address address, Duration patience) throws IOException {
         return RemotingClient.connect(address, patience, identity());
     }
 
-    /// For the official client; null, which it takes, for nobody.
+    /// Returns the official client's authentication hook, or null, which that client accepts, if this process is
+    /// anonymous.
     public static @Nullable RPCHook hook() {
         return known().map(OwnCredentials::hookOf).orElse(null);
     }

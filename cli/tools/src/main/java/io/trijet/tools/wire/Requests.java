@@ -36,12 +36,13 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
         return new Requests(caller, USUAL_PATIENCE, 1);
     }
 
-    /// As this process's own user.
+    /// Returns a sender that uses this process's credentials.
     public static Requests own() {
         return as(OwnCredentials.identity());
     }
 
-    /// The body of a successful answer; an empty object without one.
+    /// Sends a request and returns the JSON body of the response, or an empty object if it has none. Throws on an
+    /// error response.
     public JsonValue json(List<Address> addresses, int code, Fields fields) throws Failure {
         var body = success(addresses, code, fields, Response.NO_BODY).body();
         return body.byteSize() == 0 ? JsonObject.builder().build() : Json.read(body);
@@ -51,7 +52,7 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
         return checked(addresses.getFirst(), code, answer(addresses, code, fields, body));
     }
 
-    /// The answer of the first address that gives one, whatever it says.
+    /// Tries the addresses in order and returns the first response, even if it is an error.
     Frame answer(List<Address> addresses, int code, Fields fields, MemorySegment body) throws Failure {
         var troubles = new ArrayList<String>();
         boolean wasSent = false;
@@ -69,7 +70,7 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
         throw new NoResponse(troubles, wasSent);
     }
 
-    /// The answer of that node, if it is a success.
+    /// Returns the response if it is successful, and throws an `ErrorResponse` otherwise.
     public static Frame checked(Address address, int code, Frame answer) throws Failure {
         if (answer.code() == ResponseCode.SUCCESS) return answer;
         throw failure(code, Response.of(answer), hintFor(address, code, answer));

@@ -27,7 +27,7 @@ public record SettingsAdmin(List<Address> nodes) {
         nodes = List.copyOf(nodes);
     }
 
-    /// A cluster of an earlier version has none.
+    /// Returns the settings of all scopes; empty for an earlier version that has no replicated settings.
     public ScopedSettings all() throws Failure {
         var answer = Requests.own().answer(nodes, RequestCode.GET_SETTINGS, Fields.NONE, Response.NO_BODY);
         if (answer.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED)
@@ -36,7 +36,8 @@ public record SettingsAdmin(List<Address> nodes) {
                 .body()));
     }
 
-    /// These, by scope, as the cluster would keep them; a failure if it could not.
+    /// Has the cluster validate the settings without applying them, and returns them in canonical form, by scope.
+    /// Throws if any is invalid.
     public SortedMap<String, SortedMap<String, String>> checked(SortedMap<String, SortedMap<String, String>> wanted)
             throws Failure {
         var body = new ScopedSettings(0, wanted).encode();
@@ -44,7 +45,7 @@ public record SettingsAdmin(List<Address> nodes) {
                 .scopes();
     }
 
-    /// What the first of these nodes that answers lets operators create.
+    /// Returns the limits on creating topics, groups and users, as reported by the first node that responds.
     public CatalogLimits limits() throws Failure {
         var body = report(RequestCode.GET_BROKER_CONFIG, Fields.NONE, Response.NO_BODY);
         return CatalogLimits.of(

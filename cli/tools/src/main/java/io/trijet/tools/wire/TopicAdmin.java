@@ -23,14 +23,15 @@ import java.util.TreeMap;
 
 /// Requests about one topic on one broker name, sent to the leaders that the cluster had when this object was created.
 public record TopicAdmin(ClusterAdmin cluster, SortedMap<String, Address> leaders) {
-    /// The queues that producers write to. `movesFewKeys`: a change of them moves only the keys that must move.
+    /// The queues that producers write to. `movesFewKeys` is true if changing the queues remaps only the minimum
+    /// number of keys.
     public record Writable(QueueSet queues, boolean movesFewKeys) {}
 
     public static TopicAdmin of(ClusterAdmin cluster) throws Failure {
         return new TopicAdmin(cluster, cluster.leaders());
     }
 
-    /// The topic on each broker name that has it, out of the topics of all broker names.
+    /// Returns the topic's config on each broker name that has it.
     public static SortedMap<String, TopicConfig> onEach(
             String topic, SortedMap<String, SortedMap<String, TopicConfig>> topicsByBroker) {
         var onEach = new TreeMap<String, TopicConfig>();
@@ -41,25 +42,26 @@ public record TopicAdmin(ClusterAdmin cluster, SortedMap<String, Address> leader
         return onEach;
     }
 
-    /// The offset ranges of the topic's queues there.
+    /// Returns the offset ranges of the topic's queues on one broker name.
     public TopicStats stats(String broker, String topic) throws Failure {
         var answer = ask(broker, RequestCode.GET_TOPIC_STATS_INFO, about(topic));
         return TopicStats.fromJson(Json.read(answer.body()));
     }
 
-    /// What each consumer group is owed of the topic there.
+    /// Returns how many of the topic's messages on one broker name are still owed to each consumer group.
     public Accounts accounts(String broker, String topic) throws Failure {
         return Accounts.fromJson(
                 Json.read(ask(broker, RequestCode.GET_ACCOUNTS, about(topic)).body()));
     }
 
-    /// Roughly how much room the topic's messages take there. Empty from a node of an earlier version.
+    /// Returns the estimated size of the topic's messages on one broker name; empty if the node runs an earlier
+    /// version.
     public OptionalLong estimatedBytes(String broker, String topic) throws Failure {
         var request = about(topic).add(TopicStats.ESTIMATED_BYTES_FIELD, true);
         return number(ask(broker, RequestCode.GET_TOPIC_STATS_INFO, request), TopicStats.ESTIMATED_BYTES_FIELD);
     }
 
-    /// The offset of the queue's first message that was stored at this time or later.
+    /// Returns the offset of the queue's first message stored at or after the given time.
     public OptionalLong firstOffsetFrom(String broker, String topic, int queueId, long epochMillis) throws Failure {
         var request = about(topic).add("queueId", queueId).add("timestamp", epochMillis);
         return number(ask(broker, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, request), "offset");
@@ -72,7 +74,7 @@ public record TopicAdmin(ClusterAdmin cluster, SortedMap<String, Address> leader
                 answer.fields().get(QueueSet.ORIGINAL_FIELD) != null);
     }
 
-    /// The queues that nodes choose for the message groups of version 5 producers. Needs no leader.
+    /// Returns the mapping from message groups to queues that nodes use for version 5 producers. Needs no leader.
     public static KeyPlacement placement(ClusterAdmin cluster, String topic) throws Failure {
         return KeyPlacement.of(ResultCodec.routed(Response.of(ownRoute(cluster, topic))));
     }

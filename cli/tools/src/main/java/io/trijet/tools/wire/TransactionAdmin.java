@@ -29,7 +29,8 @@ import java.util.function.Predicate;
 /// The transactions of one broker name that no producer has decided, as its leader listed them, and decisions on
 /// them. The leader rejects a decision if anybody else has made one since the listing. Not thread-safe.
 public final class TransactionAdmin {
-    /// For a page whose messages have to be fetched from the archive.
+    /// The maximum number of attempts while the leader responds busy, as when it fetches a page's messages from the
+    /// archive.
     private static final int MAX_ATTEMPTS = 50;
     private static final Duration PAUSE = Duration.ofMillis(200);
 
@@ -61,7 +62,7 @@ public final class TransactionAdmin {
         return all;
     }
 
-    /// Returns the end of the list.
+    /// Reads all pages of one stage, keeps the wanted entries, and returns the index after the stage's last entry.
     private long read(Optional<String> topic, Stage stage, Predicate<Entry> isWanted)
             throws Failure, InterruptedException {
         for (long index = 0; ; ) {
@@ -88,17 +89,18 @@ public final class TransactionAdmin {
         return broker;
     }
 
-    /// Oldest first.
+    /// Returns the listed transactions, oldest first.
     public List<Entry> entries() {
         return List.copyOf(byHalfOffset.values());
     }
 
-    /// False if corrupt records were left out.
+    /// Returns whether the listing is complete; false if corrupt records were skipped.
     public boolean isComplete() {
         return corrupt.isEmpty();
     }
 
-    /// Returns once the decision on this undecided or given-up transaction is safe.
+    /// Commits or rolls back an undecided or given-up transaction, and waits until the decision is committed to the
+    /// log.
     public void decide(Entry entry, boolean isCommit) throws Failure, InterruptedException {
         var stage = entry.state() == State.UNDECIDED ? Stage.UNDECIDED : Stage.GIVEN_UP;
         if (stage == Stage.GIVEN_UP && corrupt.contains(Stage.VERDICT))

@@ -37,7 +37,7 @@ public record UserAdmin(List<Address> nodes) {
         return accounts().stream().map(UserAccount::info).toList();
     }
 
-    /// The same, with their secrets' rotations.
+    /// Returns all users with their roles and the state of their secret rotations.
     public List<UserAccount> accounts() throws Failure {
         return list(RequestCode.AUTH_LIST_USER, Fields.NONE).stream()
                 .map(UserAccount::fromJson)
@@ -52,7 +52,7 @@ public record UserAdmin(List<Address> nodes) {
         apply(new Edit.AlterUser(user));
     }
 
-    /// Another secret; the one before stays valid for `overlap`.
+    /// Sets a new secret for the user. The previous secret stays valid for `overlap`.
     public void rotate(String user, String secret, Duration overlap) throws Failure {
         report(
                 RequestCode.AUTH_ROTATE_SECRET,
@@ -71,7 +71,7 @@ public record UserAdmin(List<Address> nodes) {
         apply(new Edit.DeleteUser(user));
     }
 
-    /// These are all roles of the user from now on.
+    /// Replaces the user's roles with the given ones.
     public void giveRoles(String user, List<String> roles) throws Failure {
         // An argument may itself be a comma-separated list.
         var names = roles.stream()
@@ -81,7 +81,7 @@ public record UserAdmin(List<Address> nodes) {
         apply(new Edit.SetRoles(user, names.toList()));
     }
 
-    /// Of users and of roles, without what a user may do by its roles.
+    /// Returns the ACLs of all users and roles. A user's ACL excludes the permissions inherited from its roles.
     public List<Acl> acls() throws Failure {
         return list(RequestCode.AUTH_LIST_ACL, Fields.of(UserRequest.ListAcls.OWN_ONLY, "true")).stream()
                 .map(acl -> AclInfo.own(
@@ -90,7 +90,7 @@ public record UserAdmin(List<Address> nodes) {
                 .toList();
     }
 
-    /// Adds these entries, each instead of the one that has its resource.
+    /// Adds the policy entries, replacing existing entries for the same resources.
     public void put(Acl entries) throws Failure {
         apply(new Edit.PutAcl(entries));
     }
