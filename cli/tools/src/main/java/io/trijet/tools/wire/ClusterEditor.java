@@ -24,6 +24,9 @@ import java.util.stream.Gatherers;
 /// The path by which commands change topics, consumer groups, users, policies and quotas: an `EditClient` that
 /// blocks, and throws a `Failure` for anything but success.
 public record ClusterEditor(ClusterAdmin cluster) {
+    /// The size of a batch. It leaves room in the response for configs that differ between broker names.
+    private static final int MAX_BATCH = 100;
+
     /// The size of a batch with deletions, each of which runs on every broker name.
     private static final int MAX_DELETIONS = 8;
 
@@ -78,7 +81,7 @@ public record ClusterEditor(ClusterAdmin cluster) {
     }
 
     private static List<List<Edit>> batches(List<? extends Edit> edits) {
-        int size = hasDeletion(edits) ? MAX_DELETIONS : EditRequest.MAX_EDITS;
+        int size = hasDeletion(edits) ? MAX_DELETIONS : MAX_BATCH;
         return List.<Edit>copyOf(edits).stream()
                 .gather(Gatherers.windowFixed(size))
                 .toList();
