@@ -68,7 +68,7 @@ public final class TopicCommand {
         return ExitCode.DONE;
     }
 
-    /// The settings that `create` takes. What is not given stays as it is.
+    /// The options of `topic create`. Settings that are not specified stay unchanged.
     static final class Wanted {
         @Option(names = "--queues", paramLabel = "N", description = QUEUES)
         private Optional<Integer> queues = Optional.empty();
@@ -191,7 +191,7 @@ public final class TopicCommand {
     /// The result of `delete`.
     record Deletion(String deleted, boolean existed) {}
 
-    /// One queue, as it is shown.
+    /// One queue in the output of `topic status`.
     record QueueRow(
             @JsonProperty("group") String brokerName, int queue, long min, long max, long messages, long lastUpdate) {}
 
