@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
-# How the JVMs of Trijet are started, from a checkout and from a package. Sourced; sets nothing by itself.
+# Functions for starting Trijet's JVMs from a checkout or a package. Sourcing this file sets no variables.
 
 say() { printf '%s\n' "trijet: $*" >&2; }
 
-# program_of TABLE COMMAND ARGUMENT...: which program has the command; fails if none has.
+# program_of TABLE COMMAND ARGUMENT...: prints the program that implements the command; fails if there is none.
 program_of() {
   local program name
-  # Files are the node program's, nodes that run the tools'.
+  # The server program handles configuration files; the tools configure running nodes.
   [ "$2 ${3:-}" != "config convert" ] || { echo server && return; }
   while read -r program name _; do
     [[ $program = '#'* ]] || [ "$name" != "$2" ] || { echo "$program" && return; }
@@ -15,13 +15,13 @@ program_of() {
   return 1
 }
 
-# summary_of COMMAND TABLE
+# summary_of COMMAND TABLE: prints the command's one-line description.
 summary_of() {
   local program name summary
   while read -r program name summary; do [[ $program = '#'* ]] || [ "$name" != "$1" ] || echo "$summary"; done <"$2"
 }
 
-# print_commands LAUNCHER TABLE PROGRAMS: the head of a launcher's help. PROGRAMS is a regular expression.
+# print_commands LAUNCHER TABLE PROGRAMS: prints the first part of the help. PROGRAMS is a regular expression.
 print_commands() {
   local program name summary heading=
   printf 'Trijet: a highly available message broker that Apache RocketMQ clients talk to.\n'
@@ -35,23 +35,23 @@ print_commands() {
   printf '\n%s help COMMAND explains a command and its options. --cluster ADDRESS names the cluster.\n\n' "$1"
 }
 
-# The options of every JVM, one a line, for an argument file. The collector is named by turning off all others: the
-# environment may ask for one for all Java programs of the machine, and a JVM does not start with two.
+# Prints the options common to all JVMs, one per line, for an argument file. All other collectors are disabled
+# explicitly: the environment may select one machine-wide, and a JVM does not start with two.
 jvm_options() {
   printf '%s\n' -Xlog:disable -Xlog:all=warning:stderr '-Xlog:aot*=off:stderr' -ea -XX:-UseG1GC -XX:-UseParallelGC -XX:-UseZGC \
     -XX:-UseShenandoahGC -XX:+UseSerialGC -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED \
     --sun-misc-unsafe-memory-access=allow
 }
 
-# Java takes arguments and texts for ASCII where no locale is set, as in cron and containers, or one that this machine lacks,
-# as ssh may bring along: a message 'größe' would be stored as 'gr????e'. Call it before Java is started.
+# Selects a UTF-8 locale if needed; call it before starting Java. Java assumes ASCII if the locale is unset (cron,
+# containers) or not installed (forwarded by ssh), and would store the message 'größe' as 'gr????e'.
 speak_utf8() {
   local letter=$'\xc3\xb6'
-  # One character in UTF-8. Where the other byte is a letter, somebody chose an older character set.
+  # The length is 1 in a UTF-8 locale. If byte E4 is a letter, the user chose a legacy character set: keep it.
   [ ${#letter} = 1 ] || [[ $'\xe4' == [[:alpha:]] ]] || { export LC_ALL=C.UTF-8; } 2>/dev/null
 }
 
-# Heap and collector that are meant for all Java programs of a machine are not a node's: says so.
+# Warns that nodes ignore the heap and collector options in JAVA_TOOL_OPTIONS and JDK_JAVA_OPTIONS.
 tell_what_nodes_ignore() {
   local word words
   read -r -d '' -a words <<<"${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" || true
@@ -64,24 +64,24 @@ tell_what_nodes_ignore() {
   done
 }
 
-# Commands that a person waits for say what they do by themselves; their log is for errors.
+# Sets the default log level to ERROR for interactive commands, which print their own progress.
 quieten() {
   case $1 in backup | restore | doctor | bundle | cert | config) export TRIJET_LOG_LEVEL=${TRIJET_LOG_LEVEL:-ERROR} ;; esac
 }
 
 names_collector() { [[ " $1 " =~ \ -XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC\  ]]; }
 
-# The option that allows twice the heap of these options as direct memory; nothing if they name no heap. The node's
-# budget for network buffers relies on it.
+# Prints the option that limits direct memory to twice the heap set in options $1; nothing if they set none. The
+# node's budget for network buffers relies on it.
 direct_memory_for() {
   [[ ! $1 =~ .*(-Xmx|-XX:MaxHeapSize=)([1-9][0-9]*)([kKmMgG]?) ]] ||
     printf '%s' "-XX:MaxDirectMemorySize=$((2 * BASH_REMATCH[2]))${BASH_REMATCH[3]} "
 }
 
-# Puts all that the environment says about a node's JVM into TRIJET_NODE_OPTIONS, where whoever starts a node reads it.
+# Merges the environment's JVM settings for nodes into TRIJET_NODE_OPTIONS, which every node launcher reads.
 choose_node_options() {
   local options=${TRIJET_NODE_OPTIONS:-} heap=${TRIJET_NODE_HEAP:-}
-  # A JVM refuses to start with two collectors: another one is instead of ours.
+  # A JVM does not start with two collectors, so the user's replaces the default.
   ! names_collector "$options" || options="-XX:-UseSerialGC $options"
   if [ -n "$heap" ]; then
     if ! [[ $heap =~ ^[1-9][0-9]*[kKmMgG]$ ]]; then
@@ -94,7 +94,7 @@ choose_node_options() {
   TRIJET_NODE_OPTIONS=$(direct_memory_for "$options")$options
 }
 
-# The memory in MiB that this process may use: of the machine, or less if its container or service has a limit.
+# Prints the memory in MiB that this process may use: the machine's, or its container's or service's lower limit.
 machine_mebibytes() {
   local line kib=0 limit controllers group
   while read -r line limit _; do [ "$line" != MemTotal: ] || kib=$limit; done </proc/meminfo
@@ -109,8 +109,8 @@ machine_mebibytes() {
   printf '%s' $((kib / 1024))
 }
 
-# The lowest number in the files called $3 of cgroup $2 and of those around it, below $1. In a container the path may be
-# the host's, of which only the last part is there.
+# Prints the lowest number in the files named $3 of cgroup $2 and its ancestors, under mount point $1. In a
+# container the path may be the host's, of which only the last part is mounted.
 lowest_limit() {
   local group=${2%/} found lowest=
   while :; do
@@ -123,9 +123,9 @@ lowest_limit() {
   printf '%s' "$lowest"
 }
 
-# The heap of a node that has this machine to itself: an eighth of the memory, from 256 MiB to 4 GiB, or what the node
-# needs for its limits and its stored state, up to half of the memory. "$@" is its command line: java, its arguments,
-# 'server' and what follows.
+# Prints the heap size for a node on a dedicated machine: an eighth of the memory, from 256 MiB to 4 GiB, or more if
+# its limits and stored state require it, up to half of the memory. "$@" is the node's command line: java, the JVM's
+# arguments, 'server' and its arguments.
 heap_for_node() {
   local machine mib required at=1
   machine=$(machine_mebibytes)
@@ -143,7 +143,7 @@ heap_for_node() {
   printf '%sm' $mib
 }
 
-# The processors of the machine, or fewer if this container has a quota.
+# Prints the number of processors, limited by the container's CPU quota.
 machine_processors() {
   local count quota= period=
   count=$(nproc 2>/dev/null) || count=1
@@ -152,9 +152,9 @@ machine_processors() {
   printf '%s' "$count"
 }
 
-# Puts heap and collector for a node that has this machine to itself in front of TRIJET_NODE_OPTIONS, so that the
-# operator's choice wins. "$@" is as for heap_for_node. The serial collector stops all event loops and works with one
-# thread, so from 4 processors and a heap of 1 GiB on it is G1.
+# Prepends the heap and collector for a node on a dedicated machine to TRIJET_NODE_OPTIONS, so that the operator's
+# options win. "$@" is as for heap_for_node. The serial collector pauses all event loops and uses one thread, so G1
+# is chosen with at least 4 processors and 1 GiB of heap.
 size_node() {
   local heap=${TRIJET_NODE_HEAP:-} options= mib
   if [ -z "$heap" ]; then

@@ -2,21 +2,21 @@
 # shellcheck shell=bash
 # Finds a JDK and builds a checkout, without linters and without tests. Sourced after jvm.sh, with `root` set.
 #
-# A build lies in .trijet/<stamp>/: jars, class paths and argument files. What it holds is never changed, so a running
-# cluster is not disturbed by the next build; a build nobody runs any more is deleted. Only its argument files name the
-# place where it lies: they are written anew when the checkout was moved.
+# A build is stored in .trijet/<stamp>/: jars, class paths and argument files. Its jars never change, so the next
+# build does not disturb a running cluster; unused builds are deleted. The files that contain the build's path are
+# rewritten if the checkout has moved.
 
 readonly builds=$root/.trijet
 [[ $(<"$root/pom.xml") =~ \<revision\>([^<]+) ]]
 readonly version=${BASH_REMATCH[1]}
 readonly needed=25
-# Every build has these, because they start each other. The simulator and the fuzzer are added when they are asked for.
+# The programs in every build, because they start each other. The simulator and the fuzzer are added on demand.
 readonly usual_programs=(server tools harness lab)
 
-# For JVMs that should start quickly: only the quick compiler, and no verification of classes that we built or pinned.
+# Options for a fast JVM start: C1 only, and no bytecode verification, since we built or pinned all classes.
 readonly short_lived='-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
 
-# Whether directory $1 holds a whole JDK that is new enough.
+# Succeeds if directory $1 holds a complete JDK that is recent enough.
 is_jdk() {
   local line
   [ -n "$1" ] && [ -x "$1/bin/java" ] && [ -x "$1/bin/javac" ] && [ -r "$1/release" ] || return 1
@@ -45,7 +45,7 @@ find_jdk() {
   exit 78
 }
 
-# The names, times and sizes of all that a build is made from, in one word. It is the same with every JDK.
+# Prints a hash of the names, modification times and sizes of all build inputs. It does not depend on the JDK.
 source_stamp() {
   { printf '%s\n' "$version"
     cd "$root"
@@ -62,14 +62,14 @@ locate_build() {
   home=$builds/$stamp
 }
 
-# From now on a signal ends the script with all that it has started. Bash holds a trap back while a command runs in the
-# foreground, so those that take long are run by `await`.
+# Makes SIGINT and SIGTERM terminate the script and its descendants. Bash defers a trap while a foreground command
+# runs, so long commands are run through `await`.
 end_all_on_signal() {
   trap 'end_tree $$; exit 130' INT
   trap 'end_tree $$; exit 143' TERM
 }
 
-# Ends the processes that process $1 has started.
+# Terminates all descendants of process $1.
 end_tree() {
   local child
   for child in $(cat /proc/"$1"/task/*/children 2>/dev/null); do
@@ -94,7 +94,7 @@ lock_builds() {
 
 has() { [ -e "$home/complete" ] && [ -e "$home/$1.args" ]; }
 
-# Sets home to a complete build of the present sources that has program $1.
+# Sets home to a complete build of the current sources that includes program $1, building it if necessary.
 ensure_built() {
   local place= programs=("${usual_programs[@]}")
   [[ " ${programs[*]} " = *" $1 "* ]] || programs+=("$1")
@@ -107,14 +107,14 @@ ensure_built() {
     fi
     exec 8>&-
   fi
-  # Held through exec for as long as the program runs: tells later builds that this one is in use.
+  # This shared lock survives exec and lasts while the program runs, so later builds do not delete this one.
   exec 9<"$home/complete"
   flock -s 9
   IFS= read -r place <"$home/place" || true
   [ "$place" = "$home" ] || write_arguments
 }
 
-# Runs Maven with these arguments and shows how far it is. Call it with the lock.
+# Runs Maven with the given arguments and shows its progress. The caller must hold the build lock.
 maven() {
   local log=$builds/build.log began=$SECONDS
   if ! command -v mvn >/dev/null; then
@@ -133,7 +133,7 @@ maven() {
 
 logged_maven() { (cd "$root" && JAVA_HOME=$jdk mvn -B -T 2 -Dstyle.color=never "${@:2}") 2>&1 | tee "$1" | show_progress; }
 
-# Reads what Maven prints. A terminal gets one line that changes, anything else a line for each module.
+# Prints progress from Maven's output: one updating line on a terminal, otherwise a line per module.
 show_progress() {
   local line step= downloads=0 began=$SECONDS
   while IFS= read -r line; do
@@ -163,13 +163,13 @@ discard_unused_builds() {
   done
 }
 
-# The directory of module $1.
+# Prints the directory of module $1.
 place_of() {
   local poms=("$root"/*/"$1"/pom.xml)
   printf '%s' "${poms[0]%/pom.xml}"
 }
 
-# Copies the jars of these programs into the build, and notes which of them each has on its class path.
+# Copies the given programs' jars into the build, and records each program's list of jars.
 assemble() {
   local program target jar jars new
   [ -e "$home/complete" ] || discard_unused_builds
@@ -181,7 +181,7 @@ assemble() {
     IFS=: read -r -a jars <<<"$target/$program-$version.jar:$(<"$target/class-path")"
     new=()
     for jar in "${jars[@]}"; do [ -e "$home/lib/${jar##*/}" ] || new+=("$jar"); done
-    # Each jar appears whole, also if this is interrupted.
+    # Copy, then rename, so that an interruption leaves no partial jar.
     [ ${#new[@]} = 0 ] || { cp -pf "${new[@]}" "$home/part/" && mv "$home/part/"* "$home/lib/"; }
     printf '%s\n' "${jars[@]##*/}" | replace "$program.jars"
   done
@@ -189,14 +189,14 @@ assemble() {
   touch "$home/complete"
 }
 
-# Writes what depends on where the build lies: for each program its class path, and an argument file for java.
+# Writes the files that depend on the build's location: each program's class path and java argument file.
 write_arguments() {
   local list program jar path options quick=
   if [ ! -w "$home" ]; then
     say "this checkout was moved since it was built, and you may not write to $home: let its owner run ./trijet build."
     exit 78
   fi
-  # Without caches the optimizing compiler doubles the time of a start. The lab and its nodes do without it until then.
+  # Without AOT caches, C2 doubles the start-up time, so the lab and its nodes disable it until they exist.
   [ -e "$home/server.aot" ] || quick=$short_lived
   for list in "$home"/*.jars; do
     program=${list##*/} path=
@@ -209,14 +209,14 @@ write_arguments() {
       harness) options=("\"-Dtrijet.node.arguments=$home/server.args\"" "\"-Dtrijet.checkout=$root\"") ;;
       fuzz) options=(-XX:TieredStopAtLevel=1) ;;
       simulation)
-        # Seeds spread their time over thousands of methods. With less inlining, compiling those takes half as long.
+        # Simulations spread their time over thousands of methods; less inlining halves the compilation time.
         options=(-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:NewSize=128m -XX:+UseTransparentHugePages -Xlog:pagesize=off:stderr)
         options+=(-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dslf4j.internal.verbosity=ERROR)
         ;;
       *) options=() ;;
     esac
-    # To name a cache that is missing would turn off the JDK's own. One that does not fit (another JDK, another
-    # collector) is passed over in silence.
+    # Naming a missing cache would disable the JDK's default one. An incompatible cache (another JDK or collector)
+    # is silently ignored.
     [ ! -e "$home/$program.aot" ] || options+=("\"-XX:AOTCache=$home/$program.aot\"")
     { jvm_options; printf '%s\n' ${options[@]+"${options[@]}"} -cp "\"${path#:}\""; } | replace "$program.args"
   done
@@ -224,13 +224,13 @@ write_arguments() {
   printf '%s\n' "$home" | replace place
 }
 
-# Puts standard input into file $1 of the build: whoever reads it meanwhile sees the old one or the new one, whole.
+# Atomically replaces file $1 of the build with standard input.
 replace() { cat >"$home/$1.$$" && mv "$home/$1.$$" "$home/$1"; }
 
-# An update of the JDK makes the caches useless.
+# Succeeds if the build was trained with this JDK; a JDK update invalidates the AOT caches.
 is_trained() { [ "$(<"$jdk/release")" = "$(cat "$home/trained" 2>/dev/null)" ]; }
 
-# Makes the start-up caches of the build, unless it has them or somebody else is at it.
+# Creates the build's AOT caches, unless they exist or another process is creating them.
 train() {
   ! is_trained && [ -w "$home" ] || return 0
   await flock -n "$home/lib" "$root/package/launcher/train" "$jdk" "$home" || true

@@ -2,50 +2,53 @@
 import type { Answer } from '@console/contract/calls';
 import type { Happening, History, LabState, Operation } from './types';
 
-/** Who wants to know. */
+/** Receives the lab's events from a `Feed`. */
 export interface Listener {
-  /** What happened so far, or while nobody listened. */
+  /** Called with the events so far, or with those missed while disconnected. */
   onHistory(history: History): void;
   onState(state: LabState): void;
   onHappening(happening: Happening): void;
   onOperation(operation: Operation): void;
-  /** What is known of the past is void: the lab is another one, or has forgotten. */
+  /** Called when the received history is invalid: the lab was restarted, or has discarded events. */
   onReset(): void;
 }
 
-/** The two doors to the lab, so that a test can stand behind them. */
+/** The two ways to reach the lab, as an interface so that tests can replace them. */
 export interface Doors {
   history(since: number): Promise<Answer<History>>;
   open(url: string): Source;
 }
 
-/** What is used of an EventSource. */
+/** The part of `EventSource` that the feed uses. */
 export interface Source {
   addEventListener(type: string, listener: (event: MessageEvent<string>) => void): void;
   close(): void;
 }
 
-/** What is used of a document. */
+/** The part of `Document` that the feed uses. */
 export interface Page {
   readonly hidden: boolean;
   addEventListener(type: 'visibilitychange', listener: () => void): void;
 }
 
-/** State comes twice a second; silence of this length means that the stream is dead, whatever the socket says. */
+/**
+ * The idle timeout. State arrives twice a second, so a stream silent this long is dead even if its socket is open.
+ */
 export const SILENCE_MILLIS = 6_000;
 
-/** Before the first attempt to connect again; doubles up to the longest. */
+/** The initial reconnect backoff; it doubles up to `LONGEST_PAUSE_MILLIS`. */
 export const FIRST_PAUSE_MILLIS = 500;
 export const LONGEST_PAUSE_MILLIS = 5_000;
 
 /**
- * The lab's event stream, kept up: after a break it first gets what was missed, then goes on where it was. It ends an
- * EventSource at its first error and opens another, because a browser gives up for good after an answer it dislikes.
+ * The lab's event stream, with automatic reconnection: after a disconnect it fetches the missed events, then
+ * resumes. It replaces an `EventSource` at the first error, because a browser stops retrying after an unexpected
+ * response.
  */
 export class Feed {
   private lastId = 0;
   private attempts = 0;
-  /** Counts starts and stops: what was asked before the last of them is not waited for any more. */
+  /** The number of starts and stops; responses to requests sent before the latest one are ignored. */
   private run = 0;
   private source: Source | null = null;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -55,7 +58,7 @@ export class Feed {
     private readonly listener: Listener,
   ) {}
 
-  /** Also after a stop: then it first gets what was missed. */
+  /** Starts the feed. After a stop, it first fetches the missed events. */
   start(): void {
     this.stop();
     this.attempts = 0;
@@ -67,7 +70,10 @@ export class Feed {
     this.drop();
   }
 
-  /** A browser opens six connections to the lab for all tabs together, and each stream holds one: only pages that are seen listen. */
+  /**
+   * Runs the feed only while the page is visible. All tabs of a browser share six connections to the lab, and each
+   * stream holds one.
+   */
   listenWhileVisible(page: Page): void {
     const follow = (): void => (page.hidden ? this.stop() : this.start());
     page.addEventListener('visibilitychange', follow);
@@ -84,7 +90,7 @@ export class Feed {
     }
     const newest = answer.body.newestId ?? 0;
     if (newest < this.lastId) {
-      // Ids only rise: this lab is not the one that was listened to.
+      // Ids only increase, so this is a different lab process.
       this.lastId = 0;
       this.listener.onReset();
       this.again();
@@ -96,7 +102,9 @@ export class Feed {
     this.listen();
   }
 
-  /** Something after the last that was heard is forgotten, or is that of another lab: it does not go on from there. */
+  /**
+   * Returns whether there is a gap after the last received event: the lab has discarded events, or was restarted.
+   */
   private isBroken({ oldestId }: History): boolean {
     return this.lastId > 0 && (oldestId ?? 0) > this.lastId + 1;
   }

@@ -2,8 +2,8 @@
 import type { Level, Problem } from '@console/contract/console';
 
 /**
- * The lab's JSON, field by field. What is unknown is null or absent, never made up. `atMillis` counts from the epoch by
- * the lab's clock, every other `...Millis` is a duration.
+ * The lab's JSON types. Unknown values are null or absent, never estimated. `atMillis` is epoch time by the lab's
+ * clock; every other `...Millis` is a duration.
  */
 export interface LabState {
   atMillis: number;
@@ -16,7 +16,7 @@ export interface LabState {
   lastFailover: Failover | null;
   /** `acknowledged` is null until the ledger was read. */
   ledger: { acknowledged: number | null; failed: number; running: boolean; perSecond: number };
-  /** While the nodes are stopped on purpose: why, as a clause ("the modes are compared"). */
+  /** Why the nodes are deliberately stopped, if they are, as a clause ("the modes are compared"). */
   standStill?: string | null;
 }
 
@@ -24,8 +24,8 @@ export interface Node {
   node: string;
   pid: number | null;
   /**
-   * The lab's own words: running, paused, stopped, crashed with code 1; or drained: it runs and answers, but leads nothing,
-   * does not vote and counts for no majority until it is restarted.
+   * The state as the lab words it: running, paused, stopped, crashed with code 1, or drained. A drained node runs
+   * and responds, but does not lead, vote or count towards a quorum until it is restarted.
    */
   state: string;
   answers: boolean;
@@ -60,7 +60,7 @@ export interface Replica {
   safeEnd: number | null;
   lagBytes: number | null;
   inSync: boolean;
-  /** How old this row is: its node's last answer; null if it never said anything. */
+  /** The time since the node's last response; null if it has never responded. */
   ageMillis: number | null;
 }
 
@@ -107,11 +107,13 @@ export interface Happening {
   group: string | null;
   node: string | null;
   term: number | null;
-  /** A whole sentence for a person. */
+  /** The description, as a complete sentence. */
   text: string;
-  /** Of an `outage`, which is told when it is over, and of a run of `send-failed`: how long it was until `atMillis`. */
+  /**
+   * The duration, up to `atMillis`, of an `outage` (reported when it ends) or of a series of `send-failed` events.
+   */
   durationMillis?: number | null;
-  /** Of a `fault` and its `healed`: which. */
+  /** The id of the fault, for `fault` and `healed` events. */
   fault?: number | string | null;
 }
 
@@ -132,7 +134,7 @@ export interface Failover {
   ledger?: Tally | null;
 }
 
-/** What became of the messages that were sent: counted from the ledger. */
+/** The outcomes of the sent messages, counted from the ledger. */
 export interface Tally {
   acknowledged: number;
   lost: number;
@@ -150,7 +152,7 @@ export interface Fault {
   text: string;
 }
 
-/** A kind of fault that the lab can, or cannot, inject. `parameters` names all that it takes, `node` and `peer` too. */
+/** A kind of fault, and whether the lab can inject it. `parameters` includes `node` and `peer`. */
 export interface FaultKind {
   kind: string;
   title: string;
@@ -176,7 +178,7 @@ export interface Operation {
   problem: Omit<Problem, 'title'> | null;
 }
 
-/** What the modes came to when they were compared. */
+/** The result of a comparison of the replication modes. */
 export interface Compared {
   endedMillis: number;
   result: unknown;
@@ -189,7 +191,7 @@ export interface History {
   samples: Sample[];
 }
 
-/** The verdict of reading everything back. */
+/** The result of reading all acknowledged messages back. */
 export interface Verification {
   acknowledged: number;
   found: number;

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Group, Replica } from '../contract/types';
 
-/** The stretch of the log that all bars of a group share. */
+/** The range of log positions that all bars of a shard share. */
 export interface Axis {
   from: number;
   to: number;
 }
 
-/** Less than this is not worth seeing: a cluster at rest does not tremble. */
+/** The minimum range of the axis, so that the bars of an idle cluster do not jitter. */
 export const SMALLEST_SPAN_BYTES = 64 * 1024;
 
-/** From below the shortest replica to the end of the longest, so that a lag of a few KiB in a log of GiB is seen. */
+/**
+ * Returns a range from below the end of the shortest replica to the end of the longest, so that a lag of a few KiB
+ * is visible in a log of several GiB.
+ */
 export function axis(group: Group): Axis {
   const ends = group.replicas.flatMap((replica) => known(replica.end, replica.flushed));
   const to = Math.max(group.end, group.safeEnd, ...ends, 1);
@@ -23,12 +26,12 @@ function known(...values: (number | null)[]): number[] {
   return values.filter((value) => value !== null);
 }
 
-/** A position as a fraction of the axis. */
+/** Returns a position as a fraction of the axis. */
 export function fraction(position: number, { from, to }: Axis): number {
   return Math.min(1, Math.max(0, (position - from) / (to - from)));
 }
 
-/** What is on the disk, and what is written but not yet forced, of one replica. */
+/** Returns a replica's fsynced and written positions as fractions of the axis; null if its end is unknown. */
 export function bar(replica: Replica, shared: Axis): { flushed: number; written: number } | null {
   if (replica.end === null) return null;
   const written = fraction(replica.end, shared);

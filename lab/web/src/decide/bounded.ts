@@ -2,13 +2,13 @@
 import type { Happening, Operation, Sample } from '../contract/types';
 import { OUTAGE_GAP_MILLIS } from './timeline';
 
-/** Lists that never grow beyond a limit: the oldest goes. A page is left open for days. */
+/** Bounded lists that drop their oldest entries, because a page may stay open for days. */
 
 export const HAPPENINGS_KEPT = 1_000;
 export const SAMPLES_KEPT = 600;
 export const OPERATIONS_KEPT = 20;
 export const NOTICES_KEPT = 4;
-/** Of those that are not shown any more, and can still be read aloud. */
+/** The maximum number of expired notices, which are hidden but remain available to screen readers. */
 export const PAST_NOTICES_KEPT = 6;
 
 export function appended<T>(list: readonly T[], added: readonly T[], limit: number): readonly T[] {
@@ -16,7 +16,7 @@ export function appended<T>(list: readonly T[], added: readonly T[], limit: numb
   return all.length > limit ? all.slice(all.length - limit) : all;
 }
 
-/** That something went well is over with the next answer at the latest. */
+/** Returns the notices with a new one appended; earlier success notices expire. */
 export function withNotice<T extends { isBad: boolean; isPast: boolean }>(known: readonly T[], told: T): readonly T[] {
   const all = [...known.map((notice) => (notice.isBad ? notice : { ...notice, isPast: true })), told];
   const shown = all.filter(({ isPast }) => !isPast).slice(-NOTICES_KEPT);
@@ -24,7 +24,7 @@ export function withNotice<T extends { isBad: boolean; isPast: boolean }>(known:
   return all.filter((notice) => shown.includes(notice) || past.includes(notice));
 }
 
-/** Happenings come in the order of their ids; one that is known already comes again after a break. */
+/** Appends the new events. Events arrive in id order, and may be repeated after a reconnect. */
 export function withHappenings(known: readonly Happening[], told: readonly Happening[]): readonly Happening[] {
   const last = known.at(-1)?.id ?? -1;
   const fresh = told.filter((happening) => happening.id > last);
@@ -32,8 +32,8 @@ export function withHappenings(known: readonly Happening[], told: readonly Happe
 }
 
 /**
- * While sends fail that is told every second. Such a run becomes one, as long as it lasts: an hour of it must not push the
- * elections out.
+ * Merges consecutive `send-failed` events into one. They arrive every second, and an hour of them must not evict
+ * the elections.
  */
 function withoutRuns(happenings: readonly Happening[]): Happening[] {
   const kept: Happening[] = [];
@@ -54,7 +54,9 @@ function goesOn(before: Happening, next: Happening): boolean {
   return isSame && next.atMillis - before.atMillis <= OUTAGE_GAP_MILLIS;
 }
 
-/** One sample a second, told twice; after a break the lab's memory fills the gap. */
+/**
+ * Appends the new samples. Each second's sample arrives twice; after a reconnect the lab's history fills the gap.
+ */
 export function withSamples(known: readonly Sample[], told: readonly Sample[]): readonly Sample[] {
   const last = known.at(-1)?.atMillis ?? -1;
   const fresh = told.filter((sample) => sample.atMillis > last);

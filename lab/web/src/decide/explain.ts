@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Happening, HappeningKind } from '../contract/types';
 
-/** What a kind of event means, for who sees it for the first time. The event's own sentence says what happened. */
+/** An explanation of each kind of event for newcomers. The event's own text says what happened. */
 const MEANINGS: Record<HappeningKind, string> = {
   elected: 'A majority of the replicas voted for it in this term. A node votes once per term, and only for one whose log is at least as long as its own.',
   'stepped-down': 'It saw a higher term, transferred leadership, or lost its quorum: it no longer acknowledges messages.',
@@ -34,7 +34,7 @@ export function meaning(kind: HappeningKind): string {
   return MEANINGS[kind] ?? '';
 }
 
-/** Shape and weight of an event in lists and lanes. */
+/** Returns the category that determines how an event is drawn in lists and lanes. */
 export function gravity(kind: HappeningKind): 'bad' | 'role' | 'good' | 'plain' {
   switch (kind) {
     case 'killed':
@@ -67,24 +67,24 @@ export function gravity(kind: HappeningKind): 'bad' | 'role' | 'good' | 'plain' 
     case 'left':
       return 'plain';
     default:
-      // A kind that a later lab knows: its sentence says enough.
+      // A kind from a newer lab: its text is sufficient.
       return unknownKind(kind);
   }
 }
 
-/** Compiles only as long as every known kind has its gravity above. */
+/** Checks at compile time that `gravity` handles every known kind. */
 function unknownKind(_kind: never): 'plain' {
   return 'plain';
 }
 
-/** Steps on the way, many at each switch: the timeline has them, a short list does not. */
+/** Intermediate events, of which each failover has many: shown in the timeline, but not in short lists. */
 const STEPS = new Set<HappeningKind>(['voted', 'follows', 'leaderless', 'joined', 'left', 'safe', 'send-failed']);
 
 export function isHeadline({ kind }: Happening): boolean {
   return !STEPS.has(kind);
 }
 
-/** What a reader who cannot see the page is told at once. */
+/** Returns whether the event is announced immediately to screen readers. */
 export function isAnnounced({ kind }: Happening): boolean {
   return gravity(kind) === 'role' || ['killed', 'crashed', 'silent', 'outage', 'healed', 'fault', 'verified'].includes(kind);
 }

@@ -3,12 +3,12 @@ import type { Fault, FaultKind, Group, LabState, Node } from '../contract/types'
 import { shownLeader, isDrained, isRunning } from './seats';
 
 /**
- * A thing that can be done, or the reason why not. `ask` is a question to be answered first: only where something that
- * was acknowledged may be lost, or where the next mishap would stop all writing.
+ * An action offered to the user, or the reason why it is disabled. `ask` is a confirmation prompt, set only if
+ * acknowledged messages may be lost or one more failure would stop all writes.
  */
 export interface Offer {
   verb: string;
-  /** The button's words; `name` is the same for who does not see where it stands. */
+  /** The button's text; `name` is its accessible name, which includes the context. */
   label: string;
   name: string;
   method: 'POST' | 'DELETE';
@@ -18,7 +18,7 @@ export interface Offer {
   ask?: string;
 }
 
-/** What the offers depend on. */
+/** The state that determines which actions are available. */
 export interface Situation {
   state: LabState;
   isStale: boolean;
@@ -29,7 +29,7 @@ const MOST_NODES = 9;
 const ADDED = 2;
 const OLD_NEWS = 'the lab does not respond: the state of the cluster is not known';
 
-/** Why nothing may be done to any node now, or null. */
+/** Returns why all node actions are disabled, or null. */
 export function haltReason({ state, isStale }: Pick<Situation, 'state' | 'isStale'>): string | null {
   if (isStale) return OLD_NEWS;
   return state.standStill == null ? null : `the nodes are stopped on purpose: ${state.standStill}`;
@@ -61,7 +61,7 @@ export function nodeOffers(node: Node, situation: Situation): Offer[] {
   ];
 }
 
-/** Two nodes more, so that one more may fail: they get a copy of all messages, and then vote. */
+/** Returns the action that adds two nodes, to tolerate one more failure. They replicate all messages, then vote. */
 export function growOffer(situation: Situation): Offer {
   return {
     verb: 'add',
@@ -81,13 +81,13 @@ function growReason({ mode, nodes }: LabState): string | null {
   return away === undefined ? null : `${away.node} is ${away.state}: start it first`;
 }
 
-/** Nodes that do not take part, unless an injected fault tells why. */
+/** Returns the nodes that are not running normally, except those killed or paused by an injected fault. */
 export function awayNodes({ nodes, faults }: LabState): Node[] {
   const isInjected = ({ node }: Node): boolean => faults.some((fault) => fault.node === node && ['kill', 'pause'].includes(fault.kind));
   return nodes.filter((node) => !isRunning(node) && !isInjected(node));
 }
 
-/** What makes it take part again. */
+/** Returns the action that resumes, restarts or starts the node. */
 export function bringBack(node: Node, situation: Situation): Offer {
   return nodeOffers(node, situation).find(({ verb }) => ['resume', 'restart', 'start'].includes(verb))!;
 }
@@ -102,7 +102,7 @@ function drainReason(node: Node, state: LabState): string | null {
   return `without ${node.node} only ${left} of ${all} nodes would be left, and ${majority} are needed: start another one first`;
 }
 
-/** Asked where those that are left could spare nobody. */
+/** Returns a confirmation prompt if draining the node would leave a bare majority. */
 function drainQuestion(node: Node, state: LabState): Pick<Offer, 'ask'> {
   const { left, all, majority } = votersWithout(node, state);
   if (left !== majority) return {};
@@ -110,7 +110,7 @@ function drainQuestion(node: Node, state: LabState): Pick<Offer, 'ask'> {
   return { ask: `${rest} The other ${left} of ${all} are a bare majority: if one of them fails meanwhile, no message can be written.` };
 }
 
-/** Who is cut off answers the lab, and not the other members. */
+/** Counts the voters left without `node`. Isolated nodes are excluded, although they still respond to the lab. */
 function votersWithout(node: Node, { nodes, faults }: LabState): { left: number; all: number; majority: number } {
   const isCutOff = ({ node: name }: Node): boolean => faults.some((fault) => fault.kind === 'isolate' && fault.node === name);
   const left = nodes.filter((each) => each.node !== node.node && isRunning(each) && each.answers && !isCutOff(each)).length;
@@ -142,7 +142,7 @@ export function heal(fault: Fault, halt: string | null, label = 'Heal', name = `
   };
 }
 
-/** Why a kind of fault cannot be injected, or null if it can. */
+/** Returns why a kind of fault cannot be injected, or null if it can. */
 export function unavailable(kind: string, kinds: readonly FaultKind[] | null): string | null {
   if (kinds === null) return 'the lab has not reported which faults it can inject';
   const found = kinds.find((each) => each.kind === kind);
@@ -150,7 +150,7 @@ export function unavailable(kind: string, kinds: readonly FaultKind[] | null): s
   return found.available ? null : (found.why ?? `this lab cannot inject '${kind}' here`);
 }
 
-/** Hand the lead over (`raft`), or take it by hand (`async`, `sync`). */
+/** Returns the action that transfers leadership to the node (`raft`) or promotes it (`async`, `sync`). */
 export function leadOffer(group: Group, node: Node, situation: Situation): Offer {
   const isTransfer = group.automaticFailover;
   const verb = isTransfer ? 'transfer' : 'promote';

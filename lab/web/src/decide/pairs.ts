@@ -1,19 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Fault, FaultKind } from '../contract/types';
 
-/** A kind of fault between two nodes, in one direction. */
+/** Returns whether this kind of fault affects one direction of a link between two nodes. */
 export function isBetweenTwo(kind: FaultKind): boolean {
   return 'peer' in kind.parameters || ['cut', 'delay', 'loss'].includes(kind.kind);
 }
 
-/** A title is a word, or a word and what it does: `One-way partition: traffic from a node to a peer is held back`. */
+/**
+ * Splits a title into its name and optional description, as in `One-way partition: traffic from a node to a peer is
+ * held back`.
+ */
 export function titleOf(kind: FaultKind): { word: string; what: string } {
   const colon = kind.title.indexOf(': ');
   if (colon < 0) return { word: kind.title, what: '' };
   return { word: kind.title.slice(0, colon), what: kind.title.slice(colon + 2) };
 }
 
-/** What a kind takes besides the nodes: each is a number that the reader chooses. */
+/** Returns the fault's parameters other than the nodes; each is a number that the user chooses. */
 export function settings(kind: FaultKind): { name: string; what: string; value: number }[] {
   return Object.entries(kind.parameters)
     .filter(([name]) => name !== 'node' && name !== 'peer')
@@ -22,14 +25,14 @@ export function settings(kind: FaultKind): { name: string; what: string; value: 
 
 const SUGGESTED: Record<string, number> = { millis: 200, percent: 10 };
 
-/** The faults that stand in the way from one node to another; a node that is isolated is cut off both ways. */
+/** Returns the faults that affect traffic from one node to another; isolation affects both directions. */
 export function between(faults: readonly Fault[], from: string, to: string): Fault[] {
   return faults.filter(({ kind, node, peer }) =>
     kind === 'isolate' ? node === from || node === to : node === from && peer === to,
   );
 }
 
-/** Faults of one node by itself. */
+/** Returns the node's faults that involve no peer. */
 export function ofNode(faults: readonly Fault[], name: string): Fault[] {
   return faults.filter(({ node, peer }) => node === name && peer === null);
 }

@@ -2,21 +2,23 @@
 import { duration } from '@console/decide/words';
 import type { Failover, LabState } from '../contract/types';
 
-/** One step of a switch. `millis` is null where no node reported it. */
+/** One phase of a failover. `millis` is null if no node reported it. */
 export interface Phase {
   name: string;
   what: string;
   millis: number | null;
   fromMillis: number;
-  /** The group acknowledges again: no part of the outage. */
+  /** Whether the phase follows the outage, when the shard already acknowledges sends again. */
   isAfter: boolean;
 }
 
 export interface Switch {
   phases: Phase[];
-  /** What the bar is long: the phases of the outage, or the outage where it is longer. What comes after it has no scale. */
+  /**
+   * The bar's length: the sum of the outage's phases, or the outage if that is longer. Later phases are excluded.
+   */
   totalMillis: number;
-  /** Outage that no reported phase accounts for. */
+  /** The part of the outage that no reported phase accounts for. */
   unexplainedMillis: number;
 }
 
@@ -30,10 +32,10 @@ const STEPS = [
   [FIRST_ACKNOWLEDGEMENT, "the lab's own producer gets its first acknowledgement of this broker name", 'firstAcknowledgementMillis'],
 ] as const;
 
-/** The last step of the outage. What follows begins there, each by itself, and may take much longer than all of it. */
+/** The last phase of the outage. All later phases start at its end, and may take much longer than the outage. */
 const LAST_OF_OUTAGE = 'catchUpMillis';
 
-/** Each phase of the outage begins where the one before it that was seen ended. */
+/** Splits a failover into phases. Each phase of the outage starts where the previous reported one ended. */
 export function switchOf(failover: Failover): Switch {
   const phases: Phase[] = [];
   let at = 0;
@@ -48,12 +50,17 @@ export function switchOf(failover: Failover): Switch {
   return { phases, totalMillis: Math.max(at, outage), unexplainedMillis: Math.max(0, outage - at) };
 }
 
-/** A producer that takes longer was not on its way to this group. */
+/**
+ * The delay above which the first acknowledgement counts as late: the producer was not sending to the new leader.
+ */
 const LONG_MILLIS = 1_000;
-/** How often the official client asks who leads, with some room. */
+/** The official client's route refresh interval, plus a margin. */
 const ROUTES_MILLIS = 35_000;
 
-/** When the lab's own producer was acknowledged again, or why it was not yet; and why it took long, where it did. */
+/**
+ * Describes when the lab's producer was first acknowledged after the failover, and why if that was late or has not
+ * happened.
+ */
 export function firstAcknowledgement(failover: Failover, { ledger, groups }: Pick<LabState, 'ledger' | 'groups'>): { value: string; why: string } {
   const millis = failover.firstAcknowledgementMillis ?? null;
   if (millis === null) return { value: ledger.running ? 'awaited' : 'no traffic', why: '' };
@@ -67,28 +74,28 @@ function whyLate(millis: number, { group, from }: Failover, hasOthers: boolean):
   return `Until then the lab's own producer ${whom}: without a load balancer, a client may not switch nodes until its next route poll (30 s).`;
 }
 
-/** A node that has not told its part for so long will not. */
+/** The time after which no more reports about a failover are expected. */
 const TELLS_WITHIN_MILLIS = 20_000;
 
-/** Whether the lab may come to know more of it: the nodes tell their parts one after the other. */
+/** Returns whether more details of the failover may still arrive; each node reports its phases separately. */
 export function isUnfinished(failover: Failover, nowMillis: number): boolean {
   const isOpen = failover.at != null && failover.outageMillis == null;
   return isOpen && nowMillis - (failover.atMillis ?? nowMillis) < TELLS_WITHIN_MILLIS;
 }
 
-/** When the fault was, by the lab's clock; null where the lab does not know. */
+/** Returns the time of the fault by the lab's clock; null if unknown. */
 export function faultAt(failover: Failover): number | null {
   if (failover.atMillis != null) return failover.atMillis;
   const at = typeof failover.at === 'string' ? Date.parse(failover.at) : (failover.at ?? NaN);
   return Number.isNaN(at) ? null : at;
 }
 
-/** Groups have terms of their own. */
+/** Returns whether two failovers have the same shard and term; each shard numbers its own terms. */
 export function isSameSwitch(one: Failover | null | undefined, other: Failover | null): boolean {
   return one?.group === other?.group && one?.term === other?.term;
 }
 
-/** One sentence that can be read aloud. */
+/** Describes the failover in one sentence, suitable for screen readers. */
 export function sentence(failover: Failover): string {
   const cost = failover.outageMillis ?? null;
   const switched = `${failover.to} took over ${failover.group} from ${failover.from} in term ${failover.term}`;

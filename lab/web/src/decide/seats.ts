@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Group, Node, Replica, Role } from '../contract/types';
 
-/** News of a node that is older than this does not make a leader. */
+/** The maximum age of a node's status for the node to be shown as leader. */
 export const FRESH_MILLIS = 3_000;
 
 /**
- * What one node is for one group, as far as it may be drawn.
+ * A node's displayed role in one shard.
  *
- * - `leads`: is shown as the leader; at most one per group.
- * - `claims`: says of itself that it leads, and is not believed: another leads, or nobody can know.
- * - `silent`: does not answer; `was` is what it was when it last did, and it is not shown as the leader.
- * - `drained`: it answers, and counts for no majority until it is restarted.
- * - `down`: its process does not run.
+ * - `leads`: shown as the leader; at most one per shard.
+ * - `claims`: reports itself as leader, but another node leads or the leader is uncertain.
+ * - `silent`: does not respond and is not shown as the leader; `was` is its last reported role.
+ * - `drained`: responds, but does not count towards a quorum until it is restarted.
+ * - `down`: its process is not running.
  */
 export type Seat =
   | { kind: 'leads'; replica: Replica }
@@ -23,8 +23,8 @@ export type Seat =
   | { kind: 'unknown' };
 
 /**
- * The one node that may be drawn as the group's leader, or none: it must answer now, say of itself that it leads, and
- * nobody else who answers may claim the same or a higher term.
+ * Returns the node to show as the shard's leader, or null. It must be responding and report itself as leader, and
+ * no other responding node may claim leadership in the same or a higher term.
  */
 export function shownLeader(group: Group, nodes: readonly Node[]): string | null {
   const claims = group.replicas.filter((replica) => replica.role === 'leader' && speaksNow(replica, nodes));
@@ -39,7 +39,7 @@ function speaksNow(replica: Replica, nodes: readonly Node[]): boolean {
   return node !== undefined && isRunning(node) && node.answers && (replica.ageMillis ?? Infinity) <= FRESH_MILLIS;
 }
 
-/** Its process runs, and it takes part. */
+/** Returns whether the node is running and neither paused nor drained. */
 export function isRunning(node: Node): boolean {
   return node.state.startsWith('running');
 }
@@ -48,7 +48,7 @@ export function isDrained(node: Node): boolean {
   return node.state === 'drained';
 }
 
-/** It ought to answer, and does not. */
+/** Returns whether the node should respond but does not. */
 export function isSilent(node: Node): boolean {
   return (isRunning(node) || isDrained(node)) && (!node.answers || node.silentMillis > FRESH_MILLIS);
 }
@@ -65,7 +65,7 @@ export function seat(group: Group, node: Node, nodes: readonly Node[]): Seat {
   return shownLeader(group, nodes) === node.node ? { kind: 'leads', replica } : { kind: 'claims', replica };
 }
 
-/** The largest lag of those that answer, or null if nobody's is known. */
+/** Returns the largest lag among the responding replicas, or null if none is known. */
 export function worstLag(groups: readonly Group[], nodes: readonly Node[]): { bytes: number; node: string } | null {
   let worst: { bytes: number; node: string } | null = null;
   for (const group of groups) {

@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Happening } from '../contract/types';
 
-/** A stretch of time. `untilMillis` is null while it lasts. */
+/** A time interval. `untilMillis` is null until it ends. */
 export interface Span {
   fromMillis: number;
   untilMillis: number | null;
   text: string;
 }
 
-/** A node led a group. */
+/** A period in which a node led a shard. */
 export interface LeadershipSpan extends Span {
   group: string;
   term: number;
 }
 
-/** One node's lane: what it led, when it was away, what was done to it. */
+/** One node's row in the timeline: its leaderships, downtimes and injected faults. */
 export interface Lane {
   node: string;
   leaderships: LeadershipSpan[];
@@ -22,7 +22,7 @@ export interface Lane {
   faults: FaultSpan[];
 }
 
-/** `fault` is null where the lab did not say which it is. */
+/** A period in which a fault was active. `fault` is null if the lab reported no id. */
 export interface FaultSpan extends Span {
   fault: number | string | null;
 }
@@ -35,13 +35,13 @@ export interface Timeline {
 /** Sends that fail further apart than this are two outages. */
 export const OUTAGE_GAP_MILLIS = 2_000;
 
-/** The process ends, and with it whatever it led. */
+/** The events that end a node's process, and with it all its leaderships. */
 const ENDS = new Set(['killed', 'stopped', 'crashed']);
-/** It goes on where nobody hears it. */
+/** The events after which a process still exists but does not respond. */
 const HIDES = new Set(['paused', 'silent']);
 const COMES = new Set(['started', 'resumed', 'answers']);
 
-/** Who leads a group, as far as was told. A leadership is drawn for it while its node is there. */
+/** A shard's last reported leader. Its leadership is drawn only while the node is available. */
 interface Lead {
   lane: Lane | undefined;
   term: number;
@@ -51,19 +51,22 @@ interface Lead {
 
 interface Known {
   leads: Map<string, Lead>;
-  /** Whose process has ended. */
+  /** The lanes of the nodes whose process has ended. */
   gone: Set<Lane>;
 }
 
 /**
- * The lab tells a happening when it hears of it, and of some it hears late: a node that was away tells what it did before.
- * Those of one moment stay in the order in which they were told.
+ * Sorts events by time, keeping the order of simultaneous ones. Some arrive late, because a node that was
+ * unreachable reports its earlier events when it returns.
  */
 export function inOrderOfTime(happenings: readonly Happening[]): readonly Happening[] {
   return happenings.toSorted((one, other) => one.atMillis - other.atMillis);
 }
 
-/** Folds happenings, in whatever order they were told, into lanes. At most one leadership per group lasts at any time, and none of who is away. */
+/**
+ * Builds the lanes from events in any order. A shard has at most one leader at a time, and never an unavailable
+ * node.
+ */
 export function timeline(nodes: readonly string[], told: readonly Happening[]): Timeline {
   const happenings = inOrderOfTime(told);
   const lanes = new Map<string, Lane>();
@@ -98,7 +101,7 @@ function lead(happening: Happening, lane: Lane | undefined, { leads, gone }: Kno
   }
 }
 
-/** Draws the leadership, unless its node is away. */
+/** Starts a leadership span, unless the node is unavailable. */
 function begin(group: string, led: Lead, atMillis: number): void {
   if (led.lane === undefined || isAway(led.lane)) return;
   led.leadership = { group, term: led.term, fromMillis: atMillis, untilMillis: null, text: led.text };
@@ -110,8 +113,8 @@ function isAway({ absences }: Lane): boolean {
 }
 
 /**
- * A node that goes away is not shown as leader: what it led ends here, whether or not another leads yet. One that was only not heard,
- * and that no other replaced meanwhile, leads again when it is back.
+ * Applies an event that changes a node's availability. Its leadership spans end when it becomes unavailable, even
+ * without a successor. They resume on its return if it was only unresponsive and was not replaced.
  */
 function presence({ kind, atMillis, text }: Happening, lane: Lane, { leads, gone }: Known): void {
   const theirs = [...leads].filter(([, led]) => led.lane === lane);
@@ -143,7 +146,10 @@ function end(span: Span | null | undefined, atMillis: number): void {
   if (span != null && span.untilMillis === null) span.untilMillis = atMillis;
 }
 
-/** When clients' sends failed: told as a whole once it is over, until then as long as sends fail. */
+/**
+ * Returns the periods in which sends failed: from the `outage` event once one has ended, and from the `send-failed`
+ * events until then.
+ */
 function outages(happenings: readonly Happening[]): Span[] {
   const spans: Span[] = [];
   let failing: Span | null = null;
@@ -167,7 +173,7 @@ function outages(happenings: readonly Happening[]): Span[] {
   return spans;
 }
 
-/** Where a span lies in a window, as fractions of it; null if outside. */
+/** Returns a span's offset and width as fractions of a window; null if it is outside. */
 export function within(span: Span, fromMillis: number, untilMillis: number): { left: number; width: number } | null {
   const begin = Math.max(span.fromMillis, fromMillis);
   const close = Math.min(span.untilMillis ?? untilMillis, untilMillis);

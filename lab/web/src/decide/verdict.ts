@@ -3,10 +3,12 @@ import type { Level } from '@console/contract/console';
 import { age, clockTime } from '@console/decide/words';
 import type { LabState } from '../contract/types';
 
-/** Without news for this long the page says so, and trusts nothing that it shows. */
+/** The time without an update after which the page marks all its data as stale. */
 export const STALE_MILLIS = 3_000;
 
-/** What the page knows of the lab itself. `newsAtMillis` is by the reader's clock, null before the first news. */
+/**
+ * The freshness of the page's data. `newsAtMillis` is the browser's time of the last update; null before the first.
+ */
 export interface News {
   newsAtMillis: number | null;
   nowMillis: number;
@@ -24,7 +26,7 @@ export interface Verdict {
 
 const WORDS: Record<Level, string> = { healthy: 'Healthy', degraded: 'Degraded', down: 'Down', starting: 'Starting', idle: 'Idle' };
 
-/** The sentence on top: the lab's verdict, unless it is old news. */
+/** Returns the status line at the top of the page: the lab's verdict, unless it is stale. */
 export function verdict(state: LabState | null, news: News): Verdict {
   if (news.newsAtMillis === null || state === null) {
     return { level: 'connecting', word: 'Connecting', text: 'waiting for the lab to respond' };
@@ -37,13 +39,13 @@ export function verdict(state: LabState | null, news: News): Verdict {
   return { level, word: WORDS[level], text: withoutWord(text, WORDS[level]) };
 }
 
-/** The lab's own, unless its nodes are stopped on purpose: then nobody has to do anything. */
+/** Returns the lab's verdict, or an idle one if the nodes are deliberately stopped and no action is needed. */
 export function verdictOf(state: LabState): LabState['verdict'] {
   if (state.standStill == null) return state.verdict;
   return { level: 'idle', text: `The nodes are stopped on purpose: ${state.standStill}. They are started again afterwards.` };
 }
 
-/** The lab may begin its sentence with the word that stands before it already. */
+/** Removes a leading `word` from the text, since the page already shows that word before it. */
 function withoutWord(text: string, word: string): string {
   const begin = new RegExp(`^${word}\\s*[:,-]?\\s*`, 'i');
   return text.replace(begin, '');

@@ -3,7 +3,7 @@ import { count, duration, plural } from '@console/decide/words';
 import type { BugMission } from './mission';
 import { CAP, FILE_SYSTEMS, GRAY_FAILURE, RAFT } from './papers';
 
-/** What the lab counted of a bug: the result of `POST /v1/bugs/{n}`. */
+/** The measurements of a bug demonstration: the result of `POST /v1/bugs/{n}`. */
 export interface BugResult {
   bug: number;
   title: string;
@@ -102,12 +102,12 @@ export const BUGS: readonly BugMission[] = [
   },
 ];
 
-/** Whether what the bug is about was seen at all: a busy machine may force the disk just before the power is cut. */
+/** Returns whether the bug was reproduced; a busy machine may fsync just before the power cut. */
 export function isShown({ naive, fixed }: BugResult): boolean {
   return naive.lost > fixed.lost || (naive.outageMillis ?? 0) > (fixed.outageMillis ?? 0);
 }
 
-/** What stands beside the guess: counted, on both sides. */
+/** Describes the results of the naive and the fixed run, for display beside the learner's guess. */
 export function bugSentences({ naive, fixed }: BugResult): string[] {
   return [`Naive: ${sideSentence(naive)}`, `Fixed: ${sideSentence(fixed)}`];
 }

@@ -4,19 +4,19 @@ import { count, duration } from '@console/decide/words';
 export const MODES = ['single', 'async', 'sync', 'raft'];
 export const DEFAULT_MESSAGES = 20_000;
 
-/** What is chosen for a comparison. */
+/** The options of a comparison. */
 export interface Choice {
   modes: readonly string[];
   messages: number;
   size: number;
   crash: boolean;
-  /** When the lab began the last one that was chosen here: tells it from those of others. */
+  /** The start time of the last comparison requested from this page, which distinguishes it from others. */
   begunMillis: number | null;
 }
 
 export const NEW_CHOICE: Choice = { modes: MODES, messages: DEFAULT_MESSAGES, size: 1_024, crash: true, begunMillis: null };
 
-/** What one mode came to. What was not tried is null or absent. */
+/** The results of one mode. Scenarios that were not run are null or absent. */
 export interface ModeResult {
   mode: string;
   tps: number;
@@ -63,7 +63,7 @@ export interface Cell {
 
 const NOT_TRIED: Cell = { text: 'not tried', isBad: false };
 
-/** Of several modes there is a list, of one only that. */
+/** Returns the results per mode. The lab sends a list for several modes, and a single object for one. */
 export function modesOf(result: unknown): ModeResult[] {
   const told = result as (Partial<ModeResult> & { modes?: ModeResult[] }) | null;
   if (told === null || typeof told !== 'object') return [];
@@ -71,7 +71,7 @@ export function modesOf(result: unknown): ModeResult[] {
   return told.mode === undefined ? [] : [told as ModeResult];
 }
 
-/** The rows of the command's own table, with the modes as columns. */
+/** Returns the rows of the command's own table, with the modes as columns. */
 export function rows(modes: readonly ModeResult[]): Row[] {
   const row = (title: string, cell: (mode: ModeResult) => Cell): Row => ({ title, cells: modes.map(cell) });
   const crash = (title: string, cell: (crash: Crash) => Cell): Row => row(title, (mode) => (mode.crash == null ? NOT_TRIED : cell(mode.crash)));

@@ -46,7 +46,7 @@ export const ELECTION: ClusterMission = {
   ],
 };
 
-/** What the lab says of the switch that the kill caused. */
+/** Returns the lab's report of the failover that the kill caused, or null. */
 function switchSeen({ state, failovers, run }: Scene): Failover | null {
   const known = state.lastFailover === null ? failovers : [state.lastFailover, ...failovers];
   const { picked } = run;
@@ -58,7 +58,7 @@ function isLedAnew(scene: Scene): boolean {
   return group !== undefined && group.leader !== null && group.leader !== text(scene.run.picked, 'leader');
 }
 
-/** As the nodes told them. */
+/** Describes the votes that the nodes reported for the failover. */
 function votes(scene: Scene, { group, term }: Failover): string {
   const told = scene.happenings.filter((happening) => happening.kind === 'voted' && happening.group === group && happening.term === term);
   return told.length === 0 ? 'not reported' : told.map((happening) => happening.text).join(' ');

@@ -6,10 +6,12 @@ import { number, text, type ClusterMission, type Scene, type Seen, type Step } f
 import { RAFT } from './papers';
 import { areAllInSync, events, inSync, isUp, led, onNode, readBack, traffic } from './steps';
 
-/** A second that was counted sooner may have begun before both were dead. */
+/**
+ * The delay before throughput is read; an earlier one-second sample may have started before both nodes were dead.
+ */
 const COUNTED_AFTER_MILLIS = 2_000;
 
-/** What `POST /v1/nodes` comes to. */
+/** The result of `POST /v1/nodes`. */
 interface Grown {
   added: string[];
   voters: string[];

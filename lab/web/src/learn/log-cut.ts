@@ -5,7 +5,10 @@ import { number, text, type ClusterMission, type Scene, type Seen } from './miss
 import { RAFT } from './papers';
 import { events, groupOf, led, readBack, replicaOf, traffic } from './steps';
 
-/** A cut is told with the look at which the node is seen to follow; this long is enough to say that there was none. */
+/**
+ * How long to wait before concluding that no log was truncated. The lab reports a truncation in the same poll that
+ * shows the node as a follower.
+ */
 const TOLD_WITHIN_MILLIS = 5_000;
 
 export const LOG_CUT: ClusterMission = {
@@ -85,7 +88,7 @@ function cutOff(scene: Scene): Seen {
   };
 }
 
-/** The lab's own words for each log that was cut. */
+/** Returns the lab's description of each truncation of the old leader's log. */
 function cuts(scene: Scene): string[] {
   const node = text(scene.run.picked, 'leader');
   return scene.happenings.filter((happening) => happening.kind === 'cut' && happening.node === node).map((happening) => happening.text);

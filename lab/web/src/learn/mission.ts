@@ -2,7 +2,7 @@
 import type { Problem } from '@console/contract/console';
 import type { Happening, LabState, Operation, Failover, FaultKind } from '../contract/types';
 
-/** A file of this repository, and what to look for there. A test sees that it exists. */
+/** A file of this repository, and what to look for in it. A test checks that the file exists. */
 export interface Place {
   path: string;
   what: string;
@@ -10,7 +10,7 @@ export interface Place {
 
 export interface Paper {
   title: string;
-  /** Empty where all of it is meant. */
+  /** The cited section; empty for the whole paper. */
   section: string;
   says: string;
 }
@@ -21,20 +21,20 @@ export interface Mission {
   what: string;
   question: string;
   choices: readonly [string, string, string];
-  /** How many nodes the running cluster must have for it; without, three or more. */
+  /** The number of nodes that the mission requires; if absent, three or more. */
   nodes?: number;
   places: readonly Place[];
   papers: readonly Paper[];
 }
 
-/** One of the five bugs of level 14: the lab shows it, on clusters of its own. */
+/** One of the five bugs of level 14, which the lab demonstrates on separate clusters. */
 export interface BugMission extends Mission {
   bug: number;
-  /** How a mishap is made that cannot be made for real. */
+  /** How the failure is simulated, if it cannot be caused for real. */
   model?: string;
 }
 
-/** Done step by step on the cluster that runs. */
+/** A mission performed step by step on the running cluster. */
 export interface ClusterMission extends Mission {
   steps: readonly Step[];
 }
@@ -42,12 +42,12 @@ export interface ClusterMission extends Mission {
 export interface Step {
   title: string;
   what: string;
-  /** What a press does as things stand, or why it does nothing. */
+  /** Returns what the step's button does in the current state, or why it is disabled. */
   press(scene: Scene): Pressing;
-  /** Whether the lab has told all that this step is about. */
+  /** Returns whether the lab has reported everything that this step waits for. */
   isDone(scene: Scene): boolean;
   seen(scene: Scene): Seen;
-  /** A refusal is what there is to see. */
+  /** Whether a failed or cancelled operation is an expected outcome of the step. */
   mayBeRefused?: boolean;
 }
 
@@ -55,7 +55,7 @@ export interface Pressing {
   label: string;
   calls: readonly Ask[];
   reason: string | null;
-  /** What later steps have to remember of this moment. */
+  /** The values to remember for later steps. */
   picks?: Picked;
 }
 
@@ -63,13 +63,13 @@ export interface Ask {
   method: 'POST' | 'DELETE';
   path: string;
   body?: unknown;
-  /** The kind of the operation that the lab answers with, where it does. */
+  /** The kind of operation that the request starts, if any. */
   begins?: string;
 }
 
 export type Picked = Readonly<Record<string, string | number>>;
 
-/** What was counted and what happened. The sentence is what stands beside the guess. */
+/** The measurements and events of a step. `sentence` is shown beside the learner's guess. */
 export interface Seen {
   facts: readonly Fact[];
   sentence: string;
@@ -82,18 +82,18 @@ export interface Fact {
   isBad?: boolean;
 }
 
-/** How far a learner is on the cluster. Kept over a reload, so all of it is plain data. */
+/** A learner's progress in a cluster mission. Plain data only, because it is stored across reloads. */
 export interface Run {
   done: readonly Seen[];
-  /** Since when the current step is under way, by the lab's clock. */
+  /** The start time of the current step, by the lab's clock. */
   pressedMillis: number | null;
   picked: Picked;
-  /** What the current step began in the lab. */
+  /** The lab operation that the current step started. */
   operation: Operation | null;
   problem: Pick<Problem, 'detail' | 'hint'> | null;
 }
 
-/** All that a step may look at. Happenings are those since it was pressed. */
+/** The state available to a step. `happenings` holds the events since the step started. */
 export interface Scene {
   state: LabState;
   kinds: readonly FaultKind[] | null;
@@ -113,7 +113,7 @@ export function stepOf(mission: ClusterMission, run: Run): Step | null {
   return mission.steps[run.done.length] ?? null;
 }
 
-/** The run after what the lab told last; the same one if nothing is new. */
+/** Returns the run updated with the lab's latest state; the same object if nothing changed. */
 export function advanced(mission: ClusterMission, scene: Scene): Run {
   const { run, operation } = scene;
   const step = stepOf(mission, run);

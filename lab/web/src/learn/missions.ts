@@ -12,24 +12,24 @@ import { SLOW_NODE } from './slow-node';
 import { isUp, onNode } from './steps';
 import { TWO_OF_THREE } from './two-of-three';
 
-/** In the order in which they are offered. */
+/** All missions, in display order. */
 export const MISSIONS: readonly Mission[] = [...BUGS, ELECTION, LOG_CUT, TWO_OF_THREE, SLOW_NODE, DARK_ROOM, GROWTH];
 
 const OLD_NEWS = 'the lab does not respond';
 
-/** One that brings clusters of its own while the learner's nodes stand still. */
+/** Returns the running operation that uses separate clusters while the learner's nodes are stopped, or null. */
 export function errand(operations: readonly Operation[]): Operation | null {
   return operations.find(({ kind, state }) => state === 'running' && (kind === 'bench' || kind.startsWith('bug-'))) ?? null;
 }
 
-/** Why an errand cannot be started now, or null if it can. */
+/** Returns why a comparison or bug demonstration cannot start now, or null if it can. */
 export function errandReason(situation: Situation | null, operations: readonly Operation[]): string | null {
   if (situation === null || situation.isStale) return OLD_NEWS;
   const running = errand(operations);
   return running === null ? haltReason(situation) : `${running.kind} is running: wait for it or cancel it`;
 }
 
-/** Why a mission cannot begin, or go on, now. */
+/** Returns why a mission cannot start or continue now, or null if it can. */
 export function missionReason(mission: Mission, run: Run | null, guess: number | null, situation: Situation | null, operations: readonly Operation[]): string | null {
   const reason = errandReason(situation, operations);
   if (reason !== null) return reason;
@@ -50,7 +50,10 @@ function clusterReason(mission: Mission, run: Run | null, state: LabState): stri
   return state.faults.length > 0 ? 'a fault is active: repair the cluster first' : null;
 }
 
-/** Heals what is broken and starts what is stopped; nothing to do if all is well, or stands still on purpose. */
+/**
+ * Returns the requests that heal all faults and bring all nodes back; none if the cluster is healthy or
+ * deliberately stopped.
+ */
 export function repairs(state: LabState): Ask[] {
   if (state.standStill != null) return [];
   const heal: Ask[] = state.faults.length > 0 ? [{ method: 'DELETE', path: '/v1/faults' }] : [];
@@ -61,7 +64,7 @@ export function repairs(state: LabState): Ask[] {
   return [...heal, ...back];
 }
 
-/** What makes a node take part again; null if it does. */
+/** Returns the action that brings a node back; null if none is needed. */
 function comeback(node: Node): 'start' | 'resume' | 'restart' | null {
   if (node.state === 'paused') return 'resume';
   if (isDrained(node)) return 'restart';

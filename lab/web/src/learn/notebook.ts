@@ -3,11 +3,11 @@ import type { BugResult } from './bugs';
 import { NEW_CHOICE, type Choice } from './comparison';
 import { NEW_RUN, type Run } from './mission';
 
-/** What a learner expected of a mission, and what came of it. */
+/** A learner's guess for a mission, and the mission's result. */
 export interface Note {
   guess: number | null;
   run: Run | null;
-  /** When the lab began to show the bug: tells that operation from others. */
+  /** The start time of the bug demonstration, which identifies its operation. */
   begunMillis: number | null;
   result: BugResult | null;
   finishedMillis: number | null;
@@ -23,7 +23,7 @@ export const NEW_NOTE: Note = { guess: null, run: null, begunMillis: null, resul
 
 export const NEW_NOTEBOOK: Notebook = { chosen: '', notes: {}, comparison: NEW_CHOICE };
 
-/** What was kept; a new one if it is not what this page writes. */
+/** Parses a stored notebook; returns an empty one if the text is invalid or has another version. */
 export function parsed(text: string | null): Notebook {
   try {
     const told = JSON.parse(text ?? '{}') as Partial<Notebook> & { version?: number };
@@ -35,7 +35,7 @@ export function parsed(text: string | null): Notebook {
   }
 }
 
-/** Changes when what is written changes its meaning: what an older page wrote is forgotten then. */
+/** The storage format's version. Raise it when stored data changes its meaning; older data is then discarded. */
 const VERSION = 1;
 
 export function written(notebook: Notebook): string {

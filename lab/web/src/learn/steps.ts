@@ -4,14 +4,14 @@ import type { Group, LabState, Node, Operation, Replica, Verification } from '..
 import { shownLeader, isRunning } from '../decide/seats';
 import { text, type Ask, type Fact, type Scene, type Seen, type Step } from './mission';
 
-/** Steps that more than one mission has. */
+/** Steps shared by several missions. */
 
 const SIZE = 256;
 const EVENTS_SHOWN = 20;
-/** A machine that is busy may never be as fast as was asked. */
+/** The maximum warm-up time; a busy machine may never reach the requested rate. */
 const WARM_AFTER_MILLIS = 5_000;
 
-/** What became of the messages of one `POST /v1/messages`. */
+/** The outcomes of the messages of one `POST /v1/messages`. */
 interface Outcome {
   sent: number;
   acknowledged: number;
@@ -33,7 +33,7 @@ export function replicaOf(scene: Scene, node: string): Replica | undefined {
   return groupOf(scene)?.replicas.find((replica) => replica.node === node);
 }
 
-/** A group that is led, and who leads it. */
+/** Returns the first shard that has a leader, with that leader; null if none has. */
 export function led(state: LabState): { group: Group; leader: string } | null {
   for (const group of state.groups) {
     const leader = shownLeader(group, state.nodes);
@@ -51,7 +51,7 @@ export function areAllInSync(state: LabState): boolean {
   return areUp && state.groups.every((group) => shownLeader(group, state.nodes) !== null && group.replicas.every((replica) => replica.inSync));
 }
 
-/** The last of what was told since the press. */
+/** Returns the latest events since the step started. */
 export function events(scene: Scene): Seen['events'] {
   return scene.happenings.slice(-EVENTS_SHOWN).map(({ atMillis, text: sentence }) => ({ atMillis, text: sentence }));
 }
@@ -78,7 +78,7 @@ export function traffic(perSecond: number): Step {
   };
 }
 
-/** `who` is the name under which an earlier step remembered the node. */
+/** Returns a step that starts a node again. `who` is the key under which an earlier step stored the node's name. */
 export function startAgain(who: string, what: string): Step {
   return {
     title: 'Start it again',
@@ -97,7 +97,7 @@ export function startAgain(who: string, what: string): Step {
   };
 }
 
-/** Ends all faults. */
+/** Returns a step that heals all faults. */
 export function heal(title: string, what: string): Step {
   return {
     title,
@@ -108,12 +108,12 @@ export function heal(title: string, what: string): Step {
   };
 }
 
-/** How long ago the current step began. */
+/** Formats the time since the current step started. */
 export function sincePress({ state, run }: Scene): string {
   return duration(state.atMillis - (run.pressedMillis ?? state.atMillis));
 }
 
-/** Every group has a leader, and that is another node. */
+/** Returns whether every shard has a leader other than `node`. */
 export function isLedWithout(node: string, state: LabState): boolean {
   return state.groups.every((group) => ![null, node].includes(shownLeader(group, state.nodes)));
 }
@@ -122,7 +122,7 @@ export function inSync(state: LabState): string {
   return state.groups.map((group) => `${group.group} ${group.replicas.filter((replica) => replica.inSync).length} of ${group.replicas.length}`).join(', ');
 }
 
-/** Reads the whole ledger back. Ends the traffic first if the mission began it. */
+/** Returns a step that verifies the whole ledger, after stopping the traffic if the mission started it. */
 export function readBack(): Step {
   return {
     title: 'Count',

@@ -48,7 +48,7 @@ export const TWO_OF_THREE: ClusterMission = {
   ],
 };
 
-/** Those that are up have what the leader has. */
+/** Returns whether all running replicas are in sync. */
 function areLevel(group: Group, state: LabState): boolean {
   return group.replicas.every((replica) => replica.inSync || !isUp(state.nodes.find((node) => node.node === replica.node)));
 }

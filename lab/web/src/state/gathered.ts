@@ -2,13 +2,13 @@
 import { batch } from '@preact/signals';
 import type { Listener } from '../contract/feed';
 
-/** News is held for this long, so that the page is drawn once however much comes at once. */
+/** How long updates are buffered, so that a burst causes only one render. */
 export const HELD_MILLIS = 50;
 
-/** More than this is not held: a burst ends by itself, a buffer must not have to wait for that. */
+/** The maximum number of buffered updates, which bounds the buffer during a long burst. */
 export const HELD_AT_MOST = 500;
 
-/** The same listener, told in batches and in the same order. */
+/** Wraps a listener so that it receives updates in batches, in their original order. */
 export function gathered(listener: Listener): Listener {
   let held: (() => void)[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;

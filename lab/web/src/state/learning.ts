@@ -8,7 +8,7 @@ import { missionReason, MISSIONS, repairs } from '../learn/missions';
 import { NEW_NOTE, parsed, written, type Note } from '../learn/notebook';
 import type { Store } from './store';
 
-/** Where the notebook outlives a reload. */
+/** The storage that keeps the notebook across reloads. */
 export interface Shelf {
   get(): string | null;
   put(text: string): void;
@@ -16,7 +16,7 @@ export interface Shelf {
 
 const KEY = 'trijet-learn';
 
-/** The browser's own memory, or none where it is forbidden: then a reload forgets. */
+/** The browser's local storage. If access is denied, the notebook is lost on reload. */
 export const BROWSER: Shelf = {
   get: () => {
     try {
@@ -29,15 +29,15 @@ export const BROWSER: Shelf = {
     try {
       localStorage.setItem(KEY, text);
     } catch {
-      // Full or forbidden: the page remembers as long as it is open.
+      // Storage is full or denied: the notebook lasts only while the page is open.
     }
   },
 };
 
-/** Who is busy while a step asks the lab for something. */
+/** The key in `Store.pending` while a step's request is in flight. */
 export const BUSY = 'learn';
 
-/** What the learner expected and saw. It goes on by itself as the lab tells more. */
+/** The learner's guesses and results. Missions advance automatically as the lab reports updates. */
 export class Learning {
   private readonly notebook;
 
@@ -52,7 +52,7 @@ export class Learning {
     });
   }
 
-  /** The id of what is looked at. */
+  /** The id of the selected mission, or of the comparison. */
   get chosen(): string {
     return this.notebook.value.chosen;
   }
@@ -61,7 +61,7 @@ export class Learning {
     this.write({ ...this.notebook.value, chosen: id });
   }
 
-  /** What is chosen for the next comparison of the modes, or was for the one that runs. */
+  /** The options of the running or next comparison of the modes. */
   get comparison(): Choice {
     return this.notebook.value.comparison;
   }
@@ -84,12 +84,12 @@ export class Learning {
     this.put(mission, { guess });
   }
 
-  /** Forgets what was expected and seen of it. What runs in the lab goes on. */
+  /** Clears the mission's guess and results. Operations running in the lab continue. */
   forget(mission: Mission): void {
     this.put(mission, NEW_NOTE);
   }
 
-  /** Why the next press would do nothing, or null. */
+  /** Returns why the mission's button is disabled, or null. */
   reason(mission: Mission): string | null {
     const { run, guess } = this.note(mission);
     const situation = this.store.situation.value;
@@ -101,7 +101,7 @@ export class Learning {
     return scene.run.pressedMillis === null ? step.press(scene).reason : 'it is under way';
   }
 
-  /** What a step may look at; null before the first news. */
+  /** Returns the state available to a step; null before the lab's first update. */
   scene(mission: ClusterMission): Scene | null {
     const state = this.store.state.value;
     if (state === null) return null;
@@ -119,7 +119,7 @@ export class Learning {
     };
   }
 
-  /** The bug's operation as it stands; null if the lab does not know it. */
+  /** Returns the bug demonstration's operation; null if the lab does not know it. */
   operation(mission: BugMission): Operation | null {
     const { begunMillis } = this.note(mission);
     return this.store.operations.value.find(({ kind, startedMillis }) => kind === mission.id && startedMillis === begunMillis) ?? null;
@@ -132,7 +132,7 @@ export class Learning {
     this.look();
   }
 
-  /** Does the next step. */
+  /** Runs the next step. */
   async press(mission: ClusterMission): Promise<void> {
     const scene = this.scene(mission);
     const step = scene === null ? null : stepOf(mission, scene.run);
@@ -155,7 +155,7 @@ export class Learning {
     this.look();
   }
 
-  /** Heals what is broken and starts what is stopped. */
+  /** Heals all faults and brings all nodes back. */
   async repair(): Promise<void> {
     const state = this.store.state.value;
     if (state === null) return;
@@ -165,7 +165,7 @@ export class Learning {
     }
   }
 
-  /** Goes on where the lab has told enough. */
+  /** Advances each mission whose awaited result has arrived. */
   private look(): void {
     for (const mission of MISSIONS) {
       if (isBug(mission)) this.lookAtBug(mission);
@@ -182,7 +182,7 @@ export class Learning {
     this.store.announce(bugSentences(result).join(' '));
   }
 
-  /** What was begun by this page before a reload, or by another page, may be known by what the lab tells only. */
+  /** Adopts a running demonstration that was started before a reload or by another page. */
   private takeUp(mission: BugMission): void {
     const { begunMillis, guess } = this.note(mission);
     const running = this.store.operations.value.find(({ kind, state }) => kind === mission.id && state === 'running');
@@ -201,7 +201,7 @@ export class Learning {
     this.put(mission, { run: next, finishedMillis: stepOf(mission, next) === null ? scene.state.atMillis : null });
   }
 
-  /** Only while it is still under way: the learner may have begun anew meanwhile. */
+  /** Updates the run only if a step is still in progress: the learner may have started over. */
   private change(mission: ClusterMission, change: (run: Run) => Run): void {
     const { run } = this.note(mission);
     if (run?.pressedMillis != null) this.putRun(mission, change(run));

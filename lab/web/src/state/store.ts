@@ -11,28 +11,28 @@ import { isSameSwitch, isUnfinished } from '../decide/phases';
 import { isStale, verdict, verdictOf } from '../decide/verdict';
 import { BROWSER, Learning } from './learning';
 
-/** What became of something that the reader asked for. `instead` is what to try where it failed. */
+/** The outcome of a user's action. `instead` is an alternative to offer after a failure. */
 export interface Notice {
   id: number;
   isBad: boolean;
-  /** It is no longer shown, and can still be read aloud. */
+  /** Whether the notice has expired: it is hidden, but remains available to screen readers. */
   isPast: boolean;
   text: string;
   hint: string;
   instead?: Offer;
 }
 
-/** One a second: longer than any comparison takes. */
+/** The maximum number of polls of an operation, at one per second; enough for any comparison. */
 const LOOKS_AT_OPERATION = 4 * 3_600;
 const NOTICED_MILLIS = 3_500;
-/** For each letter. */
+/** A notice's additional display time per character. */
 const READ_MILLIS = 50;
 const REDRAWN_AFTER_MILLIS = 300;
-/** One that is replaced sooner is not said. */
+/** The minimum time between announcements; screen readers skip one that is replaced sooner. */
 const SAID_AFTER_MILLIS = 700;
 const UNSAID_KEPT = 6;
 
-/** Everything the page knows. Fed by the lab's events; the views read it and never write. */
+/** The page's state. The lab's events update it; views only read it. */
 export class Store implements Listener {
   readonly state = signal<LabState | null>(null);
   readonly happenings = signal<readonly Happening[]>([]);
@@ -40,12 +40,12 @@ export class Store implements Listener {
   readonly operations = signal<readonly Operation[]>([]);
   readonly kinds = signal<readonly FaultKind[] | null>(null);
   readonly failovers = signal<readonly Failover[]>([]);
-  /** The last comparison of the modes that came to a result, also of a lab before this one. */
+  /** The last completed comparison of the modes, possibly from an earlier lab process. */
   readonly compared = signal<Compared | null>(null);
   readonly notices = signal<readonly Notice[]>([]);
-  /** Names of what was asked for and is not answered yet. */
+  /** The names of the requests in flight. */
   readonly pending = signal<ReadonlySet<string>>(new Set());
-  /** What became of the messages that were sent last. */
+  /** The outcome of the last send. */
   readonly lastSend = signal<string | null>(null);
   readonly asking = signal<Offer | null>(null);
   readonly announcement = signal('');
@@ -58,7 +58,7 @@ export class Store implements Listener {
   readonly news = computed(() => ({ newsAtMillis: this.newsAtMillis.value, nowMillis: this.nowMillis.value }));
   readonly isStale = computed(() => isStale(this.news.value));
   readonly verdict = computed(() => verdict(this.state.value, this.news.value));
-  /** What the lab's clock says now, as far as the page can know: it stands still when there is no news. */
+  /** An estimate of the lab's current time; it stops while the data is stale. */
   readonly labNowMillis = computed(() => {
     const state = this.state.value;
     if (state === null) return this.nowMillis.value;
@@ -69,14 +69,14 @@ export class Store implements Listener {
     const state = this.state.value;
     return state === null ? null : { state, isStale: this.isStale.value, kinds: this.kinds.value };
   });
-  /** Why nothing can be asked of the cluster now, or null. */
+  /** Why all cluster actions are disabled, or null. */
   readonly halt = computed<string | null>(() => {
     const situation = this.situation.value;
     if (situation === null) return 'the lab does not respond';
     return haltReason(situation) ?? (situation.state.mode === null ? 'there is no cluster yet' : null);
   });
 
-  /** Looks at all of the above, so it comes after it. */
+  /** The state of the missions. Declared last because it reads the fields above. */
   readonly learning = new Learning(this, BROWSER);
 
   tick(nowMillis: number): void {
@@ -110,8 +110,9 @@ export class Store implements Listener {
   }
 
   /**
-   * For who cannot see the page, one after the other, and when it has been redrawn: a screen reader drops what comes amid
-   * many changes. A text that stands there already is said again: it changes by a space that nobody hears.
+   * Queues a text for screen readers. Texts are announced one at a time after the page has rendered, because a
+   * screen reader drops text that arrives amid many changes. A repeated text differs by a space, so that it is read
+   * again.
    */
   announce(text: string): void {
     this.unsaid = appended(this.unsaid, [text], UNSAID_KEPT);
@@ -146,7 +147,7 @@ export class Store implements Listener {
     this.operations.value = [];
   }
 
-  /** Which faults this lab can inject; what it cannot, it says why. */
+  /** Fetches the kinds of fault, with a reason for each that this lab cannot inject. */
   private async learnFaults(): Promise<void> {
     const answer = await call<Faults>('GET', '/v1/faults');
     if (answer.ok) this.kinds.value = answer.body.available;
@@ -157,7 +158,7 @@ export class Store implements Listener {
     if (answer.ok) this.failovers.value = (answer.body.history ?? []).slice(0, 20);
   }
 
-  /** What began before this page looked, or while it did not. */
+  /** Fetches the operations, including those started while this page was not connected. */
   private async learnOperations(): Promise<void> {
     const answer = await call<{ operations?: Operation[] }>('GET', '/v1/operations');
     if (answer.ok) (answer.body.operations ?? []).forEach((operation) => this.onOperation(operation));
@@ -168,7 +169,7 @@ export class Store implements Listener {
     if (answer.ok) this.compared.value = answer.body.last;
   }
 
-  /** Does it, or asks first where it has to be asked. */
+  /** Performs the action, after asking for confirmation if it requires one. */
   choose(offer: Offer): void {
     if (offer.reason !== null || this.pending.value.has(offer.name)) return;
     if (offer.ask !== undefined) this.asking.value = offer;
@@ -206,12 +207,14 @@ export class Store implements Listener {
     if (!answer.ok) this.tell({ isBad: true, text: `Traffic: ${answer.problem.detail}.`, hint: answer.problem.hint });
   }
 
-  /** Reads everything back. */
+  /** Starts reading all acknowledged messages back. */
   async verify(): Promise<void> {
     await this.begin('verify', '/v1/verify');
   }
 
-  /** Asks for what takes its time. The answer is an operation to be watched, or what it came to at once. */
+  /**
+   * Starts a long-running operation. Returns it either running, in which case it is polled, or already finished.
+   */
   async begin(kind: string, path: string, body?: unknown): Promise<Operation> {
     const answer = await this.busy(kind, () => call<unknown>('POST', `${path}?wait=false`, body));
     const operation = answer.ok && answer.status === 202 ? (answer.body as Operation) : ended(kind, this.labNowMillis.value, answer);
@@ -220,12 +223,12 @@ export class Store implements Listener {
     return operation;
   }
 
-  /** Asks for one thing; what comes of it is the caller's. `name` is who is busy meanwhile. */
+  /** Sends a request whose response the caller handles. `name` is in `pending` meanwhile. */
   ask(name: string, method: 'POST' | 'DELETE', path: string, body?: unknown): Promise<Answer<unknown>> {
     return this.busy(name, () => call<unknown>(method, path, body));
   }
 
-  /** Events tell how an operation goes on; asking too makes sure that its end is seen after a break. */
+  /** Polls an operation until it ends. Events also report its progress, but may be missed during a disconnect. */
   private async watch(operation: Operation): Promise<void> {
     for (let asked = 0; asked < LOOKS_AT_OPERATION; asked++) {
       await new Promise((resolve) => setTimeout(resolve, 1_000));
@@ -242,7 +245,10 @@ export class Store implements Listener {
     if (!answer.ok) this.tell({ isBad: true, text: `Cancel: ${answer.problem.detail}.`, hint: answer.problem.hint });
   }
 
-  /** For as long as it takes to read it, a problem for twice as long; where something can be done instead, until the reader goes on. */
+  /**
+   * Shows a notice for as long as it takes to read, and an error twice as long. A notice that offers an alternative
+   * stays until the user moves on.
+   */
   tell(notice: Omit<Notice, 'id' | 'isPast'>): void {
     const id = ++this.noticeCount;
     this.notices.value = withNotice(this.notices.value, { ...notice, id, isPast: false });
@@ -250,7 +256,7 @@ export class Store implements Listener {
     if (notice.instead === undefined) setTimeout(() => this.pass(id), notice.isBad ? 2 * readMillis : readMillis);
   }
 
-  /** The reader is in another view: what was answered in the one before must not cover it. */
+  /** Hides all notices when the user changes the view, so that they do not cover the new one. */
   leave(): void {
     this.notices.value = this.notices.value.map((notice) => ({ ...notice, isPast: true }));
   }

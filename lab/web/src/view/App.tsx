@@ -19,7 +19,7 @@ interface View {
   show: FunctionComponent<{ store: Store }>;
 }
 
-/** In the order of the navigation. A view that has nothing to show yet is not in it. */
+/** The views, in navigation order. A view with nothing to show yet is omitted. */
 const VIEWS: View[] = [
   { path: 'overview', title: 'Overview', show: Overview },
   { path: 'replication', title: 'Replication', show: Replication },

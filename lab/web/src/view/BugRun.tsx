@@ -7,7 +7,7 @@ import type { BugMission } from '../learn/mission';
 import type { Store } from '../state/store';
 import { OperationStands } from './OperationStands';
 
-/** Lets a bug happen, then lets the same mishap happen where it does no harm. */
+/** Demonstrates a bug, then repeats the same failure with the bug fixed. */
 export function BugRun({ store, mission }: { store: Store; mission: BugMission }) {
   const { learning } = store;
   const note = learning.note(mission);
@@ -90,7 +90,7 @@ function Line({ what, naive, fixed }: { what: string; naive: string; fixed: stri
   );
 }
 
-/** The bar is all that was acknowledged; what is hatched is lost. */
+/** Shows the acknowledged messages as a bar, with the lost part hatched. */
 function Lost({ side: { lost, acknowledged } }: { side: Side }) {
   return (
     <td>

@@ -9,8 +9,9 @@ import { BUSY } from '../state/learning';
 import type { Store } from '../state/store';
 
 /**
- * A mission on the running cluster: one button goes through its steps, so that the keyboard can stay on it. After the last
- * one nothing takes its place: a press too many must not wipe what was seen. To begin anew is beside the title.
+ * Shows a mission on the running cluster. One button runs all steps, so that it keeps the keyboard focus. No button
+ * replaces it after the last step, since an extra press must not clear the results; "Start over" is beside the
+ * title.
  */
 export function ClusterRun({ store, mission }: { store: Store; mission: ClusterMission }) {
   const { learning } = store;
@@ -42,7 +43,7 @@ function Next({ store, mission, run }: { store: Store; mission: ClusterMission; 
   const isOver = step === null;
   const wasOver = useRef(isOver);
   useEffect(() => {
-    // The last button is gone, and the focus with it if it was there: the keyboard goes on from here.
+    // If removing the button lost the keyboard focus, move the focus to the status.
     if (isOver && !wasOver.current && document.activeElement === document.body) status.current?.focus({ preventScroll: true });
     wasOver.current = isOver;
   }, [isOver]);
@@ -65,7 +66,7 @@ function Next({ store, mission, run }: { store: Store; mission: ClusterMission; 
   );
 }
 
-/** A mission begins with all nodes running and nothing broken. */
+/** Offers to repair the cluster, because a mission must start with all nodes running and no faults. */
 function Repair({ store, run }: { store: Store; run: Run }) {
   const state = store.state.value;
   const isBegun = run.done.length > 0 || run.pressedMillis !== null;

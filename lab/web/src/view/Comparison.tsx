@@ -9,7 +9,7 @@ import type { Store } from '../state/store';
 import { OperationStands } from './OperationStands';
 import { NumberField } from './Traffic';
 
-/** All modes under the same load and the same mishaps. The lab measures; every cell is from its last run. */
+/** Compares the modes under the same load and failures. All figures are from the lab's last run. */
 export function Comparison({ store }: { store: Store }) {
   const { learning } = store;
   const { modes, begunMillis } = learning.comparison;

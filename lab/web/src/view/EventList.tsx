@@ -10,10 +10,10 @@ interface EventListProps {
   onSelect: (id: number | null) => void;
 }
 
-/** More would make the page slow and nobody reads them; the window can be moved. */
+/** The maximum number of listed events. More would slow the page; the user can move the time window instead. */
 const SHOWN = 200;
 
-/** Events as sentences, the latest first. Arrow keys choose one, and what it means is told below. */
+/** Lists events, newest first. The arrow keys select one, which is explained below the list. */
 export function EventList({ happenings, selected, onSelect }: EventListProps) {
   const list = useRef<HTMLUListElement>(null);
   const shown = happenings.slice(-SHOWN).reverse();

@@ -5,7 +5,7 @@ import { FIRST_ACKNOWLEDGEMENT, faultAt, firstAcknowledgement, isSameSwitch, sen
 import type { Store } from '../state/store';
 import { VerifyButton } from './Verify';
 
-/** What the last switch cost, and where the time went. */
+/** Shows the last failover's duration and phases. */
 export function FailoverCard({ store }: { store: Store }) {
   const state = store.state.value;
   const failover = state?.lastFailover ?? null;
@@ -72,7 +72,7 @@ function Card({ store, state, failover }: { store: Store; state: LabState; failo
   );
 }
 
-/** What is no part of the outage is not in the bar, so it has no colour. */
+/** Shows one phase. A phase after the outage is not in the bar, so it has no colour. */
 function PhaseRow({ phase, look = '', told }: { phase: Phase; look?: string; told?: string | undefined }) {
   const { name, what, millis, isAfter } = phase;
   const value = told ?? (millis === null ? 'not reported' : duration(millis));
@@ -90,7 +90,7 @@ function placed(fromMillis: number, millis: number, totalMillis: number): { left
   return { left: `${(100 * fromMillis) / totalMillis}%`, width: `${(100 * millis) / totalMillis}%` };
 }
 
-/** A node that got its group back after the last switch is among them. */
+/** Lists the other leader changes, including a transfer back to the old leader after the last failover. */
 function Others({ failovers }: { failovers: readonly Failover[] }) {
   if (failovers.length === 0) return null;
   return (
@@ -128,7 +128,7 @@ function clockTimeOf(failover: Failover): string {
   return at === null ? '–' : clockTime(at);
 }
 
-/** The lab counts its whole ledger, and not what one switch cost. */
+/** Shows the ledger's totals, which cover all sends and not just this failover. */
 function Ledger({ store, failover }: { store: Store; failover: Failover }) {
   const tally = failover.ledger ?? null;
   if (tally === null) {

@@ -9,7 +9,7 @@ import type { Store } from '../state/store';
 import { Press } from './Press';
 import { NumberField } from './Traffic';
 
-/** Breaks things on purpose, one link or one node at a time, and mends them again. */
+/** The view that injects and heals faults, one link or node at a time. */
 export function Faults({ store }: { store: Store }) {
   const state = store.state.value;
   const kinds = store.kinds.value;
@@ -27,7 +27,7 @@ export function Faults({ store }: { store: Store }) {
   );
 }
 
-/** Also the nodes that do not take part: for who looks what is broken these are faults, too. */
+/** Lists the active faults and the unavailable nodes, which users also regard as faults. */
 function Active({ store, state }: { store: Store; state: LabState }) {
   const halt = store.halt.value;
   const away = awayNodes(state);
@@ -83,7 +83,7 @@ function initialValues(kind: FaultKind): Record<string, number> {
   return Object.fromEntries(settings(kind).map(({ name, value }) => [name, value]));
 }
 
-/** A matrix of directions: what a press does is chosen above it. */
+/** Shows a matrix of directed links; the fault that its buttons inject is selected above it. */
 function Links({ store, state, kinds }: KindsProps) {
   const [chosen, setChosen] = useState(kinds[0]!.kind);
   const kind = kinds.find((each) => each.kind === chosen) ?? kinds[0]!;
@@ -191,7 +191,7 @@ function Settings({ kind, values, onChange }: { kind: FaultKind; values: Record<
   );
 }
 
-/** Faults of one node, each with a button per node. What this machine cannot do says why. */
+/** Lists the single-node faults with a button per node, and the reason for any that this machine cannot inject. */
 function OnNodes({ store, state, kinds }: KindsProps) {
   return (
     <section class="panel" aria-label="Nodes">

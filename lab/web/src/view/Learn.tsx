@@ -8,7 +8,7 @@ import { MissionPanel } from './MissionPanel';
 
 const COMPARE = 'compare';
 
-/** Guided missions on the real cluster: what do you expect, what happened, where is that in the code and on paper. */
+/** Guided missions on the real cluster: a question, the observed result, and references to code and papers. */
 export function Learn({ store }: { store: Store }) {
   const { learning } = store;
   const mission = MISSIONS.find(({ id }) => id === learning.chosen) ?? MISSIONS[0]!;
@@ -33,7 +33,7 @@ export function Learn({ store }: { store: Store }) {
   );
 }
 
-/** Empty for one that was not begun. */
+/** Returns a mission's progress label; empty if it has not started. */
 function stateOf(store: Store, mission: Mission): string {
   const note = store.learning.note(mission);
   if (note.finishedMillis !== null) return 'done';

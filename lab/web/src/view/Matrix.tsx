@@ -8,7 +8,7 @@ import type { Store } from '../state/store';
 import { Press } from './Press';
 import { DrainedMark, RoleMark } from './RoleMark';
 
-/** Groups by nodes: who is what, how far behind, and what can be done about it. */
+/** Shows a matrix of shards and nodes, with each replica's role, lag and actions. */
 export function Matrix({ store }: { store: Store }) {
   const situation = store.situation.value;
   if (situation === null) return <section class="panel empty">Waiting for the lab.</section>;

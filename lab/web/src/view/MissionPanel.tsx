@@ -7,7 +7,7 @@ import type { Store } from '../state/store';
 import { BugRun } from './BugRun';
 import { ClusterRun } from './ClusterRun';
 
-/** One mission from the question to the places where it can be read. */
+/** Shows one mission, from its question to its references. */
 export function MissionPanel({ store, mission }: { store: Store; mission: Mission }) {
   const note = store.learning.note(mission);
   const isBegun = note.run !== null || note.begunMillis !== null;
@@ -45,7 +45,7 @@ function Expectation({ store, mission, guess }: { store: Store; mission: Mission
   );
 }
 
-/** What was expected, and what was counted, side by side and without a mark. */
+/** Shows the learner's guess beside the measured result, without grading it. */
 function Beside({ mission, note }: { mission: Mission; note: Note }) {
   const seen = isBug(mission) ? (note.result === null ? [] : bugSentences(note.result)) : (note.run?.done ?? []).map(({ sentence }) => sentence).filter((sentence) => sentence !== '');
   return (
@@ -63,7 +63,7 @@ function Beside({ mission, note }: { mission: Mission; note: Note }) {
   );
 }
 
-/** Open once it was seen. */
+/** Lists the mission's references to code and papers; expanded once there is a result. */
 function Where({ mission, isOpen }: { mission: Mission; isOpen: boolean }) {
   return (
     <details class="where" open={isOpen}>

@@ -4,7 +4,7 @@ import { PlainButton } from '@console/view/PlainButton';
 import type { Store } from '../state/store';
 import { Press } from './Press';
 
-/** What became of what was asked for. What is past is out of sight, unless the pointer is on it. */
+/** Shows the outcomes of the user's actions. An expired notice is hidden unless the pointer is on it. */
 export function Notices({ store }: { store: Store }) {
   return (
     <div class="notices" role="log" aria-label="Results" aria-live="polite">

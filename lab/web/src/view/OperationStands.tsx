@@ -5,7 +5,7 @@ import { PlainButton } from '@console/view/PlainButton';
 import type { Operation } from '../contract/types';
 import type { Store } from '../state/store';
 
-/** How something that takes its time stands, until it is done. */
+/** Shows the status of a long-running operation until it completes. */
 export function OperationStands({ store, operation }: { store: Store; operation: Operation }) {
   switch (operation.state) {
     case 'running':

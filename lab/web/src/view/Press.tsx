@@ -4,8 +4,8 @@ import type { Offer } from '../decide/offers';
 import type { Store } from '../state/store';
 
 /**
- * A button for an offer. One that cannot be pressed now stays where the keyboard finds it and says why: on focus, on
- * hover, and to who listens.
+ * A button for an `Offer`. When disabled it stays focusable, and gives the reason on focus, on hover and to screen
+ * readers.
  */
 export function Press({ store, offer, tone = '' }: { store: Store; offer: Offer; tone?: string }) {
   return (

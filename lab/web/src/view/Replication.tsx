@@ -13,7 +13,7 @@ import type { Store } from '../state/store';
 const SHOWN_MILLIS = 10 * 60_000;
 const DASHES = [undefined, [6, 3], [2, 3], [8, 3, 2, 3], [4, 4], [1, 2]];
 
-/** How far each copy of each log is. */
+/** Shows the progress of each replica of each log. */
 export function Replication({ store }: { store: Store }) {
   const state = store.state.value;
   if (state === null || state.groups.length === 0) {
@@ -109,7 +109,7 @@ function ReplicaRow({ replica, group, nodes, shared, isLeader }: ReplicaRowProps
   );
 }
 
-/** Leaves a little room, so that a line at the end is seen whole. */
+/** Formats a fraction as a CSS percentage, with a margin so that a line at the end is fully visible. */
 function percent(part: number): string {
   return `${(99 * part).toFixed(2)}%`;
 }

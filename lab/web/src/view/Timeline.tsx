@@ -14,7 +14,7 @@ interface Window {
   untilMillis: number;
 }
 
-/** Who led when, what was done to whom, and when clients noticed. */
+/** Shows leaderships, faults and client outages over time. */
 export function Timeline({ store }: { store: Store }) {
   const [minutes, setMinutes] = useState(5);
   const [endMillis, setEndMillis] = useState<number | null>(null);

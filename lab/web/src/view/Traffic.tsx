@@ -4,7 +4,7 @@ import { count } from '@console/decide/words';
 import { PlainButton } from '@console/view/PlainButton';
 import type { Store } from '../state/store';
 
-/** The lab's own producer: a steady stream, or a number of messages at once. All go into the ledger. */
+/** Controls the lab's producer: a steady stream, or a number of messages at once. The ledger records all sends. */
 export function Traffic({ store }: { store: Store }) {
   const [perSecond, setPerSecond] = useState(500);
   const [messages, setMessages] = useState(1000);
@@ -50,7 +50,7 @@ interface NumberFieldProps {
   onChange: (value: number) => void;
 }
 
-/** What is being typed stays, whatever news comes meanwhile, and counts when the field is left. */
+/** A number input that keeps the typed text across updates, and applies it when the field loses focus. */
 export function NumberField({ label, value, least, most, onChange }: NumberFieldProps) {
   const [draft, setDraft] = useState<string | null>(null);
   return (

@@ -5,7 +5,7 @@ import { faultAt } from '../decide/phases';
 import { worstLag } from '../decide/seats';
 import type { Store } from '../state/store';
 
-/** The sentence on top of every view, and the four numbers that are looked at most. */
+/** Shows the status line and four key figures at the top of every view. */
 export function VerdictBar({ store }: { store: Store }) {
   const { level, word, text } = store.verdict.value;
   return (

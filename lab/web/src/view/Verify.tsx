@@ -5,7 +5,7 @@ import { PlainButton } from '@console/view/PlainButton';
 import type { Operation, Verification } from '../contract/types';
 import type { Store } from '../state/store';
 
-/** Reads every acknowledged message back from every node, and says what is not as it was promised. */
+/** The view that reads every acknowledged message back from every node and reports violated guarantees. */
 export function Verify({ store }: { store: Store }) {
   const state = store.state.value;
   const last = lastVerify(store);

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Problem } from './console';
 
-/** An answer is what was asked for, or a problem with what to do about it. Calls never throw. */
+/** The result of an HTTP call: the response body, or a problem with a hint. Calls never throw. */
 export type Answer<T> = { ok: true; status: number; body: T } | { ok: false; problem: Problem };
 
-/** Longer than any question takes, and than the lab waits for a node that starts on a busy machine: nothing waits for ever. */
+/**
+ * The request timeouts: longer than any query takes, and than the lab waits for a node to start on a busy machine.
+ */
 const LIMIT_MILLIS = { GET: 120_000, POST: 660_000, DELETE: 660_000 };
 
 export async function call<T>(method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown): Promise<Answer<T>> {
@@ -24,14 +26,14 @@ export async function call<T>(method: 'GET' | 'POST' | 'DELETE', path: string, b
   }
 }
 
-/** A problem in the lab's words, or, where the answer is none of the lab's, what can be said of it. */
+/** Parses an error response; returns a generic problem if the body has no problem details. */
 export function problemOf(status: number, text: string): Problem {
   try {
     const told = JSON.parse(text) as Partial<Problem>;
     if (typeof told.detail === 'string')
       return { title: told.title ?? '', status, detail: told.detail, hint: told.hint ?? '' };
   } catch {
-    // Not JSON: said below.
+    // Not JSON: return the generic problem.
   }
   return {
     title: 'Unexpected response',

@@ -1,26 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** The JSON below `/v1/console` and at `/v1/config` of a node, field by field. What nobody told the node is null. */
+/** The JSON types of a node's `/v1/console` and `/v1/config` routes. Values unknown to the node are null. */
 
 export interface Access {
   mayChange: boolean;
   why?: string;
-  /** Of the consumer group that was named. */
+  /** Whether the user may redrive the dead letters of the consumer group named in the request. */
   mayRedrive: boolean;
   mayChangeGroup: boolean;
-  /** Who has logged in at the provider. */
+  /** The user who logged in at the identity provider, or null. */
   person: string | null;
 }
 
 export interface Members {
   cluster: string;
-  /** The node that answered. */
+  /** The node that responded. */
   node: string;
   members: Member[];
   groups: BrokerName[];
-  /** What the node that answered says of itself: why it is not ready, and what an operator should look at. */
+  /** The responding node's own warnings: why it is not ready, and what an operator should check. */
   warnings: string[];
-  /** Consumer groups that do not move although messages wait, the longest first. */
+  /** Consumer groups that make no progress despite a backlog, longest stalled first. */
   stuck: { consumer: string; standsMillis: number }[];
   /** Consumer groups in which nearly every attempt of the last minute failed. */
   failing: { consumer: string; attempts: number; failed: number }[];
@@ -33,7 +33,7 @@ export interface Member {
   silentMillis: number;
   startedAtMillis: number | null;
   diskUsed: number | null;
-  /** What it does not take or serve now, and why. */
+  /** The requests that the node currently rejects, with the reasons. */
   refusals: string[];
   messagesInPerSecond: number | null;
   messagesOutPerSecond: number | null;
@@ -58,7 +58,7 @@ export interface Topic {
   writeQueues: number;
   permission: number;
   messages: number;
-  /** About; null is not known yet. */
+  /** The approximate size; null if not yet known. */
   bytes: number | null;
 }
 
@@ -73,11 +73,11 @@ export interface TopicDetail extends Topic {
   missingBrokerNames?: string[];
 }
 
-/** Of the last day. */
+/** The traffic of the last day. */
 export interface TrafficList {
   count: number;
   rows: { name: string; messages: number; bytes: number }[];
-  /** Nodes that did not tell what they counted. */
+  /** Nodes that did not report their counts. */
   missing: string[];
 }
 
@@ -89,7 +89,7 @@ export interface ConsumerList {
 export interface Consumer {
   consumer: string;
   lag: number | null;
-  /** When the oldest message was stored that is not yet consumed. */
+  /** The store time of the oldest unconsumed message. */
   waitingSinceMillis: number | null;
   clients: number;
   deadLetters: number;
@@ -103,13 +103,13 @@ export interface AccountTotals {
   owed: number;
   retrying: number;
   dropped: number;
-  /** Otherwise more may have been dropped. */
+  /** Whether the count is exact; if not, more messages may have been dropped. */
   exact: boolean;
 }
 
 export interface GroupAccount {
   topics: OwedTopic[];
-  /** Null until an upgrade is finished. */
+  /** The dropped messages by topic and reason; null until an upgrade is finished. */
   dropped: { topic: string; reason: string; messages: number; exact: boolean; lastMillis: number }[] | null;
   pendingResets: { topic: string; group: string; queue: number; to: number; text: string }[];
 }
@@ -142,7 +142,7 @@ export interface ConnectedClient {
 
 export interface OffsetReset {
   queues: QueueReset[];
-  /** What waits outside these queues, and is still delivered. */
+  /** The messages that wait outside the reset queues and will still be delivered. */
   remaining: { retrying: number; delayed: number; undecided: number } | null;
 }
 
@@ -163,18 +163,18 @@ export interface ConsumedQueue {
   next: number;
   end: number;
   lag: number;
-  /** Of the lag: popped and not acknowledged, and how many of these were popped more than once. */
+  /** The part of the lag that is popped but unacknowledged; `retried` counts those popped more than once. */
   inFlight: number;
   retried: number;
   waitingSinceMillis: number | null;
-  /** The client that has locked it, or pulled it last. */
+  /** The client that has locked the queue, or last pulled from it. */
   owner: string | null;
   locked: boolean;
   oldestId: string | null;
 }
 
 export interface NodeSettings {
-  /** The node that answered. */
+  /** The node that responded. */
   node: string;
   settings: Setting[];
 }
@@ -182,9 +182,11 @@ export interface NodeSettings {
 export interface Setting {
   key: string;
   value: string;
-  /** `cluster` or `node` for what was set while the cluster ran; else `default`, or the flag, variable or file. */
+  /**
+   * The value's source: `cluster` or `node` if set at runtime; otherwise `default`, or the flag, variable or file.
+   */
   source: string;
-  /** It can be changed without a restart. */
+  /** Whether the setting can be changed without a restart. */
   whileRunning: boolean;
 }
 
@@ -208,7 +210,7 @@ export interface Message {
   tries: number;
   properties: Record<string, string>;
   body: { text: string; encoding: string; storedBytes: number; isWhole: boolean };
-  /** Of a dead letter. */
+  /** The times at which a dead letter was redriven. */
   sentAgainAtMillis?: number[];
 }
 
@@ -271,7 +273,7 @@ export interface QuotaList {
 
 export type Level = 'healthy' | 'degraded' | 'down' | 'starting' | 'idle';
 
-/** RFC 9457, with what to do about it. */
+/** RFC 9457 problem details, with a hint on how to resolve the problem. */
 export interface Problem {
   title: string;
   status: number;

@@ -2,13 +2,13 @@
 import type { OffsetReset } from '../contract/console';
 import { count } from './words';
 
-/** A number of dropped messages, to which an unknown number may have to be added. */
+/** Formats a count of dropped messages, which may be only a lower bound. */
 export function droppedCount(messages: number, isExact: boolean): string {
   if (isExact) return count(messages);
   return messages === 0 ? 'not known' : `at least ${count(messages)}`;
 }
 
-/** A sentence on the messages that a reset does not affect; empty if there are none. */
+/** Describes the messages that a reset does not affect; empty if there are none. */
 export function stillDelivered(remaining: OffsetReset['remaining']): string {
   if (remaining === null) return 'It still receives an unknown number of retrying, delayed and undecided messages.';
   const parts = (['retrying', 'delayed', 'undecided'] as const).filter((state) => remaining[state] > 0).map((state) => `${count(remaining[state])} ${state}`);

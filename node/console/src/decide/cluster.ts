@@ -2,7 +2,7 @@
 import type { BrokerName, Member, Members, Level } from '../contract/console';
 import { plural } from './words';
 
-/** How a cluster is, in one sentence that begins with what hurts most. */
+/** Summarizes the cluster's health in one sentence, most severe problem first. */
 export function clusterState({ node, members, groups, warnings, stuck, failing }: Members): { level: Level; word: string; text: string } {
   const leaderless = groups.filter(({ leader }) => leader === null);
   if (leaderless.length > 0) {
@@ -33,7 +33,7 @@ function notInSync({ replicas }: BrokerName): string[] {
   return replicas.filter(({ inSync }) => inSync === false).map(({ node }) => node);
 }
 
-/** RocketMQ's bits, as words. */
+/** Formats RocketMQ's permission bits as words. */
 export function permission(bits: number): string {
   const isRead = (bits & 4) !== 0;
   const isWritten = (bits & 2) !== 0;

@@ -8,7 +8,10 @@ export interface EventRow extends ClusterEvent {
   all: ClusterEvent[];
 }
 
-/** One failover is several leader events for each broker name: those that follow each other closely become one row. Newest first. */
+/**
+ * Merges leader events in quick succession into one row, because a failover causes several for each broker name.
+ * Events are ordered newest first.
+ */
 export function folded(events: ClusterEvent[]): EventRow[] {
   const rows: EventRow[] = [];
   for (const event of events) {

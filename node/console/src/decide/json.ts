@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
 const TOKEN = /"(?:[^"\\]|\\.)*"|[{[]\s*[}\]]|[{}[\],:]|[^\s"{}[\],:]+/g;
-/** Deeper levels are not indented further: a short text must not become a huge one. */
+/** The maximum indentation depth, so that a short, deeply nested text cannot become huge. */
 const DEEPEST = 20;
 
-/** JSON with indentation, or null for any other text. Numbers stay as written: parsing would round a long id. */
+/**
+ * Returns JSON with indentation, or null for any other text. Numbers stay as written: parsing would round a long
+ * id.
+ */
 export function indented(text: string): string | null {
   if (!/^\s*[{[]/.test(text) || !isJson(text)) return null;
   let depth = 0;

@@ -2,7 +2,7 @@
 
 type Value = string | number;
 
-/** Rows in the order `by`: one of `values`, with `-` before it for the greatest first. Equal ones stay as they were. */
+/** Returns the rows stably sorted by `by`: a key of `values`, prefixed with `-` for descending order. */
 export function orderedBy<T>(rows: readonly T[], by: string, values: Record<string, (row: T) => Value>): T[] {
   const isDown = by.startsWith('-');
   const value = values[isDown ? by.slice(1) : by];

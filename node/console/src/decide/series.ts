@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Seconds, then one column per line, as the chart takes them. Null is a gap. */
+/** Chart data: a column of times in seconds, then one column per line. Null is a gap. */
 export type Columns = [number[], ...(number | null)[][]];
 
-/** Samples further apart than this have a gap between them: nobody looked. */
+/** The interval between samples above which the chart shows a gap. */
 const GAP_MILLIS = 3_500;
 
 export function columns<T extends { atMillis: number }>(samples: readonly T[], picks: ((sample: T) => number | null)[], gapMillis = GAP_MILLIS): Columns {
@@ -22,7 +22,7 @@ export function columns<T extends { atMillis: number }>(samples: readonly T[], p
   return [seconds, ...lines];
 }
 
-/** A line across a chart where roles changed. */
+/** A vertical line in a chart that marks a role change or a fault. */
 export interface Marker {
   atMillis: number;
   kind: 'role' | 'fault';

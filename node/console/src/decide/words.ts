@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Numbers as a person reads them. The same number is always written the same way. */
+/** Consistent, human-readable formatting of numbers. */
 
 const COUNT = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
 
@@ -20,14 +20,14 @@ export function bytes(value: number): string {
   return `${unit === 0 || rest >= 100 ? Math.round(rest) : rest.toFixed(1)} ${UNITS[unit]}`;
 }
 
-/** A duration that was measured: 310 ms, 1.25 s, 2 min 5 s. */
+/** Formats a measured duration: 310 ms, 1.25 s, 2 min 5 s. */
 export function duration(millis: number): string {
   if (millis < 1000) return `${millis < 10 && !Number.isInteger(millis) ? millis.toFixed(1) : Math.round(millis)} ms`;
   if (millis < 60_000) return `${(millis / 1000).toFixed(millis < 10_000 ? 2 : 1)} s`;
   return age(millis);
 }
 
-/** How long ago, in whole steps, so that it does not flicker: 6 s, 4 min 12 s, 2 h 3 min. */
+/** Formats an age in whole units, so that it does not flicker: 6 s, 4 min 12 s, 2 h 3 min. */
 export function age(millis: number): string {
   const seconds = Math.max(0, Math.floor(millis / 1000));
   if (seconds < 60) return `${seconds} s`;
@@ -36,18 +36,18 @@ export function age(millis: number): string {
   return `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
-/** How old news is, or that there never was any. */
+/** Describes how long ago a node was last seen, if ever. */
 export function heard(ageMillis: number | null): string {
   return ageMillis === null ? 'never seen' : `last seen ${age(ageMillis)} ago`;
 }
 
-/** The wall clock's time of the reader's place: 14:02:11. */
+/** Formats a time of day in the user's time zone: 14:02:11. */
 export function clockTime(atMillis: number): string {
   const at = new Date(atMillis);
   return `${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}`;
 }
 
-/** Of what may be long ago: 2026-11-30 14:02:11. */
+/** Formats a local date and time: 2026-11-30 14:02:11. */
 export function dayAndTime(atMillis: number): string {
   const at = new Date(atMillis);
   return `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())} ${clockTime(atMillis)}`;
@@ -61,12 +61,12 @@ export function plural(number: number, one: string, many = `${one}s`): string {
   return `${count(number)} ${number === 1 ? one : many}`;
 }
 
-/** Messages a second: 0.4/s, 1,204/s. */
+/** Formats a rate per second: 0.4/s, 1,204/s. */
 export function rate(perSecond: number): string {
   return `${perSecond > 0 && perSecond < 10 ? perSecond.toFixed(1) : count(perSecond)}/s`;
 }
 
-/** How long a message has waited; a dash where none does. */
+/** Formats how long a message has waited; a dash if none is waiting. */
 export function waited(sinceMillis: number | null): string {
   return sinceMillis === null ? '–' : age(Date.now() - sinceMillis);
 }
@@ -75,7 +75,7 @@ export function queueName({ topic, group, queue }: { topic: string; group: strin
   return `${topic} / ${group} / ${queue}`;
 }
 
-/** As the browser's field wants it: the reader's own time. */
+/** Formats a time for a `datetime-local` input, in the user's time zone. */
 export function localTime(millis: number): string {
   const at = new Date(millis);
   return new Date(millis - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 19);

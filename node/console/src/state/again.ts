@@ -2,20 +2,20 @@
 import { call } from '../contract/calls';
 import type { Message, MessagePage, Problem } from '../contract/console';
 
-/** At a time: what was found must be held until it is sent. */
+/** The limit of dead letters per redrive, because their ids are held in memory until they are sent. */
 export const MOST_LETTERS = 10_000;
 
-/** What was done before it was over. `problem` is why it ended early; `isStopped`: the reader wanted that. */
+/** A possibly partial result. `problem` is the error that ended the work early; `isStopped` means the user did. */
 export interface Outcome<T> {
   done: T;
   problem: Problem | null;
   isStopped: boolean;
 }
 
-/** Hears how many are through; false ends it. */
+/** Receives the number of messages processed so far; returns false to cancel. */
 type Progress = (count: number) => boolean;
 
-/** The ids of a group's dead letters that were never sent again, the oldest first. */
+/** Fetches the ids of a group's dead letters that were never redriven, oldest first. */
 export async function unsentLetters(consumer: string, progress: Progress): Promise<Outcome<string[]>> {
   const ids: string[] = [];
   let after: string | null = '';
@@ -35,8 +35,8 @@ function isUnsent({ sentAgainAtMillis }: Message): boolean {
 }
 
 /**
- * Sends them one after the other, and ends at the first problem. The node refuses one that somebody has sent again
- * meanwhile: none goes twice, and beginning anew goes on with the rest.
+ * Redrives dead letters one by one, and stops at the first error. The node rejects one that was redriven in the
+ * meantime, so none is sent twice and a new attempt continues with the rest.
  */
 export async function sendAgain(consumer: string, ids: readonly string[], progress: Progress): Promise<Outcome<number>> {
   let done = 0;

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { call } from '../contract/calls';
 import type { Problem } from '../contract/console';
 
-/** What a node last said to a question. An answer stays until there is another; `problem` is why there is none now. */
+/** The latest response to a query. `body` stays until the next success; `problem` is the last request's error. */
 export interface Known<T> {
   body: T | null;
   problem: Problem | null;
@@ -17,8 +17,9 @@ interface Heard<T> {
 }
 
 /**
- * Asks a node, and again each `everyMillis` while the page is seen (0: once). Nothing is asked for `null`. Until the next
- * answer comes, the last one to the same `subject` stays: who orders a list anew keeps the button that he pressed.
+ * Fetches `path`, unless it is null, and repeats every `everyMillis` while the page is visible (0: once). The last
+ * response for the same `subject` stays until the next arrives, so that sorting a list does not remove the pressed
+ * button.
  */
 export function useAnswer<T>(path: string | null, everyMillis = 0, subject = path): Known<T> {
   const [heard, hear] = useState<Heard<T>>({ subject: null, body: null, problem: null });
@@ -48,7 +49,7 @@ export function useAnswer<T>(path: string | null, everyMillis = 0, subject = pat
   return { body: isOfThis ? heard.body : null, problem: isOfThis ? heard.problem : null, again: () => ask((count) => count + 1) };
 }
 
-/** Where nobody answered, there are no words of the node. */
+/** Returns the problem, reworded as an unreachable node if there was no response. */
 export function ofNode(problem: Problem): Problem {
   if (problem.status !== 0) return problem;
   return { ...problem, detail: 'the node does not respond', hint: 'Every other node of the cluster also serves this page.' };

@@ -4,11 +4,11 @@ import { call } from '../contract/calls';
 import type { Problem } from '../contract/console';
 import { ofNode } from './answers';
 
-/** Changes that one form asks for below `/v1/console`, one at a time. `problem` is that of the last. */
+/** The state of a form's POST requests to `/v1/console`, sent one at a time. `problem` is the last one's error. */
 export interface Changes {
   isBusy: boolean;
   problem: Problem | null;
-  /** The answer, or null if there was a problem. */
+  /** Sends a request and returns the response body, or null on error. */
   post: <T>(name: string, body: unknown) => Promise<T | null>;
 }
 

@@ -3,7 +3,7 @@ import { call } from '../contract/calls';
 import type { Message, StoredBody, Problem } from '../contract/console';
 import { ofNode } from './answers';
 
-/** Clients compress messages of 4 MiB at most. A body that unpacks to more is saved as it is stored. */
+/** The decompression limit; a larger body is saved as stored. Clients compress messages of at most 4 MiB. */
 const MAX_BYTES = 64 * 1024 * 1024;
 
 /** Saves a message's whole body as a file. `consumer` is the group whose dead letter it is, if it is one. */
@@ -34,7 +34,7 @@ async function inflated(packed: Blob): Promise<Blob | null> {
     }
     await reader.cancel();
   } catch {
-    // Not what the client said it is.
+    // The body is not in the compression format that the client declared.
   }
   return null;
 }

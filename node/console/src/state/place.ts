@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { signal } from '@preact/signals';
 
-/** Where the reader is in the page: `#/path?name=value`. Kept in the address, so that it can be linked to and gone back to. */
+/** The current route, `#/path?name=value`. It is kept in the URL so that links and the back button work. */
 export interface Place {
   path: string;
   query: URLSearchParams;
@@ -20,12 +20,12 @@ export function linkTo(path: string, query: Record<string, string> = {}): string
   return `#/${path}${text === '' ? '' : `?${text}`}`;
 }
 
-/** Goes there: the browser's way back leads here. */
+/** Navigates to a route, adding an entry to the browser's history. */
 export function visit(path: string, query: Record<string, string>): void {
   location.hash = linkTo(path, query);
 }
 
-/** Goes there without a new entry in the browser's history, as while somebody types. */
+/** Navigates to a route without adding a history entry, for example while the user types. */
 export function goTo(path: string, query: Record<string, string>): void {
   const link = linkTo(path, query);
   history.replaceState(null, '', link);

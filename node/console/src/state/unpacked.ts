@@ -4,7 +4,7 @@ import type { Message } from '../contract/console';
 
 const MOST_BYTES = 64 * 1024;
 
-/** A body as it is shown: clients compress large ones, and nodes leave that to the browser. */
+/** Returns a body for display. Clients compress large bodies, and nodes leave decompression to the browser. */
 export function useUnpacked(body: Message['body']): Message['body'] {
   const [unpacked, setUnpacked] = useState<Message['body'] | null>(null);
   useEffect(() => {
@@ -19,7 +19,7 @@ export function useUnpacked(body: Message['body']): Message['body'] {
   return unpacked ?? body;
 }
 
-/** The beginning, also if only the beginning of the compressed bytes is there; null if it is no text. */
+/** Decompresses the start of a body, even if the compressed bytes are truncated; returns null if it is not text. */
 async function inflated(body: Message['body']): Promise<Message['body'] | null> {
   const packed = Uint8Array.from(body.text.match(/../g) ?? [], (digits) => parseInt(digits, 16));
   const reader = new Blob([packed]).stream().pipeThrough(new DecompressionStream('deflate')).getReader();

@@ -6,7 +6,7 @@ import { Answered, LongTable } from './Parts';
 
 const LOOK_MILLIS = 10_000;
 
-/** Who may do what, and how much. */
+/** Shows the users, their permissions and the quotas. */
 export function Access() {
   const quotas = useAnswer<QuotaList>('/v1/console/quotas', LOOK_MILLIS);
   const users = useAnswer<UserList>('/v1/console/users', LOOK_MILLIS);

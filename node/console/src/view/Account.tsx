@@ -11,7 +11,7 @@ const STATES = (['unread', 'inFlight', 'retrying', 'delayed', 'undecided'] as co
   show: (row: OwedTopic) => count(row[field]),
 }));
 
-/** What a consumer group is owed, what was dropped for it, and its resets that have not taken effect. */
+/** Shows the messages owed to a consumer group, those dropped for it, and its pending offset resets. */
 export function Account({ account }: { account: GroupAccount | null }) {
   return (
     <section class="panel" aria-label="Account">

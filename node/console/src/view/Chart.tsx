@@ -6,7 +6,7 @@ import { clockTime } from '../decide/words';
 
 export interface Line {
   label: string;
-  /** A custom property of the style sheet, so that light and dark have their own. */
+  /** The name of a CSS custom property, so that the light and dark themes can differ. */
   colour: string;
   dash?: number[];
 }
@@ -18,19 +18,19 @@ export interface ChartProps {
   window: { fromMillis: number; untilMillis: number };
   markers: readonly Marker[];
   say: (value: number) => string;
-  /** `linear`: marks at whole numbers. `log`: from under a millisecond to seconds in one picture. `binary`: marks at whole KiB. */
+  /** The y scale. `linear`: ticks at integers. `log`: from under 1 ms to seconds. `binary`: ticks at whole KiB. */
   scale?: 'linear' | 'log' | 'binary';
   height?: number;
 }
 
 const HEIGHT = 172;
 const WHOLE_STEPS = Array.from({ length: 10 }, (_, power) => [1, 2, 5].map((digit) => digit * 10 ** power)).flat();
-/** An axis without traffic has marks too. */
+/** The minimum upper bound of the y axis, so that a chart without traffic still has ticks. */
 const LEAST_TOP = 10;
 const BINARY_STEPS = Array.from({ length: 41 }, (_, power) => 2 ** power);
 const TABLE_ROWS = 12;
 
-/** A time series on a canvas, its latest values in words, and the same as a table for who does not see it. */
+/** Shows a time series on a canvas, its latest values as text, and a table as an accessible alternative. */
 export function Chart(props: ChartProps) {
   const { title, lines, data, say } = props;
   const [hovered, setHovered] = useState<number | null>(null);
@@ -164,13 +164,13 @@ function options(box: HTMLElement, latest: { current: CanvasProps }): uPlot.Opti
   };
 }
 
-/** Seconds only where they differ. */
+/** Returns the labels of the time axis, without seconds if all ticks are at whole minutes. */
 function timeMarks(splits: number[]): string[] {
   const areMinutes = splits.every((second) => second % 60 === 0);
   return splits.map((second) => clockTime(second * 1000).slice(0, areMinutes ? 5 : 8));
 }
 
-/** Where an axis has its marks: on one of powers, only at those. */
+/** Returns an axis's tick options; a logarithmic axis has ticks only at powers of ten. */
 function marks(scale: ChartProps['scale']): Partial<uPlot.Axis> {
   if (scale !== 'log') return { incrs: scale === 'binary' ? BINARY_STEPS : WHOLE_STEPS };
   return {
@@ -181,14 +181,17 @@ function marks(scale: ChartProps['scale']): Partial<uPlot.Axis> {
   };
 }
 
-/** Whole powers of ten around what is shown; there is no zero on such an axis. */
+/** Returns the powers of ten that enclose the values; a logarithmic axis has no zero. */
 function decades(least: number | null, most: number | null): [number, number] {
   const power = (value: number | null, round: (exponent: number) => number): number => 10 ** round(Math.log10(Math.max(0.1, value ?? 1)));
   const low = power(least, Math.floor);
   return [low, Math.max(low * 10, power(most, Math.ceil))];
 }
 
-/** Role changes as full lines with a flag, faults as dashed ones with a cross: told apart without colour. */
+/**
+ * Draws role changes as solid lines with a flag and faults as dashed lines with a cross, so that they are
+ * distinguishable without colour.
+ */
 function drawMarkers(plot: uPlot, markers: readonly Marker[], colours: Record<Marker['kind'], string>): void {
   const { ctx, bbox } = plot;
   ctx.save();

@@ -8,7 +8,7 @@ import { LeaderMark, Mark } from './Mark';
 import { Mirrors } from './Mirrors';
 import { Answered, Table, type Column } from './Parts';
 
-/** Who leads, who is in sync, and how each node is. */
+/** Shows the leaders, the in-sync replicas and each node's health. */
 export function Cluster({ members }: { members: Known<Members> }) {
   return (
     <div class="console">

@@ -2,7 +2,7 @@
 import { useEffect, useId, useRef } from 'preact/hooks';
 
 interface ConfirmProps {
-  /** Nothing is asked while it is null. */
+  /** The prompt; the dialog is closed while it is null. */
   question: string | null;
   yes: string;
   no?: string;
@@ -10,7 +10,7 @@ interface ConfirmProps {
   onNo: () => void;
 }
 
-/** Asks before something is done that cannot be taken back. The browser keeps the focus inside. */
+/** A modal dialog that confirms an irreversible action. The browser keeps the focus inside it. */
 export function Confirm({ question, yes, no = 'Cancel', onYes, onNo }: ConfirmProps) {
   const id = useId();
   const dialog = useRef<HTMLDialogElement>(null);

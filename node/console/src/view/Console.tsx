@@ -14,10 +14,10 @@ import { DATA_VIEWS } from './views';
 /** The views after Cluster. The lab has a history of its own, and no users; Settings shows one node's configuration. */
 const VIEWS = [{ path: 'history', title: 'History', show: History }, ...DATA_VIEWS, { path: 'access', title: 'Users and quotas', show: Access }, { path: 'settings', title: 'Settings', show: Settings }];
 
-/** How often figures of the whole cluster are asked for while somebody looks. */
+/** The polling interval for cluster-wide figures while the page is visible. */
 const LOOK_MILLIS = 3_000;
 
-/** The page that every node serves to operators: what the cluster is like, and what is in it. */
+/** The operator console that every node serves: the cluster's health and contents. */
 export function Console() {
   const main = useRef<HTMLElement>(null);
   const { path } = place.value;

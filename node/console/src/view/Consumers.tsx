@@ -8,7 +8,7 @@ import { Group } from './Group';
 import { Answered, Pages, Search, Table } from './Parts';
 
 const LOOK_MILLIS = 5_000;
-/** The node asks the cluster about each of them. */
+/** The page size; the node queries the cluster for each listed group. */
 const PAGE = 50;
 
 export function Consumers() {
@@ -67,7 +67,7 @@ function List({ query }: { query: URLSearchParams }) {
   );
 }
 
-/** A cause's kind in words: `client-stuck`. The group's page has the sentence. */
+/** Shows the kinds of a group's lag causes, such as `client-stuck`, as words. The group's page has the details. */
 function Causes({ causes }: { causes: Consumer['causes'] }) {
   const kinds = [...new Set(causes.map(({ kind }) => kind.replaceAll('-', ' ')))];
   return kinds.length === 0 ? <>–</> : <span class="alarm">{kinds.join(', ')}</span>;

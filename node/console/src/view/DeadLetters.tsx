@@ -14,7 +14,7 @@ import { SendAllAgain } from './SendAllAgain';
 const PREFIX = '%DLQ%';
 const PAGE = 100;
 
-/** What consumer groups failed with too often, and its way back to them. */
+/** The view that lists and redrives the dead letters of consumer groups. */
 export function DeadLetters() {
   const { query } = place.value;
   const consumer = query.get('consumer');
@@ -99,13 +99,16 @@ function Letters({ consumer, after }: { consumer: string; after: string | null }
   );
 }
 
-/** A copy that is sent twice does harm: the node refuses a request that does not know of the copy before. */
+/**
+ * The button that redrives one dead letter. To prevent duplicates, the node rejects a request with an outdated
+ * redrive count.
+ */
 function SendAgain({ consumer, letter, again }: { consumer: string; letter: Message; again: () => void }) {
   const [own, remember] = useState({ count: 0, atMillis: 0 });
   const [isBusy, setBusy] = useState(false);
   const [failure, setFailure] = useState('');
   const told = letter.sentAgainAtMillis ?? [];
-  // The node may not list a copy yet that was just stored.
+  // The node may not yet list a redrive that was just stored.
   const times = Math.max(told.length, own.count);
   const label = times === 0 ? 'Redrive' : 'Redrive again';
   const lastAtMillis = Math.max(own.atMillis, ...told);

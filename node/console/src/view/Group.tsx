@@ -11,7 +11,7 @@ import { Answered, LongTable } from './Parts';
 
 const LOOK_MILLIS = 5_000;
 
-/** One consumer group: how far it is behind and why, what can be done, its clients and its queues. */
+/** Shows one consumer group: its lag and the causes, actions, clients and queues. */
 export function Group({ name }: { name: string }) {
   const known = useAnswer<ConsumerDetail>(`/v1/console/consumer?name=${encodeURIComponent(name)}`, LOOK_MILLIS);
   const access = useAnswer<Access>(`/v1/console/access?consumer=${encodeURIComponent(name)}`).body;

@@ -9,11 +9,11 @@ import { ResetForm } from './ResetForm';
 interface Props {
   group: ConsumerDetail;
   maySetQuota: boolean;
-  /** Asks for the group anew. */
+  /** Reloads the group. */
   again: () => void;
 }
 
-/** What an operator can do with a consumer group. */
+/** Shows the operator's actions for a consumer group. */
 export function GroupActions({ group, maySetQuota, again }: Props) {
   return (
     <section class="panel actions" aria-label="Actions">

@@ -28,7 +28,7 @@ const LATENCY: Line[] = [
 ];
 const LAG: Line[] = [{ label: 'all consumer groups', colour: '--line-0' }];
 
-/** What happened: the cluster's figures over time, and its events. */
+/** Shows the cluster's metrics over time, and its events. */
 export function History() {
   const span = SPANS.find(({ minutes }) => String(minutes) === place.value.query.get('minutes')) ?? SPANS[1]!;
   const known = useAnswer<HistoryPage>(`/v1/console/history?minutes=${span.minutes}`, LOOK_MILLIS);
@@ -65,7 +65,7 @@ function Charts({ page }: { page: HistoryPage }) {
       markers: folded(page.events).flatMap(marker),
     };
   }, [page]);
-  // A young cluster fills its charts.
+  // Start at the first sample, so that a new cluster's data fills the charts.
   const window = { fromMillis: Math.max(page.fromMillis, (page.samples[0]?.atMillis ?? 0) - page.stepMillis), untilMillis: page.untilMillis };
   const shared = { window, markers: drawn.markers, height: 140 };
   return (

@@ -11,12 +11,12 @@ const LETTERS_RULE = 'Dead letters are only shown to users who may consume as th
 
 interface ForTrustedProps {
   rule?: string;
-  /** The group whose dead letters the children show: its own team may see them, too. */
+  /** The group whose dead letters the children show; users who may redrive them have access too. */
   consumer?: string | null;
   children: () => ComponentChildren;
 }
 
-/** Shows its children to users who may change the cluster. Others read the `rule`, why, and how to log in. */
+/** Shows its children to users who may change the cluster. Others see the `rule`, the reason, and how to log in. */
 export function ForTrusted({ consumer = null, rule = consumer === null ? MESSAGES_RULE : LETTERS_RULE, children }: ForTrustedProps) {
   const access = useAnswer<Access>(`/v1/console/access${consumer === null ? '' : `?consumer=${encodeURIComponent(consumer)}`}`);
   return (
@@ -37,14 +37,16 @@ export function ForTrusted({ consumer = null, rule = consumer === null ? MESSAGE
   );
 }
 
-/** It leads back here. Rights on `consumer` are enough. */
+/** A login link that returns to the current view. Permissions on `consumer` are sufficient to log in. */
 export function LoginLink({ consumer }: { consumer: string | null }) {
   const { path, query } = place.value;
   const wanted = new URLSearchParams({ view: linkTo(path, Object.fromEntries(query)), ...(consumer === null ? {} : { consumer }) });
   return <a href={`/login?${wanted}`}>Log in</a>;
 }
 
-/** For who has logged in at the provider. A browser forgets a user of the cluster when it is closed. */
+/**
+ * The logout button for users of the identity provider. A cluster user stays logged in until the browser closes.
+ */
 export function Logout() {
   const { body } = useAnswer<Access>('/v1/console/access');
   if (!body?.person) return null;

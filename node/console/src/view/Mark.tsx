@@ -3,7 +3,7 @@ import type { Level } from '../contract/console';
 
 type MarkLevel = Level | 'stale' | 'connecting';
 
-/** Signs whose shape alone tells what they mean. The words next to them say the same, so readers aloud skip them. */
+/** A status icon, recognizable by shape alone. Screen readers skip it, because the adjacent text says the same. */
 export function Mark({ level }: { level: MarkLevel }) {
   return (
     <svg class={`mark ${level}`} viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">

@@ -6,7 +6,7 @@ import { download } from '../state/download';
 import { linkTo } from '../state/place';
 import { Answered, MissingGroups, Outcome, Table } from './Parts';
 
-/** Saves a message, and follows it. A dead letter of `consumer` has come to its end, and is not followed. */
+/** The buttons that download and trace a message. A dead letter of `consumer` is final, so it has no trace. */
 export function MessageActions({ message, consumer }: { message: Message; consumer?: string | undefined }) {
   const [isTraced, setTraced] = useState(false);
   const [problem, setProblem] = useState<Problem | null>(null);

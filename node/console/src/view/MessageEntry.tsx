@@ -6,7 +6,10 @@ import { bytes, count, dayAndTime } from '../decide/words';
 import { useUnpacked } from '../state/unpacked';
 import { MessageActions } from './MessageActions';
 
-/** One message: a line, and all of it when it is opened. Its body is only ever text. `consumer` is the group whose dead letter it is. */
+/**
+ * Shows a message as an expandable line. The body is always rendered as plain text. For a dead letter, `consumer`
+ * is its group.
+ */
 export function MessageEntry({ message, isOpen, consumer, children }: { message: Message; isOpen: boolean; consumer?: string; children?: ComponentChildren }) {
   const body = useUnpacked(message.body);
   return (

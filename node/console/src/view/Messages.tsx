@@ -17,7 +17,7 @@ const WAYS: { by: By; title: string; label: string }[] = [
   { by: 'id', title: 'by id', label: 'Message id' },
 ];
 
-/** Messages of a topic, or one of them. What is looked for stands in the address. */
+/** Shows a topic's messages, or a single message. The search parameters are in the URL. */
 export function Messages() {
   const { query } = place.value;
   const topic = query.get('topic') ?? '';

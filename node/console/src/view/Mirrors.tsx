@@ -8,11 +8,14 @@ import { Table } from './Parts';
 const LOOK_MILLIS = 10_000;
 /** A mirror reads this cluster as a consumer group with this prefix. */
 const PREFIX = 'trijet-mirror-';
-/** With this one it reads its own copies back, at the destination. */
+/** The suffix of the group with which a mirror reads its own copies back at the destination. */
 const OF_DESTINATION = '-target';
 const LATE_MILLIS = 60_000;
 
-/** How far the mirrors from this cluster are, by its own offsets: that holds also for a mirror that is dead. */
+/**
+ * Shows the progress of the mirrors from this cluster. It uses this cluster's consumer offsets, so it also works
+ * for a mirror that is down.
+ */
 export function Mirrors() {
   const { body, problem } = useAnswer<ConsumerList>(`/v1/console/consumers?search=${PREFIX}&sort=consumer&from=0&limit=50`, LOOK_MILLIS);
   const mirrors = (body?.consumers ?? []).filter(({ consumer }) => consumer.startsWith(PREFIX) && !consumer.endsWith(OF_DESTINATION));

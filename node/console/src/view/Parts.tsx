@@ -11,12 +11,12 @@ import { PlainButton } from './PlainButton';
 export interface Column<T> {
   title: string;
   isNumber?: boolean;
-  /** What a list calls this column when it is ordered by it; without, it cannot be. */
+  /** The column's sort key; if absent, the column is not sortable. */
   sort?: string;
   show: (row: T) => ComponentChildren;
 }
 
-/** What a list is ordered by: a column's `sort`, with `-` before it for the greatest first. */
+/** A list's sort order: a column's `sort` key, prefixed with `-` for descending order. */
 export interface Order {
   by: string;
   change: (by: string) => void;
@@ -30,7 +30,7 @@ interface TableProps<T> {
   order?: Order;
 }
 
-/** A table whose rows become blocks with labels where the page is narrow. The roles keep it a table for who listens. */
+/** A table whose rows become labelled blocks on narrow screens. ARIA roles keep it a table for screen readers. */
 export function Table<T>({ caption, columns, rows, keyOf, order }: TableProps<T>) {
   return (
     <table class={order === undefined ? 'rows' : 'rows ordered'} role="table" aria-label={caption}>
@@ -69,7 +69,7 @@ function direction(order: Order | undefined, sort: string | undefined): 'ascendi
   return order.by === sort ? 'ascending' : order.by === `-${sort}` ? 'descending' : undefined;
 }
 
-/** Numbers begin with the greatest: that is what people look for. */
+/** A column's sort button. Numbers sort in descending order first, since users look for the largest. */
 function OrderButton({ title, sort, isNumber, order }: { title: string; sort: string; isNumber: boolean; order: Order }) {
   const is = direction(order, sort);
   const isDown = is === undefined ? isNumber : is === 'ascending';
@@ -83,14 +83,14 @@ function OrderButton({ title, sort, isNumber, order }: { title: string; sort: st
 
 interface PagesProps {
   from: number;
-  /** Rows on this page, and on each full one. */
+  /** The number of rows on this page; `size` is that of a full page. */
   shown: number;
   size: number;
   count: number;
   go: (from: number) => void;
 }
 
-/** The way to the other pages of a list; nothing where there is one page. */
+/** Shows a list's pagination controls, unless it has only one page. */
 export function Pages({ from, shown, size, count: number, go }: PagesProps) {
   if (from === 0 && shown >= number) return null;
   const isLast = from + shown >= number;
@@ -111,7 +111,7 @@ interface LongTableProps<T> extends Omit<TableProps<T>, 'columns' | 'order'> {
   columns: (Omit<Column<T>, 'sort'> & { value: (row: T) => string | number })[];
 }
 
-/** A list that the node tells as a whole: ordered and divided into pages here. */
+/** A table for a list that the node returns in full; the browser sorts and paginates it. */
 export function LongTable<T>({ columns, rows, ...rest }: LongTableProps<T>) {
   const [by, setBy] = useState('');
   const [wanted, go] = useState(0);
@@ -130,7 +130,7 @@ export function LongTable<T>({ columns, rows, ...rest }: LongTableProps<T>) {
   );
 }
 
-/** What there is of an answer: nothing yet, why there is none, or the last one with a word that it is old. */
+/** Shows a query's state: loading, an error, or the last response, which is marked as stale after an error. */
 export function Answered<T>({ known, children }: { known: Known<T>; children: (body: T) => ComponentChildren }) {
   const { body, problem, again } = known;
   return (
@@ -150,7 +150,7 @@ export function Answered<T>({ known, children }: { known: Known<T>; children: (b
   );
 }
 
-/** What came of a change: the node's reason, or `done`. */
+/** Shows the outcome of a change: the node's error, or `done`. */
 export function Outcome({ problem, done }: { problem: Problem | null; done: string }) {
   return <span role="status">{problem === null ? done : <strong class="alarm">{`${sentence(problem.detail)} ${sentence(problem.hint)}`}</strong>}</span>;
 }
@@ -160,7 +160,7 @@ export function sentence(text: string): string {
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.!?…]$/.test(text) ? '' : '.'}`;
 }
 
-/** Asks once the reader stops typing. */
+/** A search field that calls `onChange` once the user stops typing. */
 export function Search({ label, value, onChange }: { label: string; value: string; onChange: (text: string) => void }) {
   const id = useId();
   const [timer, setTimer] = useState<ReturnType<typeof setTimeout>>();

@@ -11,8 +11,8 @@ interface PlainButtonProps {
 }
 
 /**
- * The second click of a double click does nothing: the first may have made another button of it. A reason that comes up
- * because of the press would cover what the press changed: it waits until the button is reached anew.
+ * A button that ignores the second click of a double click, because the first may have changed its action. If a
+ * press disables it, the reason stays hidden until the user returns to the button, so as not to cover the result.
  */
 export function PlainButton({ label, name, reason, isBusy = false, tone = '', onPress }: PlainButtonProps) {
   const id = useId();

@@ -7,12 +7,14 @@ import { useChanges } from '../state/change';
 import { LongTable, Outcome } from './Parts';
 import { PlainButton } from './PlainButton';
 
-/** As many as one request may name. */
+/** The maximum number of queues per request. */
 const AT_ONCE = 200;
 const RETRIES = '%RETRY%';
 const TARGETS = { end: 'the end', start: 'the start', time: 'a time', offset: 'an offset' };
 
-/** Moves a group in two steps: the preview names an offset for each queue, and the reset sets exactly these. */
+/**
+ * Resets a group's offsets in two steps: a preview lists an offset per queue, and the reset applies exactly those.
+ */
 export function ResetForm({ group: { consumer, queues }, again }: { group: ConsumerDetail; again: () => void }) {
   const changes = useChanges();
   const [to, setTo] = useState('end');

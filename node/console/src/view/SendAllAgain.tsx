@@ -16,7 +16,10 @@ type Course =
 
 const IDLE: Course = { kind: 'over', text: '', isBad: false };
 
-/** Sends all dead letters of a group that were never sent again: it counts them, asks, and tells how far it is. */
+/**
+ * Redrives all of a group's dead letters that were never redriven: counts them, asks for confirmation, and shows
+ * the progress.
+ */
 export function SendAllAgain({ consumer, again }: { consumer: string; again: () => void }) {
   const [course, setCourse] = useState<Course>(IDLE);
   const isWanted = useRef(true);

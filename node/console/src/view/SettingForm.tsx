@@ -9,7 +9,7 @@ import { PlainButton } from './PlainButton';
 
 const SILENT = { text: '', isFailure: false, isInvalid: false };
 
-/** Sets one key for the cluster or for this node, or takes that back. No answer of the node changes what was typed. */
+/** Sets or unsets one key for the cluster or this node. Responses never overwrite the typed text. */
 export function SettingForm({ setting, node, again }: { setting: Setting; node: string; again: () => void }) {
   const id = useId();
   const [typed, setTyped] = useState(setting.value);

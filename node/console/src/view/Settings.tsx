@@ -12,11 +12,11 @@ const LOOK_MILLIS = 5_000;
 
 interface PartProps {
   known: Known<NodeSettings>;
-  /** The list's filter as the address has it. It stays there while one key is shown, for the way back. */
+  /** The list's filter from the URL. It is kept while a single key is shown, for the link back to the list. */
   filter: Record<string, string>;
 }
 
-/** The configuration of the node that serves the page, and changes of it while the cluster runs. */
+/** Shows the configuration of the node that serves the page, and changes it at runtime. */
 export function Settings() {
   const { key, ...filter } = Object.fromEntries(place.value.query);
   const known = useAnswer<NodeSettings>('/v1/config', LOOK_MILLIS);
@@ -26,7 +26,7 @@ export function Settings() {
 function List({ known, filter }: PartProps) {
   const search = filter['search'] ?? '';
   const isLiveOnly = filter['live'] === 'true';
-  // Reads the address anew: the search reports late, and the box may have been ticked meanwhile.
+  // Reads the URL again: the search is debounced, and the checkbox may have changed in the meantime.
   const go = (changed: Record<string, string>): void => {
     if (place.value.path === 'settings') goTo('settings', { ...Object.fromEntries(place.value.query), ...changed });
   };

@@ -9,14 +9,14 @@ const LOOK_MILLIS = 10_000;
 const DAY_MILLIS = 86_400_000;
 const PAGE = 100;
 
-/** By what the traffic can be told apart; `view` shows one of them. */
+/** The ways to group traffic; `view` is the view that shows a row's details. */
 const KINDS = [
   { by: 'topic', title: 'Topics', column: 'topic', what: 'Messages sent to each topic', view: 'topics' },
   { by: 'sender', title: 'Producers', column: 'user or producer group', what: 'Messages sent by each user or, without users, by each producer group', view: null },
   { by: 'consumer', title: 'Consumer groups', column: 'consumer group', what: 'Messages delivered to each consumer group', view: 'consumers' },
 ];
 
-/** Who had the most traffic over the last day. */
+/** Shows the topics, producers or consumer groups with the most traffic over the last day. */
 export function Traffic() {
   const { query } = place.value;
   const kind = KINDS.find(({ by }) => by === query.get('by')) ?? KINDS[0]!;

@@ -6,7 +6,7 @@ import { Messages } from './Messages';
 import { Topics } from './Topics';
 import { Traffic } from './Traffic';
 
-/** What is in a cluster. The lab's page has these views too. In the order of the navigation. */
+/** The views of a cluster's contents, in navigation order. The lab's page shares them. */
 export const DATA_VIEWS: { path: string; title: string; show: FunctionComponent }[] = [
   { path: 'topics', title: 'Topics', show: Topics },
   { path: 'traffic', title: 'Traffic', show: Traffic },
