@@ -3,6 +3,7 @@ package io.trijet.mirror;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.trijet.protocol.EditRequest;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.edit.BrokerSelection;
 import io.trijet.protocol.edit.ConfigPatch;
@@ -19,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /// Applies changes of the source's group settings, such as a pause, to the destination, and warns where they still
 /// differ. It changes neither a group that has consumers there, nor a setting that was changed there.
@@ -34,6 +36,9 @@ final class GroupSettingsCopier {
             return source.name();
         }
     }
+
+    /// The edits that copy the source's changes of one group, and their expected effect.
+    private record Update(Sides sides, List<Edit> edits, Difference planned) {}
 
     private final MirrorParts parts;
     private final SiteCatalog destination;
@@ -81,7 +86,7 @@ final class GroupSettingsCopier {
         return Steps.all(
                         List.of(parts.destination(), parts.source()),
                         site -> new SiteTable(site.calls(), NAMESPACE).read(this::learn))
-                .thenCompose(_ -> Steps.inTurn(changed, this::followOne))
+                .thenCompose(_ -> Steps.inTurn(batches(changed), this::followBatch))
                 .thenApply(_ -> true);
     }
 
@@ -92,7 +97,31 @@ final class GroupSettingsCopier {
         });
     }
 
-    private CompletableFuture<Void> followOne(Sides sides) {
+    /// Splits the groups so that each batch fits into one request. For RocketMQ, each list of edits costs a download of
+    /// all groups.
+    private static List<List<Sides>> batches(List<Sides> groups) {
+        int brokers =
+                groups.stream().mapToInt(sides -> sides.destination.size()).reduce(1, Math::max);
+        return groups.stream()
+                .gather(Gatherers.windowFixed(Math.max(1, EditRequest.MAX_EDITS / brokers)))
+                .toList();
+    }
+
+    /// Updates the groups together, or one by one after a conflict or rejection.
+    private CompletableFuture<Void> followBatch(List<Sides> batch) {
+        var updates = new ArrayList<Update>();
+        return Steps.inTurn(batch, this::storeAgreed)
+                .thenCompose(_ -> Steps.inTurn(batch, sides -> plan(sides, updates)))
+                .thenCompose(_ -> updates.size() < 2
+                        ? completedFuture(false)
+                        : Steps.orElse(apply(updates), failure -> {
+                            if (failure.isTransient()) throw failure;
+                            return completedFuture(false);
+                        }))
+                .thenCompose(isApplied -> isApplied ? Steps.done() : Steps.inTurn(updates, this::applyOrWarn));
+    }
+
+    private CompletableFuture<Void> storeAgreed(Sides sides) {
         var known = Objects.requireNonNull(agreed.get(sides.group()));
         var next = known.updated(sides.source, sides.destination.values());
         var stored = next.equals(known)
@@ -100,18 +129,12 @@ final class GroupSettingsCopier {
                 : orWarn(
                         new SiteTable(destination.calls(), NAMESPACE).write(sides.group(), next.text()),
                         "warning: the destination does not store which group settings were copied, so a restarted mirror may not change them");
-        return stored.thenCompose(_ -> {
-                    agreed.put(sides.group(), next);
-                    return apply(sides, next);
-                })
-                .thenAccept(isDone -> {
-                    if (isDone) handled.put(sides.group(), sides);
-                });
+        return stored.thenRun(() -> agreed.put(sides.group(), next));
     }
 
-    /// Applies the source's changes at the destination. Returns false if they must be tried again, because the group
-    /// has consumers there or was changed there meanwhile.
-    private CompletableFuture<Boolean> apply(Sides sides, AgreedSettings base) {
+    /// Adds the group's update to `updates`, unless it needs none or has consumers at the destination.
+    private CompletableFuture<Void> plan(Sides sides, List<Update> updates) {
+        var base = Objects.requireNonNull(agreed.get(sides.group()));
         var edits = new ArrayList<Edit>();
         var after = new TreeMap<String, GroupConfig>();
         sides.destination.forEach((broker, there) -> {
@@ -121,15 +144,34 @@ final class GroupSettingsCopier {
                 edits.add(new Edit.PutGroup(
                         there, ConfigPatch.between(there, merged), Edit.Mode.ALTER, BrokerSelection.of(broker)));
         });
-        if (edits.isEmpty()) return completedFuture(true);
-        var planned = List.of(new Difference.OfGroup(sides.group(), sides.destination, after));
-        return destination.hasConsumers(sides.group()).thenCompose(isActive -> {
-            if (isActive) return completedFuture(false);
-            return Steps.orElse(
-                    new SiteEdits(destination.calls()).applyIfUnchanged(edits, planned),
-                    failure -> warn(failure, "warning: the destination rejects the settings of group " + sides.group())
-                            .thenApply(_ -> true));
+        if (edits.isEmpty()) {
+            handled.put(sides.group(), sides);
+            return Steps.done();
+        }
+        var planned = new Difference.OfGroup(sides.group(), sides.destination, after);
+        return destination.hasConsumers(sides.group()).thenAccept(isActive -> {
+            if (!isActive) updates.add(new Update(sides, edits, planned));
         });
+    }
+
+    /// Applies the updates. Returns false if one of the groups has changed at the destination since it was listed.
+    private CompletableFuture<Boolean> apply(List<Update> updates) {
+        var edits = updates.stream().flatMap(update -> update.edits.stream()).toList();
+        var planned = updates.stream().map(Update::planned).toList();
+        return new SiteEdits(destination.calls())
+                .applyIfUnchanged(edits, planned)
+                .thenApply(isApplied -> {
+                    if (isApplied) for (var update : updates) handled.put(update.sides.group(), update.sides);
+                    return isApplied;
+                });
+    }
+
+    private CompletableFuture<Void> applyOrWarn(Update update) {
+        var group = update.sides.group();
+        return Steps.orElse(
+                apply(List.of(update)).thenAccept(_ -> {}),
+                failure -> warn(failure, "warning: the destination rejects the settings of group " + group)
+                        .thenRun(() -> handled.put(group, update.sides)));
     }
 
     private CompletableFuture<Void> orWarn(CompletableFuture<?> work, String warning) {

@@ -35,6 +35,7 @@ final class SiteCalls {
 
     private final MirrorSite site;
     private final Function<ClusterInfo, List<BrokerAddresses>> chosen;
+    private final Function<Frame, AdminDialect> dialectOf;
     private final SortedMap<String, Address> leaders = new TreeMap<>();
     private CompletableFuture<List<String>> asking = completedFuture(List.of());
     private int nameServer;
@@ -51,21 +52,27 @@ final class SiteCalls {
     }
 
     SiteCalls(MirrorSite site) {
-        this(site, ClusterInfo::ownBrokers);
+        this(site, ClusterInfo::ownBrokers, AdminDialect::of);
     }
 
-    private SiteCalls(MirrorSite site, Function<ClusterInfo, List<BrokerAddresses>> chosen) {
+    private SiteCalls(
+            MirrorSite site,
+            Function<ClusterInfo, List<BrokerAddresses>> chosen,
+            Function<Frame, AdminDialect> dialectOf) {
         this.site = site;
         this.chosen = chosen;
+        this.dialectOf = dialectOf;
     }
 
     /// Returns an instance for every listed broker name except `others`. Used when two clusters share name servers.
+    /// It uses the oldest dialect, because those name servers do not tell the version of the brokers.
     static SiteCalls toAllBut(Set<String> others, MirrorSite site) {
         return new SiteCalls(
                 site,
                 info -> info.brokers().stream()
                         .filter(broker -> !others.contains(broker.brokerName()))
-                        .toList());
+                        .toList(),
+                _ -> AdminDialect.VERSION_4);
     }
 
     List<Address> nameServers() {
@@ -80,7 +87,7 @@ final class SiteCalls {
 
     private CompletableFuture<List<String>> askNameServers(int left) {
         var asked = nameServer(currentNameServer(), RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE, answer -> {
-            dialect = AdminDialect.of(answer);
+            dialect = dialectOf.apply(answer);
             return learn(ClusterInfo.fromJson(Json.read(answer.body())));
         });
         return Steps.orElse(asked, failure -> {

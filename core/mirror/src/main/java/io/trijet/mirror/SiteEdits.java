@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.mirror;
 
+import io.trijet.protocol.EditResponses;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
@@ -32,11 +35,7 @@ record SiteEdits(SiteCalls calls) implements EditTransport {
         });
     }
 
-    /// Throws unless the edits were applied. A controller's rejections are all typed, so its other errors are
-    /// transient.
     private void requireApplied(EditResult result) {
-        if (result instanceof EditResult.Unknown unknown && dialect() == AdminDialect.EDITS)
-            throw new SiteException(SiteException.Kind.BUSY, "the outcome of an edit is unknown: " + unknown.remark());
         if (result instanceof EditResult.Failed failed) throw SiteException.of(failed);
     }
 
@@ -52,6 +51,16 @@ record SiteEdits(SiteCalls calls) implements EditTransport {
 
     @Override
     public CompletableFuture<Response> send(String brokerName, int code, Fields fields, MemorySegment body) {
-        return calls.anyResponse(brokerName, new MirrorLink.Call(code, fields, body, SiteCalls.TIMEOUT_NANOS));
+        return calls.anyResponse(brokerName, new MirrorLink.Call(code, fields, body, SiteCalls.TIMEOUT_NANOS))
+                .thenApply(response -> code == RequestCode.APPLY_EDITS ? requireKnownOutcome(response) : response);
+    }
+
+    /// Throws a transient failure for a controller's error that is not a typed rejection. The fallback's requests are
+    /// excluded, because released nodes reject them with untyped errors.
+    private static Response requireKnownOutcome(Response response) {
+        if (response.code() != ResponseCode.SUCCESS
+                && EditResponses.failure(response) instanceof EditResult.Unknown unknown)
+            throw new SiteException(SiteException.Kind.BUSY, "the outcome of an edit is unknown: " + unknown.remark());
+        return response;
     }
 }

@@ -18,6 +18,7 @@ import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.name.Language;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,6 +42,15 @@ final class CatalogSite {
     /// The response code for a write of the topic.
     ToIntFunction<Fields> topicWriteCode = _ -> ResponseCode.SUCCESS;
 
+    /// The header fields of the cluster's description, which may advertise edits.
+    Fields clusterFields = Fields.NONE;
+    /// The response code for an edit request.
+    int editCode = ResponseCode.REQUEST_CODE_NOT_SUPPORTED;
+    /// Groups that both brokers list too, and whose writes they ignore.
+    final List<GroupConfig> fixedGroups = new ArrayList<>();
+
+    final List<Integer> codes = new ArrayList<>();
+
     private Runnable afterList = () -> {};
 
     /// Runs `action` once, when both brokers have next listed their topics or groups.
@@ -52,20 +62,27 @@ final class CatalogSite {
     }
 
     SiteCalls connect() {
-        return new SiteCalls(
-                new MirrorSite(List.of(ADDRESS), (_, call) -> CompletableFuture.completedFuture(serve(call))));
+        return new SiteCalls(asSite());
+    }
+
+    MirrorSite asSite() {
+        return new MirrorSite(List.of(ADDRESS), (_, call) -> CompletableFuture.completedFuture(serve(call)));
     }
 
     private Frame serve(MirrorLink.Call call) {
         var broker = String.valueOf(call.fields().get("bname"));
+        codes.add(call.code());
         return switch (call.code()) {
+            case RequestCode.GET_TOPIC_CONFIG -> frame(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, Response.NO_BODY);
+            case RequestCode.APPLY_EDITS -> frame(editCode, Response.NO_BODY);
             case RequestCode.GET_BROKER_CLUSTER_INFO ->
-                frame(ResponseCode.SUCCESS, new ClusterInfo(List.of(addresses(A), addresses(B))).encode());
+                frame(ResponseCode.SUCCESS, new ClusterInfo(List.of(addresses(A), addresses(B))).encode())
+                        .withFields(clusterFields);
             case RequestCode.GET_ALL_TOPIC_CONFIG -> list("topicConfigTable", topics, broker);
             case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG -> list("subscriptionGroupTable", groups, broker);
             case RequestCode.UPDATE_AND_CREATE_TOPIC -> frame(putTopic(broker, call.fields()), Response.NO_BODY);
             case RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP -> {
-                groups.put(broker, GroupConfig.fromJson(Json.read(call.body())));
+                if (fixedGroups.isEmpty()) groups.put(broker, GroupConfig.fromJson(Json.read(call.body())));
                 yield frame(ResponseCode.SUCCESS, Response.NO_BODY);
             }
             case RequestCode.GET_CONSUMER_LIST_BY_GROUP -> frame(ResponseCode.CONSUMER_NOT_ONLINE, Response.NO_BODY);
@@ -79,6 +96,8 @@ final class CatalogSite {
         var table = JsonObject.builder();
         var config = configs.get(broker);
         if (config != null) table.put(config.name(), config.toJson());
+        if (member.equals("subscriptionGroupTable"))
+            for (var group : fixedGroups) table.put(group.name(), group.toJson());
         if (broker.equals(B)) afterList.run();
         return frame(
                 ResponseCode.SUCCESS,

@@ -10,6 +10,8 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.NamedConfig;
 import io.trijet.protocol.body.ScopedSettings;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
@@ -52,6 +54,8 @@ final class LegacyEdits {
 
     /// Applies the edits. Reads only what must be merged or compared, so other edits need no permission to read.
     CompletableFuture<EditResult> apply(List<Edit> edits, ExpectedState expected) {
+        if (expected.digests().isEmpty() && edits.stream().allMatch(LegacyEdits::setsWholeGroup))
+            return overwrite(edits);
         var compared = edits.stream()
                 .filter(edit ->
                         edit instanceof Edit.Put<?> || expected.digests().containsKey(edit.resource()))
@@ -68,6 +72,23 @@ final class LegacyEdits {
                     .write(edits, ofConfigs)
                     .thenApply(_ -> new EditResult.Applied(calls.brokers(), ofConfigs));
         }));
+    }
+
+    /// Returns whether RocketMQ's request for the edit is the same whatever config the group has.
+    private static boolean setsWholeGroup(Edit edit) {
+        return edit instanceof Edit.PutGroup(var initial, var patch, var mode, BrokerSelection.All _)
+                && mode == Edit.Mode.CREATE_OR_ALTER
+                && patch.fault(initial).isEmpty()
+                && patch.equals(ConfigPatch.allOf(patch.applyTo(initial)));
+    }
+
+    /// Writes groups without downloading the list of all groups. The result has no differences, because the previous
+    /// configs are unknown.
+    private CompletableFuture<EditResult> overwrite(List<Edit> edits) {
+        return calls.result(LegacyCalls.done()
+                .thenRun(() -> edits.forEach(this::merge))
+                .thenCompose(_ -> new LegacyWrites(calls).write(edits, List.copyOf(differences.values())))
+                .thenApply(_ -> new EditResult.Applied(calls.brokers(), List.of())));
     }
 
     private CompletableFuture<List<Difference>> compare(List<Edit> edits) {

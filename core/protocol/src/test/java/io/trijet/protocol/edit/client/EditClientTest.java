@@ -167,6 +167,19 @@ final class EditClientTest {
     }
 
     @Test
+    void a_group_edit_that_names_every_field_needs_no_list_and_keeps_other_attributes() {
+        var usual = GroupConfig.named("g");
+        cluster.groups.put("b/g", ConfigPatch.NONE.withAttribute("x", "1").applyTo(usual));
+        var whole = ConfigPatch.allOf(usual).with("retryMaxTimes", 3).withAttribute("y", "2");
+        apply(group(whole, Edit.Mode.CREATE_OR_ALTER));
+        assertThat(cluster.codes).containsOnly(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP);
+        apply(group(ConfigPatch.allOf(usual), Edit.Mode.CREATE_IF_MISSING));
+        assertThat(cluster.groups.values())
+                .containsExactly(
+                        whole.applyTo(usual), whole.withAttribute("x", "1").applyTo(usual));
+    }
+
+    @Test
     void a_config_that_cannot_be_read_is_never_overwritten() {
         cluster.overrides.put("b/" + RequestCode.GET_TOPIC_CONFIG, DENIED);
         cluster.overrides.put("b/" + RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, DENIED);
