@@ -39,7 +39,7 @@ final class SearchDrill implements Drill {
         recheck();
     }
 
-    /// Adds messages each time, so that searches span old and new files.
+    /// Sends more messages and repeats all searches, so that they span old and new files.
     @Override
     public void recheck() {
         for (int left = stage.chance.nextInt(1, 40); left > 0; left--) send();
@@ -84,7 +84,7 @@ final class SearchDrill implements Drill {
         expect("a search by unique key finds its message", query(wanted.id, true), wanted::equals);
     }
 
-    /// Every replica answers searches.
+    /// Searches by key on a random replica that has caught up, and returns the matches in queue order.
     private List<StoredMessage> query(String key, boolean isUnique) {
         var fields = Fields.builder()
                 .add("bname", queue.broker())

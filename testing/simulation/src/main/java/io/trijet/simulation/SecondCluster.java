@@ -21,7 +21,7 @@ final class SecondCluster {
         this.violated = violated;
     }
 
-    /// After how long it is formed; empty if the run has none.
+    /// Returns the delay before the second cluster is formed, or empty if the run has none.
     OptionalLong delayNanos() {
         var plan = first.plan();
         if (!plan.faults().contains(Fault.SECOND_CLUSTER) || first.theArchive().isEmpty()) return OptionalLong.empty();
@@ -43,7 +43,7 @@ final class SecondCluster {
         second.ifPresent(OtherCluster::stopLoad);
     }
 
-    /// Once the archive works.
+    /// Checks and stops the second cluster. Call after the archive has been repaired.
     void check() {
         second.ifPresent(other -> {
             other.check(List.of());

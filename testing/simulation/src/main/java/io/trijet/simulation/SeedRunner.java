@@ -34,7 +34,8 @@ final class SeedRunner implements AutoCloseable {
     /// The check that fails if a seed spins within one event. Its thread is lost, so the suite should end.
     static final String HANG = "the run ends";
 
-    /// Seeds differ a lot in cost, so threads must be able to run ahead of a slow one.
+    /// The number of seeds queued per thread. Seeds vary widely in cost, so threads must be able to run ahead of a
+    /// slow one.
     private static final int AHEAD_PER_THREAD = 32;
 
     private static final long MAX_TASKS_PER_SECOND = 20_000_000;
@@ -104,12 +105,12 @@ final class SeedRunner implements AutoCloseable {
         }
     }
 
-    /// The costs of the seeds that `next` has returned.
+    /// Returns the total costs of the seeds that `next` has returned.
     PhaseCosts costs() {
         return costs;
     }
 
-    /// Starts no more seeds.
+    /// Cancels the seeds that have not started.
     @Override
     public void close() {
         threads.shutdownNow();
@@ -117,7 +118,8 @@ final class SeedRunner implements AutoCloseable {
 
     private record Running(Thread thread, World world) {}
 
-    /// One seed. The thread that runs it owns `phases` until it is done; the runner's thread owns what it has seen.
+    /// The task that runs one seed. Its worker thread owns `phases` until it is done; the runner's thread owns
+    /// `seenEvents` and `seenCpuNanos`.
     private final class Job {
         private final long seed;
         private final FutureTask<RunResult> result = new FutureTask<>(this::run);
@@ -147,8 +149,9 @@ final class SeedRunner implements AutoCloseable {
             }
         }
 
-        /// Returns the place where the seed spins, if it does. CPU time counts, so a busy machine fails no seed. The
-        /// event count is read without synchronization, since it only needs to change now and then.
+        /// Returns the seed's stack trace if it is stuck in one event. Measures CPU time, so a busy machine fails
+        /// no seed. The event count is read without synchronization, since a change only needs to become visible
+        /// eventually.
         Optional<Throwable> hang() {
             var now = running;
             if (now == null) return Optional.empty();

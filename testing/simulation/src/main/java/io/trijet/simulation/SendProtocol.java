@@ -33,7 +33,7 @@ final class SendProtocol {
         }
     }
 
-    /// One message that waits for its transaction.
+    /// Builds the send request for a transaction's half message.
     static SimulatedClient.Ask askHalf(Load load, String producerGroup, int queues, long bornNanos) {
         var half = properties(load.drafts.getFirst())
                 .with(PropertyNames.TRANSACTION_PREPARED, "true")
@@ -46,7 +46,7 @@ final class SendProtocol {
         return ask(load, isBatch ? MessageProperties.NONE : properties(load.drafts.getFirst()), queues, bornNanos);
     }
 
-    /// With these properties instead of the usual ones.
+    /// Builds a send request with the given message properties instead of the default ones.
     static SimulatedClient.Ask ask(Load load, MessageProperties properties, int queues, long bornNanos) {
         boolean isBatch = load.drafts.size() > 1;
         var first = load.drafts.getFirst();
@@ -89,21 +89,22 @@ final class SendProtocol {
         };
     }
 
-    /// Queue offset of the first message; -1 if the answer has none.
+    /// Returns the queue offset of the first message, or -1 if the reply has none.
     static long queueOffset(SimulatedClient.Reply reply) {
         if (!(reply instanceof SimulatedClient.Reply.Answered(var frame))) return -1;
         var text = frame.fields().get("queueOffset");
         return text == null ? -1 : Long.parseLong(text);
     }
 
-    /// The offset that the producer sends to the broker when it ends the message's transaction.
+    /// Returns the message's physical offset, which the producer needs to end its transaction, or -1 if the reply
+    /// has none.
     static long physicalOffset(SimulatedClient.Reply reply) {
         if (!(reply instanceof SimulatedClient.Reply.Answered(var frame))) return -1;
         var text = frame.fields().get("msgId");
         return text == null ? -1 : MessageId.parse(text).physicalOffset();
     }
 
-    /// Position of each message in the log; empty if the answer has none.
+    /// Returns the log position of each message, or an empty list if the reply has none.
     static List<Long> positions(SimulatedClient.Reply reply) {
         if (!(reply instanceof SimulatedClient.Reply.Answered(var frame))) return List.of();
         var text = frame.fields().get("msgId");

@@ -119,7 +119,7 @@ final class SessionDrill implements Drill {
         new GrpcConsumer(client, source, this::receive, stage.reporter("version 5 clients"))
                 .start(command -> obey(client, command));
         stage.await("a version 5 consumer acknowledges both messages", () -> acknowledged.size() >= 2);
-        // Other nodes learn of the consumer.
+        // Wait for the other nodes to learn of the consumer.
         stage.pass(1_000);
         return client;
     }
@@ -148,7 +148,7 @@ final class SessionDrill implements Drill {
                 message.getUserPropertiesOrDefault("weight", ""));
     }
 
-    /// Its listener accepts the message in every second round.
+    /// Responds to a telemetry command. Message verification succeeds in even rounds and fails in odd ones.
     private void obey(GrpcClient client, TelemetryCommand command) {
         var reply = TelemetryCommand.newBuilder().setStatus(Statuses.OK);
         if (command.hasPrintThreadStackTraceCommand()) {

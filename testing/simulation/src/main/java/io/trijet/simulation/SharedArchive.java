@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 final class SharedArchive {
     private static final String CHECK = "the archive keeps what is not a cluster's to delete";
 
-    /// A clock that is wrong by less than this counts as right.
+    /// The clock error that the grace period check tolerates.
     private static final long UNNOTICED_NANOS = RunPlan.SECOND;
 
     private final World world;
@@ -28,7 +28,7 @@ final class SharedArchive {
     private final Consumer<Violation> violated;
     private final Map<String, FirstPut> puts = new HashMap<>();
 
-    /// Replicas read only objects that have a file.
+    /// The names of the objects that were read. Replicas read only objects that a kept file refers to.
     private final Set<String> read = new HashSet<>();
 
     private record FirstPut(String cluster, long nanos) {}
@@ -39,7 +39,8 @@ final class SharedArchive {
         this.violated = violated;
     }
 
-    /// In most of the seeds whose topics are kept longer, the oldest messages go to an archive.
+    /// Creates the run's archive, if it has one. Most seeds with a per-topic retention archive their oldest
+    /// messages.
     static Optional<SharedArchive> draw(World world, RunPlan plan, Consumer<Violation> violated) {
         var chance = world.random("archives");
         boolean isUsed = !chance.nextBoolean() || plan.faults().contains(Fault.SECOND_CLUSTER);
@@ -49,7 +50,8 @@ final class SharedArchive {
         return Optional.of(new SharedArchive(world, storage, violated));
     }
 
-    /// The grace period of a cluster with this plan. It ends within the run, unless backups depend on the objects.
+    /// Returns the grace period before archived objects are deleted. It ends within the run, unless backups depend
+    /// on the objects.
     static Duration grace(RunPlan plan) {
         return plan.faults().contains(Fault.BACKUP) ? Duration.ofDays(7) : Duration.ofSeconds(3);
     }
@@ -58,7 +60,7 @@ final class SharedArchive {
         return storage;
     }
 
-    /// The archive as the nodes of one cluster reach it.
+    /// Returns one cluster's view of the archive, which checks every write and deletion.
     ObjectStorage of(String cluster, Duration grace) {
         return new ObjectStorage() {
             @Override

@@ -28,7 +28,7 @@ final class Shrinker {
     private RunOptions smallest;
     private Set<String> reducedSizes;
 
-    /// `failed` is the result of the seed with `whole`.
+    /// Creates a shrinker. `failed` is the seed's result with the original options, `whole`.
     Shrinker(
             long seed,
             RunOptions whole,
@@ -56,7 +56,7 @@ final class Shrinker {
         return smallest;
     }
 
-    /// Gives these sizes their usual values or, if the failure needs some of them, tries each half.
+    /// Restores the named sizes to their usual values. If the failure then disappears, tries each half of the list.
     private void restoreSizes(List<String> names) {
         var rest = new TreeSet<>(reducedSizes);
         names.forEach(rest::remove);
@@ -73,7 +73,7 @@ final class Shrinker {
         }
         while (smallest.faultNanos() > RunPlan.SECOND
                 && keepIfItFails(smallest.withFaultNanos(smallest.faultNanos() - RunPlan.SECOND))) {
-            // Shortened by one second at a time.
+            // The loop condition shortens the run by one second at a time.
         }
     }
 
@@ -113,7 +113,7 @@ final class Shrinker {
         return result.violations().stream().map(Violation::check).findFirst();
     }
 
-    /// Command line options for this choice.
+    /// Returns the command line arguments that reproduce the given options.
     static List<String> options(RunOptions choice) {
         List<String> all = new ArrayList<>();
         choice.mode().ifPresent(mode -> all.add("--mode " + mode.name().toLowerCase(Locale.ROOT)));

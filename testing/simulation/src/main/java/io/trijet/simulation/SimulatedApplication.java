@@ -15,7 +15,7 @@ abstract class SimulatedApplication {
     private boolean isStopped;
     private boolean isBusy;
 
-    /// `name` selects the application's own random stream.
+    /// Creates an application. `name` selects its own random stream.
     SimulatedApplication(SimulatedClient caller, String topic, String name) {
         this.caller = caller;
         world = caller.cluster().world();
@@ -30,15 +30,15 @@ abstract class SimulatedApplication {
         router.refresh(this::next);
     }
 
-    /// Begins the next thing, unless it `hasEnded`.
+    /// Starts the next action, unless `hasEnded` returns true.
     abstract void next();
 
-    /// Begins nothing new; what is under way is finished.
+    /// Stops starting new actions. The action in progress still completes.
     void stop() {
         isStopped = true;
     }
 
-    /// Asked before each new thing.
+    /// Returns true, and marks the application idle, if it has been stopped. Call before each action.
     final boolean hasEnded() {
         if (isStopped) isBusy = false;
         return isStopped;
@@ -48,14 +48,14 @@ abstract class SimulatedApplication {
         return isStopped && !isBusy;
     }
 
-    /// Any of the cluster's shards that this client can know.
+    /// Returns a random shard that this client knows about.
     final String anyGroup() {
         var cluster = caller.cluster();
         var groups = cluster.shards();
         var drawn = groups.get(chance.nextInt(groups.size()));
         boolean isKnown = cluster.initialShards().contains(drawn)
                 || !router.replicas(drawn).isEmpty();
-        // Official clients ask for routes all the time.
+        // Official clients refresh their routes periodically.
         if (!isKnown) router.refresh(() -> {});
         return isKnown ? drawn : SimulatedCluster.SHARD;
     }

@@ -39,7 +39,7 @@ final class SimulatedBackups {
     private static final int MAX_DISK_CALLS = 300;
     private static final int MAX_REQUESTS = 30;
 
-    /// Longer than any short retention.
+    /// The duration of the load on a restored cluster. It exceeds any short retention.
     private static final long RESTORED_LOAD_NANOS = 6 * RunPlan.SECOND;
 
     private final SimulatedCluster cluster;
@@ -48,10 +48,10 @@ final class SimulatedBackups {
     private final RandomGenerator chance;
     private final boolean isPlanned;
 
-    /// Each has one backup directory. The last one takes the next backup.
+    /// The backup machines, each with one backup directory. The last one receives the next backup.
     private final List<SimulatedNode> machines = new ArrayList<>();
 
-    /// Beginnings of the runs that promise no particular end.
+    /// The start times of the backups whose log end no leader confirmed.
     private final Set<Instant> unconfirmed = new HashSet<>();
 
     private int directoryCount;
@@ -72,7 +72,7 @@ final class SimulatedBackups {
         machines.add(machine);
     }
 
-    /// Lets the world go on until about then, with backups if the plan has them.
+    /// Advances time to about `endNanos`, taking backups if the plan includes them.
     void runUntil(long endNanos) {
         while (isPlanned && world.nanos() < endNanos) {
             world.runUntil(Math.min(endNanos, world.nanos() + chance.nextLong(RunPlan.SECOND << chance.nextInt(3))));
@@ -86,7 +86,8 @@ final class SimulatedBackups {
         world.runUntil(endNanos);
     }
 
-    /// After the repair a backup must succeed. In half of the seeds an older one is enough.
+    /// Checks that a backup succeeds after the faults are repaired. In half of the seeds, an earlier complete
+    /// backup suffices.
     void finish() {
         if (!isPlanned) return;
         if (cluster.theArchive().isPresent() && chance.nextBoolean()) backUpSlowly();
@@ -94,7 +95,7 @@ final class SimulatedBackups {
         long endNanos = world.nanos() + LAST_BACKUP_NANOS;
         while (!backUp(new Links(endNanos, Integer.MAX_VALUE, false))) {
             world.runFor(RunPlan.SECOND);
-            // As the command advises: a promotion has given up what the directory has.
+            // Follow the command's advice: a promotion has discarded records that the directory contains.
             if (lastFailure.contains("back up to an empty directory")
                     && cluster.plan().mode() != ReplicationMode.RAFT) addDirectory();
             if (world.nanos() >= endNanos)
@@ -108,8 +109,8 @@ final class SimulatedBackups {
             throw new LivenessChecks.Unmet("a healthy cluster is backed up", lastFailure);
     }
 
-    /// A first backup of a cluster that has many kept files: it archives and deletes while they are copied. If that
-    /// backup completes, it is the one to restore.
+    /// Takes a slow initial backup, as if there were many kept files, so that the cluster archives and deletes
+    /// files during the copy. If it completes, it is the backup that gets restored.
     private void backUpSlowly() {
         addDirectory();
         var links = new Links(world.nanos() + LAST_BACKUP_NANOS, Integer.MAX_VALUE, false);
@@ -144,7 +145,8 @@ final class SimulatedBackups {
         return isComplete;
     }
 
-    /// Only retention and lost acknowledgements are reasons for a new directory: no crash is.
+    /// Handles a rejected backup by switching to a new directory. Only retention or lost acknowledged records
+    /// justify a rejection; a crash does not.
     private void rejected(String why) {
         boolean isExpected = (why.contains("retention has deleted")
                         && cluster.plan().keeping().isShort())
@@ -170,8 +172,8 @@ final class SimulatedBackups {
         return SimulatedCluster.orFail(() -> BackupManifest.read(machine.disk()));
     }
 
-    /// Restores one of the directories and checks the new cluster. `history` is that of the cluster that was backed
-    /// up; `isBinding` unless its mode may have lost acknowledged messages, or had two leaders.
+    /// Restores a random complete backup and checks the new cluster against `history`, the client history of the
+    /// original. `isBinding` is false if the original may have lost acknowledged messages or had two leaders.
     void restore(ClientHistory history, boolean isBinding) throws IOException {
         if (!isPlanned) return;
         var directories = complete();
@@ -220,7 +222,7 @@ final class SimulatedBackups {
         restored.form(directoryIds);
     }
 
-    /// Returns the new directory's id. An interrupted restore is repeated.
+    /// Restores one member, retrying if interrupted, and returns its new directory id.
     private String restoreOne(Disk backup, SimulatedMember member) throws IOException {
         var machine = member.machine();
         while (true) {
@@ -240,18 +242,19 @@ final class SimulatedBackups {
         }
     }
 
-    /// The links of one run, which break at `endNanos` or after so many requests.
+    /// The network links of one backup run, which break at `endNanos` or after a given number of requests.
     private final class Links implements BackupLink.Conditions {
         final Instant began = Instant.EPOCH.plusNanos(world.nanos());
         private final long endNanos;
         private final long delayNanos;
 
-        /// As if there were many GiB of kept files: retention and the archive go on while they are copied.
+        /// The maximum delay of a request for kept files. It simulates many GiB of them, so that retention and
+        /// archiving proceed during the copy.
         private final long keptDelayNanos;
 
         private int requestsLeft;
 
-        /// The first request for a kept file takes so much longer.
+        /// The additional delay of the first request for a kept file.
         long keptStallNanos;
 
         Links(long endNanos, int requests, boolean maybeSlow) {

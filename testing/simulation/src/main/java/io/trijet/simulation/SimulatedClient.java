@@ -44,13 +44,13 @@ final class SimulatedClient {
 
     /// Result of a request.
     sealed interface Reply {
-        /// The frame is valid during the call.
+        /// A response arrived. The frame is valid only during the callback.
         record Answered(Frame frame) implements Reply {}
 
         /// The request was never sent because there is no connection.
         record NotSent() implements Reply {}
 
-        /// The request was sent, but no answer came.
+        /// The request was sent, but no response arrived.
         record Lost() implements Reply {}
     }
 
@@ -58,7 +58,7 @@ final class SimulatedClient {
         this(cluster, self, SimulatedUsers.ADMIN);
     }
 
-    /// If the run has users, it signs its requests as `user`.
+    /// Creates a client that signs its requests as `user` if the run enforces authentication.
     SimulatedClient(SimulatedCluster cluster, NodeId self, Credentials user) {
         signer = SimulatedUsers.signer(user, cluster.plan());
         this.cluster = cluster;
@@ -85,12 +85,12 @@ final class SimulatedClient {
         return chance;
     }
 
-    /// Receives the requests that brokers send to this client. One listener only.
+    /// Sets the single listener for requests that brokers send to this client.
     void onRequest(BiConsumer<SimulatedMember, Frame> listener) {
         whenAsked = listener;
     }
 
-    /// Says something that is not answered. Nothing is said where no connection is open.
+    /// Sends a one-way request. Does nothing if no connection to the member is open.
     void report(SimulatedMember member, int code, Fields fields) {
         var line = lines.get(member.id());
         if (line != null && line.isOpen) line.report(code, fields);
@@ -114,7 +114,7 @@ final class SimulatedClient {
         }
     }
 
-    /// Closes its connections. The next request opens a new one.
+    /// Closes all connections. The next request opens a new one.
     void hangUp() {
         for (var line : List.copyOf(lines.values())) {
             line.connection.hangUp();
@@ -122,7 +122,7 @@ final class SimulatedClient {
         }
     }
 
-    /// One connection and what waits on it.
+    /// One connection and its pending requests.
     private final class Line implements SimulatedConnection.Client {
         private final FrameStream incoming = new FrameStream();
         private final Map<Integer, Waiting> waiting = new TreeMap<>();
@@ -138,7 +138,7 @@ final class SimulatedClient {
                     cluster.network(),
                     self,
                     address,
-                    // On any of the server's event loops.
+                    // Serve the connection on a random event loop of the server.
                     member.lane(
                             cluster.shards().get(chance.nextInt(cluster.shards().size()))),
                     new SimulatedConnection.Ends(world, member.machine(), new Served(member), this));

@@ -79,7 +79,7 @@ final class SimulatedCluster {
         network = new SimulatedNetwork(world);
         network.brokenByCut(world.random("cuts").nextDouble());
         var clocks = world.random("clocks");
-        // From a page cache at 1 GB/s to a network disk at 8 MB/s.
+        // The read speed ranges from a page cache at 1 GB/s to a network disk at 8 MB/s.
         long readNanosPerKib = 1_000L << world.random("reading").nextInt(8);
         var machines = new ArrayList<SimulatedMember>();
         for (int number = 0; number < plan.nodes(); number++) {
@@ -107,7 +107,7 @@ final class SimulatedCluster {
         members = List.copyOf(machines);
     }
 
-    /// Another cluster of the run, on machines and a network of its own, with the same archive.
+    /// Creates another cluster in the same run, with its own machines and network and the same archive.
     SimulatedCluster another(char letter, String clusterId, RunPlan its) {
         return new SimulatedCluster(
                 world, its, new ClusterSite(letter, clusterId, site.archive()), sizes, situations, violated);
@@ -125,7 +125,7 @@ final class SimulatedCluster {
         return site.archive().map(SharedArchive::storage);
     }
 
-    /// Gives the links between members the planned bad quality.
+    /// Degrades the links between members to the quality that the plan specifies.
     void wearOut() {
         for (var one : members)
             for (var other : members)
@@ -145,7 +145,7 @@ final class SimulatedCluster {
         form(directoryIds);
     }
 
-    /// Lets every member know the ids of the initial members' directories, which are in the order of the members.
+    /// Writes the initial members' directory ids to every member's disk. `formatted` lists the ids in member order.
     void form(List<String> formatted) throws IOException {
         var directoryIds = new TreeMap<NodeId, String>();
         for (int number = 0; number < plan.initialMembers(); number++)
@@ -164,17 +164,17 @@ final class SimulatedCluster {
         members.forEach(SimulatedMember::start);
     }
 
-    /// Names of the shards in the order of their numbers.
+    /// Returns the shard names, ordered by shard number.
     List<String> shards() {
         return SHARDS.subList(0, plan.shards());
     }
 
-    /// Those that the cluster was formed with.
+    /// Returns the zone layout of the nodes.
     ZoneLayout zones() {
         return files.zones();
     }
 
-    /// Before the nodes start.
+    /// Sets the zone layout. Call before the nodes start.
     void zones(ZoneLayout layout) {
         files.zones(layout);
     }
@@ -183,14 +183,14 @@ final class SimulatedCluster {
         return SHARDS.subList(0, plan.initialShards());
     }
 
-    /// The list of nodes that follows when the cluster is as it was formed.
+    /// Returns the node list of the cluster's initial members.
     NodeList formedNodes() {
         var listed = new TreeMap<NodeId, Address>();
         for (var member : members.subList(0, plan.initialMembers())) listed.put(member.id(), member.memberAddress());
         return NodeList.formed(listed);
     }
 
-    /// What one of its brokers does for machines that ask to join.
+    /// Returns the adapter through which the broker handles join requests.
     private JoinRequests.Cluster known(BrokerNode broker) {
         return new JoinRequests.Cluster() {
             @Override
@@ -212,7 +212,7 @@ final class SimulatedCluster {
         return members;
     }
 
-    /// Which member listens there.
+    /// Returns the member that listens on the address's host.
     Optional<SimulatedMember> at(String address) {
         return members.stream()
                 .filter(member -> member.config()
@@ -239,17 +239,17 @@ final class SimulatedCluster {
         return situations;
     }
 
-    /// True if every shard has a leader that the cluster was formed with.
+    /// Returns true if every initial shard has a leader.
     boolean isLed() {
         return initialShards().stream().allMatch(shard -> leader(shard).isPresent());
     }
 
-    /// The leader of the first shard.
+    /// Returns the leader of the first shard.
     Optional<SimulatedMember> leader() {
         return leader(SHARD);
     }
 
-    /// Of the serving members that consider themselves leader of the shard, the one with the highest term.
+    /// Returns the shard's leader: of the serving members that claim leadership, the one with the highest term.
     Optional<SimulatedMember> leader(String shard) {
         SimulatedMember best = null;
         long term = -1;
@@ -266,13 +266,13 @@ final class SimulatedCluster {
         return Optional.ofNullable(best);
     }
 
-    /// True if all members serve and each leader reports that all others vote and have caught up.
+    /// Returns true if all members are serving, and each leader reports that all others vote and have caught up.
     boolean isWhole() {
         return members.stream().allMatch(member -> member.isAbsent() || member.isServing())
                 && foundedShards().stream().allMatch(this::isWhole);
     }
 
-    /// Those in which somebody may have voted.
+    /// Returns the shards that have been bootstrapped, so that a node may have voted in them.
     private List<String> foundedShards() {
         boolean areAll = members.stream()
                 .flatMap(member -> member.broker().stream())
@@ -288,8 +288,8 @@ final class SimulatedCluster {
                 && led.get().replicas().stream().allMatch(replica -> replica.inSync());
     }
 
-    /// It is to vote and does not yet. The leader's view may be from before its disk was lost, and its own may not know
-    /// yet who votes.
+    /// Returns true if the member should be a voter but is still a learner. Uses both views, because the leader's
+    /// may predate the loss of the member's disk, and the member may not know the voters yet.
     private static boolean isLearner(SimulatedMember member, ReplicationView led) {
         return shard(member, led.shard()).stream()
                 .map(NodeView.ShardView::replication)
@@ -306,7 +306,7 @@ final class SimulatedCluster {
         return member.replicas().leadership(name);
     }
 
-    /// The state of the member's replica: see `ReplicaReader`.
+    /// Returns the state of the member's replica of the shard; see `ReplicaReader`.
     static Optional<NodeView.ShardView> shard(SimulatedMember member, String name) {
         return member.replicas().view(name);
     }
@@ -315,22 +315,22 @@ final class SimulatedCluster {
         return view.shards().stream().filter(shard -> shard.name().equals(name)).findFirst();
     }
 
-    /// Ends a process by `how` and lets the watchdog restart it, unless the member is held down.
+    /// Restarts the member after the delay, as the watchdog would, unless it is held down.
     void restartAfter(SimulatedMember member, long nanos) {
         world.after(nanos, () -> {
             if (!member.isHeldDown()) member.start();
         });
     }
 
-    /// How often a process started with the data of an earlier one. The first process of each machine formats
-    /// it, and the second is the first to serve.
+    /// Returns the number of restarts on existing data. Excludes each machine's first two processes, which format
+    /// it and first serve.
     long recoveries() {
         return members.stream()
                 .mapToLong(member -> member.machine().processes() - 2)
                 .sum();
     }
 
-    /// Sum of every counter over all nodes.
+    /// Returns each counter's sum over all nodes.
     SortedMap<String, Long> counts() {
         SortedMap<String, Long> all = new TreeMap<>();
         for (var member : members)
@@ -338,7 +338,7 @@ final class SimulatedCluster {
         return all;
     }
 
-    /// True once any node has performed a forced recovery.
+    /// Returns true once any node has performed a forced recovery.
     boolean wasRecovered() {
         return members.stream()
                 .anyMatch(member -> member.machine().meter().count(ReplicationMetric.FORCED_RECOVERIES) > 0);
@@ -353,7 +353,7 @@ final class SimulatedCluster {
         restartAfter(member, RESTART_NANOS);
     }
 
-    /// A node that is added later is configured for those that it asks, and itself.
+    /// Returns the node's configuration. A node that joins later lists the initial members and itself.
     private NodeConfig config(NodeId self) {
         var own = member(number(self));
         var listed = IntStream.range(0, plan.initialMembers())

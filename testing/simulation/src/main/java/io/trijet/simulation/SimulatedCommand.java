@@ -24,14 +24,14 @@ final class SimulatedCommand {
 
     private SimulatedCommand() {}
 
-    /// Lets the machine's next process be killed, or lose power, in one of its first `calls` disk calls.
+    /// Schedules a kill or a power cut during one of the first `calls` disk calls of the machine's next process.
     static void doom(SimulatedNode machine, int calls, RandomGenerator chance) {
         machine.disk()
                 .faults()
                 .crashAtCall(chance.nextInt(calls), chance.nextBoolean() ? machine::kill : machine::cutPower);
     }
 
-    /// Empty if the process died.
+    /// Runs the command and returns its result, or empty if the process died.
     static <T> Optional<T> run(World world, SimulatedNode machine, Work<T> work)
             throws BackupRejectedException, IOException {
         var environment = machine.start();

@@ -29,8 +29,9 @@ final class SimulatedConsumer extends SimulatedApplication {
     private long nextOffset;
     private long routedNanos;
     private long answeredPullNanos;
-    /// A group without a committed offset is given the end of a queue that retention has emptied, and later no
-    /// offset at all. Until a commit has been acknowledged, that does not count as moving backwards.
+    /// The offset that the broker last reported for the group. A group without a committed offset is given the end
+    /// of a queue that retention has emptied, and later no offset at all. Until a commit is acknowledged, that does
+    /// not count as moving backwards.
     private long lastReported;
 
     private boolean hasCommitted;
@@ -46,12 +47,12 @@ final class SimulatedConsumer extends SimulatedApplication {
         return queue;
     }
 
-    /// The offset that it will read next.
+    /// Returns the next queue offset to read.
     long position() {
         return nextOffset;
     }
 
-    /// Asks for the group's committed offset, without which it cannot read.
+    /// Queries the group's committed offset, then starts pulling from it.
     @Override
     void next() {
         if (hasEnded()) return;
@@ -98,7 +99,7 @@ final class SimulatedConsumer extends SimulatedApplication {
         });
     }
 
-    /// When the last pull began that was answered.
+    /// Returns the start time of the last pull that received a response.
     long answeredPullNanos() {
         return answeredPullNanos;
     }
@@ -131,7 +132,8 @@ final class SimulatedConsumer extends SimulatedApplication {
         }
     }
 
-    /// Everything that consumers do between two pulls.
+    /// Continues after a pull. Sometimes it first refreshes the route, commits, queries the queue's end or restarts
+    /// from the committed offset.
     private void goOn() {
         if (world.nanos() - routedNanos > ROUTE_NANOS) {
             routedNanos = world.nanos();
@@ -182,7 +184,8 @@ final class SimulatedConsumer extends SimulatedApplication {
         });
     }
 
-    /// The leader, or any replica if no leader is known: official clients ask like this for their progress.
+    /// Returns the node to query for the committed offset: the leader or, if none is known, a random replica, as in
+    /// official clients.
     private Optional<SimulatedMember> reporter() {
         var leader = router.leader(queue.broker());
         var replicas = router.replicas(queue.broker());
@@ -190,7 +193,7 @@ final class SimulatedConsumer extends SimulatedApplication {
         return Optional.of(replicas.get(chance.nextInt(replicas.size())));
     }
 
-    /// The leader, or sometimes any replica; any replica if no leader is known.
+    /// Returns the node to pull from: usually the leader if one is known, otherwise a random replica.
     private Optional<SimulatedMember> source() {
         var replicas = router.replicas(queue.broker());
         if (replicas.isEmpty()) return Optional.empty();
@@ -223,7 +226,7 @@ final class SimulatedConsumer extends SimulatedApplication {
         return pull(queueFields(group, queue), nextOffset, 1 + chance.nextInt(32), sysFlag, HOLD_MILLIS);
     }
 
-    /// Completes the fields of a pull that also says what it wants: everything.
+    /// Completes the fields of a pull request that subscribes to all messages.
     static Fields pull(Fields.Builder ofQueue, long from, int maxMessages, int sysFlag, long holdMillis) {
         return ofQueue.add("queueOffset", from)
                 .add("maxMsgNums", maxMessages)

@@ -42,7 +42,8 @@ final class SimulatedEdits {
         topicEdit = new TopicSetup(client, List.of(), "", queues, Stream.empty());
     }
 
-    /// Begins to edit if the plan has that fault. The result ends the edits, and waits until the topic is as planned.
+    /// Starts editing if the plan includes `EDIT_SETTINGS`. Returns an action that stops the edits and restores the
+    /// topic's planned attributes.
     static Runnable start(SimulatedCluster cluster, LivenessChecks demands) {
         if (!cluster.plan().faults().contains(Fault.EDIT_SETTINGS)) return () -> {};
         var edits = new SimulatedEdits(cluster);
@@ -53,7 +54,7 @@ final class SimulatedEdits {
     private void finish(LivenessChecks demands) {
         isStopped = true;
         demands.demand("the last edit of the topic is done", 90 * RunPlan.SECOND, topicEdit::isDone);
-        // A request that was given up may still be on its way.
+        // A request that timed out may still be in flight.
         world.runFor(TIMEOUT_NANOS);
         editTopic(plan.keeping().topicAttributes());
         demands.demand("the topic is as planned again", 90 * RunPlan.SECOND, topicEdit::isDone);
@@ -89,7 +90,8 @@ final class SimulatedEdits {
                 }));
     }
 
-    /// A broker name that is added takes the attributes of that moment, and the edits do not reach it.
+    /// Changes the topic's queue count or retention. The retention stays fixed with `ADD_SHARD`, because a new
+    /// shard copies the current attributes and later edits do not reach it.
     private void editTopic() {
         if (chance.nextBoolean()) queues++;
         boolean mayVary = !plan.faults().contains(Fault.ADD_SHARD);

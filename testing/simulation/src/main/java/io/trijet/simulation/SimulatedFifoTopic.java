@@ -42,7 +42,7 @@ final class SimulatedFifoTopic {
         askForRoute();
     }
 
-    /// Nothing more is asked.
+    /// Stops sending requests.
     void finish() {
         isOver = true;
     }

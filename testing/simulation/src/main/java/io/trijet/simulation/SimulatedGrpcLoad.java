@@ -71,12 +71,13 @@ final class SimulatedGrpcLoad {
         return source.topic().equals(ORDERED_TOPIC);
     }
 
-    /// The client machines whose links may be cut.
+    /// Returns the client machines whose links may be cut.
     List<NodeId> machines() {
         return isPlanned ? MACHINES : List.of();
     }
 
-    /// Before the faults: a group that starts after retention has deleted messages would skip others.
+    /// Starts the applications. Call before the faults, because a group that starts after retention has deleted
+    /// messages would also skip others.
     void start() {
         if (!isPlanned) return;
         create();
@@ -109,7 +110,7 @@ final class SimulatedGrpcLoad {
         workers.getLast().consumer.start();
     }
 
-    /// In half of the runs, at some time during the faults.
+    /// Schedules, in half of the runs, the kill and replacement of one consumer during the faults.
     private void replaceOneWorker() {
         var chance = cluster.world().random("killed consumer");
         if (chance.nextBoolean()) return;
@@ -163,7 +164,7 @@ final class SimulatedGrpcLoad {
         return clients.getLast();
     }
 
-    /// Some calls have several messages.
+    /// Keeps sending calls of one to three messages until the load finishes.
     private void send(GrpcProducer producer) {
         isSending = !isFinishing;
         if (isFinishing) return;
@@ -210,7 +211,8 @@ final class SimulatedGrpcLoad {
         return faults.contains(Fault.CLOCK_JUMP) || faults.contains(Fault.WRONG_CLOCK);
     }
 
-    /// After the repair. A new instance answers the remaining checks: the first one may have no stream for minutes.
+    /// Stops the transactional producer after the faults are repaired. A new instance responds to the remaining
+    /// checks, because the first may have no stream for minutes.
     void endTransactions() {
         payments.ifPresent(payer -> {
             payer.stop();
@@ -219,7 +221,8 @@ final class SimulatedGrpcLoad {
         });
     }
 
-    /// After the repair. Where a clock was wrong, nobody can say when a message is visible again.
+    /// Stops the load after the faults are repaired, and checks the deliveries. Runs with wrong clocks skip the
+    /// check, because redelivery times are unknown.
     void finish() {
         if (!isPlanned) return;
         isFinishing = true;
@@ -235,7 +238,7 @@ final class SimulatedGrpcLoad {
         clients.forEach(GrpcClient::kill);
     }
 
-    /// A message that a consumer gave up on is done only once it is found among the dead letters.
+    /// Waits until every message is acknowledged or, if its consumer gave up on it, found in the dead-letter queue.
     private void awaitLedgers() {
         var world = cluster.world();
         long endNanos = world.nanos() + CONSUMED_NANOS;

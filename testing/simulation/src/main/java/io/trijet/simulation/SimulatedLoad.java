@@ -48,7 +48,7 @@ final class SimulatedLoad {
         if (isTimed && RetentionPlan.areClocksMoved(plan)) clocks.start();
     }
 
-    /// The client machines whose links may be cut.
+    /// Returns the client machines whose links may be cut.
     List<NodeId> machines() {
         return machines;
     }
@@ -81,7 +81,7 @@ final class SimulatedLoad {
         }
         if (plan.hasTransactions())
             transactions.add(new SimulatedTransactions(new SimulatedClient(cluster, new NodeId("t0"))));
-        // Else nobody can say when a message is due.
+        // Without a known time, the due time of a delayed message cannot be checked.
         if (WrongClocks.isTimeKnown(plan) && !plan.hasOnlyPlainClients())
             delayed.add(new DelayedProducer(new SimulatedClient(cluster, new NodeId("d0"))));
         delayed.forEach(DelayedProducer::start);
@@ -91,12 +91,12 @@ final class SimulatedLoad {
         pops.start();
     }
 
-    /// After the repair: see `BasicLoad.eased`.
+    /// Slows the producers down after the faults are repaired; see `BasicLoad.eased`.
     void ease() {
         producers.forEach(SimulatedProducer::ease);
     }
 
-    /// True once every producer has had one more send acknowledged from now on.
+    /// Returns a condition that holds once every producer has had a send acknowledged after this call.
     BooleanSupplier isAcknowledgedAgain() {
         List<Long> before =
                 producers.stream().map(SimulatedProducer::acknowledged).toList();
@@ -117,7 +117,7 @@ final class SimulatedLoad {
         long deliveredNanos = world.nanos() + DelayedProducer.LONGEST_NANOS + 2 * RunPlan.SECOND;
         transactions.forEach(SimulatedTransactions::stop);
         demandEnd("transactions finish", transactions);
-        // Leaders look once a second.
+        // Leaders scan for pending transactions once a second.
         if (!transactions.isEmpty()) world.runFor(2 * RunPlan.SECOND);
         // With room for one append and one waiting decision, each round of checks decides only one transaction.
         boolean isThrottled = plan.faults().contains(Fault.LOW_LIMITS);
@@ -136,7 +136,7 @@ final class SimulatedLoad {
                 pops::areDone,
                 () -> isThrottled ? pops.distinctMessages() : 0);
         long now = world.nanos();
-        // Their offsets may count messages that were lost.
+        // The consumers' offsets may include messages that were lost.
         if (plan.faults().contains(Fault.LOST_MAJORITY))
             demands.demand(
                     "consumers pull again",
@@ -176,8 +176,8 @@ final class SimulatedLoad {
                 || (consumer.position() > end && !plan.faults().contains(Fault.LOST_MAJORITY));
     }
 
-    /// Checks what the logs of the stopped members have of delayed and popped messages and of transactions. `starts`
-    /// are the positions from which on every replica has its shard's log.
+    /// Checks the delayed messages, popped messages and transactions in the logs of the stopped members. `starts`
+    /// maps each shard to the highest log start position among its replicas.
     void checkLogs(Guarantee promise, Map<String, Long> starts, Consumer<Violation> violated) {
         delayed.forEach(each -> each.check(promise, clocks.periods(), violated));
         pops.check(promise, starts, violated);

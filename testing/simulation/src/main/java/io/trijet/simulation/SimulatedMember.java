@@ -67,8 +67,8 @@ final class SimulatedMember {
     /// broker.
     private NodeList nodes = NodeList.AS_FORMED;
 
-    /// `configured` is its configuration as a new process reads it; `cluster` is that to which a broker belongs, as it
-    /// knows it; `whenEnded` gets the reason if a process ends by itself.
+    /// Creates a member. `configured` supplies the configuration for each new process, `cluster` returns a broker's
+    /// view of its cluster, and `whenEnded` receives the cause if a process exits on its own.
     SimulatedMember(
             World world,
             SimulatedNode machine,
@@ -106,7 +106,8 @@ final class SimulatedMember {
         return machine.isUp() ? broker : Optional.empty();
     }
 
-    /// Begins with its first client, so that runs without version 5 clients have none of its events.
+    /// Returns the gRPC service. It starts on first use, so that runs without version 5 clients have none of its
+    /// events.
     Optional<MessagingService> sessions() {
         if (sessions.isEmpty()) sessions = broker().map(this::openGrpcPort);
         return sessions;
@@ -120,7 +121,7 @@ final class SimulatedMember {
         return new MessagingService(parts, this::letsIn);
     }
 
-    /// True while clients can connect.
+    /// Returns true if clients can connect.
     boolean letsIn() {
         return broker().isPresent()
                 && !isShut
@@ -128,7 +129,7 @@ final class SimulatedMember {
                 && leaving.filter(GracefulStop::isTerminating).isEmpty();
     }
 
-    /// A client has connected.
+    /// Called when a client has connected.
     void accepted(SimulatedConnection connection) {
         connections.removeIf(SimulatedConnection::isClosedAtServer);
         connections.add(connection);
@@ -144,7 +145,8 @@ final class SimulatedMember {
         shutBecause.ifPresent(why -> connections.forEach(connection -> connection.close(why)));
     }
 
-    /// Acts like the server's detector of blocked event loops, which has a thread of its own.
+    /// Called when the process hangs. Disconnects clients as the server's detector of blocked event loops does from
+    /// its own thread.
     private void hung(long untilNanos) {
         var delays = config.settings().admission();
         long cutOffNanos = world.nanos() + delays.shut().toNanos();
@@ -177,11 +179,11 @@ final class SimulatedMember {
         wasWiped = true;
         isFormatDue = true;
         machine.disk().faults().clear();
-        // Its last process may have died in a call.
+        // The last process may have died during a disk call.
         machine.disk().revive();
         for (var directory : machine.disk().tree()) {
             for (var name : directory.names()) directory.delete(name);
-            // It is another disk: no power cut may bring the old names back.
+            // This simulates a new disk, so a power cut must not bring the old files back.
             SimulatedCluster.orFail(() -> {
                 directory.fsyncNames();
                 return directory;
@@ -206,13 +208,13 @@ final class SimulatedMember {
         beforeRollback.put(replica.shard(), replica);
     }
 
-    /// How much of a shard's log was on its disk before the last rollback, or 0 unless that happened in `term`.
+    /// Returns the persisted end of the shard's log before the last rollback, or 0 unless that happened in `term`.
     long rolledBackEnd(String shard, long term) {
         var replica = beforeRollback.get(shard);
         return replica != null && replica.leadership().term() == term ? replica.persistedEnd() : 0;
     }
 
-    /// Sets whether its next process appears to the others as version 0.1.0.
+    /// Sets whether the next process appears to other members as version 0.1.0.
     void isOld(boolean old) {
         isOld = old;
     }
@@ -221,12 +223,12 @@ final class SimulatedMember {
         return isOld;
     }
 
-    /// True if it lacks, or once lacked, data that its disk had.
+    /// Returns true if the disk was ever wiped or rolled back.
     boolean wasWiped() {
         return wasWiped;
     }
 
-    /// No process runs before the machine is added to the cluster.
+    /// Sets whether the machine is outside the cluster, in which case no broker starts on it.
     void isAbsent(boolean absent) {
         isAbsent = absent;
     }
@@ -235,13 +237,13 @@ final class SimulatedMember {
         return isAbsent;
     }
 
-    /// Where its clients are, one port above: as nodes take it of each other.
+    /// Returns the address for other members: the client address with the next port, as nodes assume of each other.
     Address memberAddress() {
         var clients = config.own().broker();
         return new Address(clients.host(), clients.port() + 1);
     }
 
-    /// The cluster has these nodes now. A machine that is new among them is started.
+    /// Records the cluster's current node list, and starts this machine if it has just been added.
     void belongsTo(NodeList list) {
         nodes = list;
         if (!isAbsent) return;
@@ -250,7 +252,7 @@ final class SimulatedMember {
         start();
     }
 
-    /// Starts a process that asks `members` to take the machine into the cluster, unless it asks already.
+    /// Starts a process that sends join requests to `members`, unless one is already running.
     void askToJoin(List<NodeId> members) {
         if (!isAbsent || machine.isUp()) return;
         broker = Optional.empty();
@@ -259,7 +261,7 @@ final class SimulatedMember {
         joining.post(() -> new ClusterJoining(members, Optional.of(memberAddress()), environment, joining).start());
     }
 
-    /// The machine is part of the cluster no more, and may be used for something else.
+    /// Stops and wipes a machine that was removed from the cluster, so that it can be reused.
     void retire() {
         wasRejectedAsRemoved = false;
         isAbsent = true;
@@ -267,7 +269,7 @@ final class SimulatedMember {
         wipe();
     }
 
-    /// Starts a process, as far as that is possible at present.
+    /// Starts a broker process, unless one is running or the machine is outside the cluster.
     void start() {
         if (machine.isUp() || isAbsent) return;
         config = configured.get();
@@ -320,13 +322,13 @@ final class SimulatedMember {
         else leaving.orElseThrow().leave();
     }
 
-    /// True during a graceful stop.
+    /// Returns true during a graceful shutdown.
     boolean isLeaving() {
         return machine.isUp() && leaving.filter(GracefulStop::isUnderWay).isPresent();
     }
 
-    /// Starts a process with another configuration, which it must reject, and stops it. True if it gave the
-    /// configuration as the reason.
+    /// Starts a process with a configuration that it must reject, and stops it. Returns true if the error named the
+    /// configuration as the cause.
     boolean rejects(NodeConfig other) {
         var environment = machine.start();
         var said = new ArrayList<String>();
@@ -342,7 +344,7 @@ final class SimulatedMember {
         return said.stream().anyMatch(why -> why.contains("configured for"));
     }
 
-    /// From a time when the cluster had one member less.
+    /// Returns an outdated configuration with one member fewer.
     NodeConfig withoutOneMember() {
         var others = config.members().stream()
                 .filter(member -> !member.node().equals(id()))
@@ -352,7 +354,8 @@ final class SimulatedMember {
                 config.members().stream().filter(member -> !member.equals(gone)).toList(), config.shards());
     }
 
-    /// From a time when the cluster had one shard less or, if it has only one, when that had another name.
+    /// Returns an outdated configuration with one shard fewer or, if there is only one shard, with a different name
+    /// for it.
     NodeConfig withoutOneShard() {
         var shards = config.shards();
         return with(config.members(), shards.size() > 1 ? shards.subList(0, shards.size() - 1) : List.of("broker-old"));
@@ -363,12 +366,12 @@ final class SimulatedMember {
                 config.cluster(), config.clusterId(), id(), members, shards, config.mode(), config.settings());
     }
 
-    /// Keeps the watchdog from restarting it until `release`.
+    /// Prevents the watchdog from restarting the process until `release` is called.
     void holdDown() {
         downUntilNanos = Long.MAX_VALUE;
     }
 
-    /// Keeps the watchdog from restarting it until then, or until a later time that was requested before.
+    /// Prevents the watchdog from restarting the process before the given time. Never shortens an existing hold.
     void holdDownUntil(long nanos) {
         downUntilNanos = Math.max(downUntilNanos, nanos);
     }
@@ -385,7 +388,7 @@ final class SimulatedMember {
         return !isReleased();
     }
 
-    /// Its disk was broken on purpose, so the process may end because of that.
+    /// Records that a disk fault was injected, so that an exit caused by an I/O error is not a violation.
     void excuse() {
         hasBadDisk = true;
     }
@@ -394,7 +397,7 @@ final class SimulatedMember {
         return why instanceof NodeDied || (hasBadDisk && isAboutDisk(why)) || wasRemoved(why);
     }
 
-    /// It was started once more before the machine was taken away.
+    /// Returns true if the process failed because it was restarted after its removal from the cluster.
     private static boolean wasRemoved(Throwable why) {
         var cause = why.getCause();
         return cause != null && String.valueOf(cause.getMessage()).contains(REMOVED);
@@ -405,7 +408,7 @@ final class SimulatedMember {
         return false;
     }
 
-    /// True if the node reports that it was removed from the cluster, in a warning or by rejecting its start.
+    /// Returns true if the node reports its removal from the cluster, in a warning or by failing to start.
     boolean reportsRemoval() {
         return wasRejectedAsRemoved
                 || broker().flatMap(node -> node.parts().cluster().nodes().trouble())

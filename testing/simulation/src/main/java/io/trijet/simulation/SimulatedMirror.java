@@ -82,7 +82,7 @@ final class SimulatedMirror {
         long bytesPerSecond = chance.nextInt(8) == 0 ? 400_000 : 0;
         options = new Mirror.Options(
                 "mirror", MirroredSite.TOPIC, "*", bytesPerSecond, Duration.ofMillis(300 + chance.nextInt(1_200)));
-        // A new client sets the quality of its links.
+        // Create the clients first, because a new client resets the quality of its links.
         List.of(source, destination).forEach(this::client);
         var far = LinkQuality.PERFECT
                 .withDelay(RunPlan.MILLI << chance.nextInt(6), RunPlan.MILLI)
@@ -96,7 +96,7 @@ final class SimulatedMirror {
         return clients.computeIfAbsent(site.cluster(), cluster -> new SimulatedClient(cluster, machine));
     }
 
-    /// For the processes that start from now on.
+    /// Sets the options for processes that start after this call.
     void options(Mirror.Options others) {
         options = others;
     }
@@ -105,22 +105,22 @@ final class SimulatedMirror {
         return source;
     }
 
-    /// Those of its last process.
+    /// Returns the notes that the latest process has logged.
     List<String> notes() {
         return notes;
     }
 
-    /// Until `stop`.
+    /// Runs the mirror until `stop` is called.
     void run() {
         begin(Task.RUN);
     }
 
-    /// With `--once`, again and again until it succeeds.
+    /// Runs the mirror with `--once`, retrying until it succeeds.
     void runOnce() {
         begin(Task.ONCE);
     }
 
-    /// Runs the `DeadLetterCopier` instead of a mirror, again and again until it succeeds.
+    /// Runs the `DeadLetterCopier` instead of a mirror, retrying until it succeeds.
     void copyDeadLetters() {
         begin(Task.DEAD_LETTERS);
     }
@@ -133,7 +133,7 @@ final class SimulatedMirror {
         return task == Task.NOTHING;
     }
 
-    /// True if no send of it is still on its way.
+    /// Returns true if none of the mirror's delayed sends is still in flight.
     boolean isQuiet() {
         return heldSends == 0;
     }
@@ -142,7 +142,7 @@ final class SimulatedMirror {
         hasFaults = false;
     }
 
-    /// What it has said last.
+    /// Returns the mirror's most recent note or error.
     String lastWords() {
         return lastWords;
     }
@@ -212,13 +212,14 @@ final class SimulatedMirror {
                 () -> cluster.members().forEach(member -> cluster.network().heal(member.id(), client.self())));
     }
 
-    /// One process. Once it is dead, nothing completes for it.
+    /// One mirror process. After it dies, none of its futures completes.
     private final class Life implements MirrorTimer, Mirror.Listener {
         private boolean isAlive() {
             return life.equals(Optional.of(this));
         }
 
-        /// All simulated clusters have the same addresses, so each site's name servers get host names of their own.
+        /// Returns this process's client for the site. All simulated clusters have the same addresses, so each
+        /// site's name servers get distinct host names.
         MirrorSite site(MirroredSite site) {
             var resolved = new LinkedHashMap<Address, Address>();
             for (var member : site.cluster().members()) {
@@ -257,7 +258,8 @@ final class SimulatedMirror {
             return frame.withFields(Fields.NONE);
         }
 
-        /// As a load balancer does that closes the client's connection and still passes on what it has.
+        /// Fails the send for the mirror but delivers it later, like a load balancer that closes the client's
+        /// connection and still forwards buffered data.
         private void holdBack(Runnable send, Consumer<SimulatedClient.Reply> complete) {
             heldSends++;
             source.cluster().situations().met(Situation.MIRROR_SEND_HELD_BACK);

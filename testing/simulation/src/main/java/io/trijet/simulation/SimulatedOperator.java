@@ -79,7 +79,7 @@ final class SimulatedOperator {
         if (world.nanos() - leaderlessSinceNanos >= PATIENCE_NANOS) promoteSomebody();
     }
 
-    /// Whether the leader's log is damaged where no other member can repair it.
+    /// Returns true if the leader's log has damage that no other member can repair.
     private static boolean asksForAnother(SimulatedMember leader) {
         return SimulatedCluster.shard(leader, SimulatedCluster.SHARD)
                 .filter(shard -> !shard.damage().isEmpty())
@@ -95,7 +95,7 @@ final class SimulatedOperator {
             hasAcceptedLoss = true;
             cluster.situations().met(Situation.DATA_LOSS_ACCEPTED);
         }
-        // A process that dies during the request never answers.
+        // A process that dies during the request never responds.
         var patience = world.after(10 * RunPlan.SECOND, () -> isAsking = false);
         member.broker().orElseThrow().promote(SimulatedCluster.SHARD, accepts, outcome -> {
             patience.cancel();

@@ -23,9 +23,10 @@ import java.util.stream.Stream;
 
 /// All POP consumers of a run. A third of the runs have some.
 final class SimulatedPops {
-    /// By clocks that run at different speeds.
+    /// The tolerance for clock drift between nodes.
     private static final long APART_NANOS = 50 * RunPlan.MILLI;
-    /// With a larger error in a leader's time, a message may still be invisible when the consumers finish.
+    /// The largest tolerated error of a leader's clock. With a larger one, a message may still be invisible when
+    /// the consumers finish.
     private static final long MAX_CLOCK_ERROR_MILLIS = 100;
 
     private final SimulatedCluster cluster;
@@ -60,7 +61,8 @@ final class SimulatedPops {
                 : Stream.of(PopGroup.values()).map(PopGroup::config);
     }
 
-    /// Each machine has a consumer of each group that is there all the time.
+    /// Starts one consumer per machine for each group except `RETURNING`. In `raft`, also starts that group and the
+    /// operator.
     void start() {
         if (machines.isEmpty()) return;
         for (var machine : machines) {
@@ -69,7 +71,7 @@ final class SimulatedPops {
                 if (group != PopGroup.RETURNING) consumers.add(new PoppingConsumer(caller, group, history));
         }
         consumers.forEach(PoppingConsumer::start);
-        // Only what elected leaders do is judged.
+        // The following workloads can only be checked with elected leaders.
         if (cluster.plan().mode() != ReplicationMode.RAFT) return;
         operator = Optional.of(new PopOperator(consumers.getFirst().caller));
         operator.ifPresent(PopOperator::start);
@@ -77,20 +79,21 @@ final class SimulatedPops {
         absent.ifPresent(AbsentGroup::start);
     }
 
-    /// From now on all that comes is acknowledged.
+    /// Makes the consumers acknowledge all further messages.
     void finish() {
         operator.ifPresent(PopOperator::stop);
         absent.ifPresent(AbsentGroup::finish);
         consumers.forEach(PoppingConsumer::finish);
     }
 
-    /// Messages that a wrong clock keeps invisible can use up a low limit of their group.
+    /// Returns true once all consumers are done. With a wrong clock, that includes consumers whose group is stuck
+    /// at a low limit of invisible messages.
     boolean areDone() {
         return consumers.stream().allMatch(each -> each.isDone() || (!isTimeKnown() && each.isHeldAtLimit()))
                 && absent.map(AbsentGroup::isDone).orElse(true);
     }
 
-    /// Rises when a finishing consumer receives a message that is new to it.
+    /// Returns the sum of the distinct messages that each consumer has received since `finish`.
     long distinctMessages() {
         return consumers.stream().mapToLong(PoppingConsumer::distinctMessages).sum();
     }
@@ -103,9 +106,9 @@ final class SimulatedPops {
         return all;
     }
 
-    /// Judges what each group was given by what the stopped members have. `starts`: see `SimulatedLoad`.
+    /// Checks each group's deliveries against the logs of the stopped members. See `SimulatedLoad` for `starts`.
     void check(Guarantee promise, Map<String, Long> starts, Consumer<Violation> violated) {
-        // As with progress: only an elected leader is sure to know what earlier ones answered.
+        // As with consumer offsets, only an elected leader is sure to know what earlier leaders returned.
         if (consumers.isEmpty() || !promise.progressIsKept()) return;
         Function<String, ReplicaContents> logs =
                 topic -> LogDump.of(cluster.members().getFirst(), topic, starts::get);
@@ -117,12 +120,14 @@ final class SimulatedPops {
         }
     }
 
-    /// A leader may rely on its own clock until it has received a majority's clock readings.
+    /// Returns true if every leader's time was accurate. A leader may rely on its own clock until it has received a
+    /// majority's clock readings.
     private boolean isTimeKnown() {
         return clocks.maxErrorMillis() <= MAX_CLOCK_ERROR_MILLIS;
     }
 
-    /// One leader's time may have been behind, and the next one's ahead.
+    /// Returns the tolerance for invisible times. The clock error counts twice, because one leader may have been
+    /// behind and the next ahead.
     private long slackNanos() {
         return APART_NANOS + 2 * clocks.maxErrorMillis() * RunPlan.MILLI;
     }

@@ -32,7 +32,7 @@ final class SimulatedProducer extends SimulatedApplication {
         this.history = history;
     }
 
-    /// Slows down after a last stretch at full speed.
+    /// Slows the producer down after a few more messages at full speed.
     void ease() {
         easedFrom = sequence + MESSAGES_BEFORE_EASING;
     }
@@ -77,7 +77,7 @@ final class SimulatedProducer extends SimulatedApplication {
         });
     }
 
-    /// The known leader; if nodes forward requests, sometimes any other node.
+    /// Returns the node to send to: the known leader or, if nodes forward requests, sometimes a random replica.
     private Optional<SimulatedMember> addressee(String shard) {
         var leader = router.leader(shard);
         boolean isPassedOn =
@@ -108,7 +108,7 @@ final class SimulatedProducer extends SimulatedApplication {
         world.after(chance.nextLong(2 * nanos), this::next);
     }
 
-    /// Offsets and positions of a load's messages, as far as the answer had them.
+    /// The first queue offset and the log positions of a request's messages, if the response contained them.
     private record Stored(long queueOffset, List<Long> positions) {}
 
     private void remember(

@@ -36,7 +36,7 @@ final class SimulatedShardAddition {
         if (isOn()) world.after(chance.nextLong(cluster.plan().faultNanos()), this::step);
     }
 
-    /// The faults are over: from now on it must come to its end.
+    /// Called when the faults are over. Retries until the shard has been added.
     void finish() {
         if (!isOn() || isFinishing) return;
         isFinishing = true;
@@ -66,7 +66,8 @@ final class SimulatedShardAddition {
         });
     }
 
-    /// A node that says that it cannot open the shard. In the end one at a time.
+    /// Returns a node that reports that it cannot open the shard. After the faults, returns none while another node
+    /// is down, so that nodes restart one at a time.
     private Optional<SimulatedMember> lacking() {
         List<SimulatedMember> serving =
                 cluster.members().stream().filter(SimulatedMember::isServing).toList();
@@ -86,7 +87,7 @@ final class SimulatedShardAddition {
         cluster.restartAfter(member, DOWN_NANOS);
     }
 
-    /// True once every node has it and clients may use it, if it was to be added.
+    /// Returns true once every node has the new shard and clients may use it, or if the plan adds none.
     boolean isDone() {
         return !isOn()
                 || (cluster.leader(shard).isPresent()

@@ -43,7 +43,7 @@ final class SimulatedTransactions extends SimulatedApplication {
         super.start();
     }
 
-    /// How each transaction ended.
+    /// Returns the outcome of each transaction.
     Collection<Transaction> ended() {
         return ended.values();
     }
@@ -71,7 +71,7 @@ final class SimulatedTransactions extends SimulatedApplication {
         var load = new SendProtocol.Load(queue, new ArrayList<>(List.of(draft)));
         caller.ask(leader.get(), SendProtocol.askHalf(load, GROUP, plan.queues(), world.nanos()), reply -> {
             if (SendProtocol.outcome(reply) == SendOutcome.OK) stored(id, shard, leader.get(), reply);
-            // As the stock client: the local transaction is not begun, or rolled back.
+            // As in the official client, the local transaction is not started, or is rolled back.
             else ended.put(id, new Transaction(id, shard, -1, false));
             goOn();
         });
@@ -98,7 +98,7 @@ final class SimulatedTransactions extends SimulatedApplication {
         if (request.code() != RequestCode.CHECK_TRANSACTION_STATE) return;
         var id = String.valueOf(request.fields().get("msgId"));
         situations.met(Situation.TRANSACTION_CHECKED);
-        // The send is under way still, or the application is not sure yet.
+        // The send is still in flight, or the application does not know the outcome yet.
         if (!ended.containsKey(id) || unsure.remove(id)) return;
         report(
                 member,

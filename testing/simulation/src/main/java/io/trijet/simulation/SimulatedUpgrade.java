@@ -28,7 +28,7 @@ final class SimulatedUpgrade {
         if (cluster.plan().faults().contains(Fault.UPGRADE)) later(this::step);
     }
 
-    /// True once every node knows that the upgrade is finished, or if there was none.
+    /// Returns true once every node knows that the upgrade is finished, or if the run has no upgrade.
     boolean isDone() {
         return cluster.members().stream().filter(member -> !member.isAbsent()).allMatch(SimulatedUpgrade::isDone);
     }
@@ -45,7 +45,7 @@ final class SimulatedUpgrade {
 
     private void step() {
         later(this::step);
-        // A power cut may lose what was written but not fsynced.
+        // Keep polling even when done, because a power cut may lose writes that were not fsynced.
         if (isDone()) return;
         var old = cluster.members().stream().filter(SimulatedMember::isOld).toList();
         boolean goesBack = !hasAsked && chance.nextInt(8) == 0;

@@ -28,10 +28,10 @@ import javax.crypto.spec.SecretKeySpec;
 final class SimulatedUsers {
     static final Credentials ADMIN = new Credentials("admin", "the secret of admin");
 
-    /// May use the topics and groups of the version 5 applications.
+    /// A user who may access the topics and groups of the version 5 applications.
     static final Credentials WORKER = new Credentials("worker", "the secret of worker");
 
-    /// May use another topic only.
+    /// A user who may access only an unrelated topic.
     static final Credentials GUEST = new Credentials("guest", "the secret of guest");
 
     private static final String TIME = "20260101T000000Z";
@@ -58,7 +58,7 @@ final class SimulatedUsers {
         return areIn(plan) ? Optional.of(WORKER) : Optional.empty();
     }
 
-    /// The requests that create the users other than the first.
+    /// Returns the requests that create `WORKER` and `GUEST` with their ACLs.
     static List<SimulatedClient.Ask> creation() {
         return Stream.concat(creation(WORKER, "Topic:v5-*", "Group:v5-*"), creation(GUEST, "Topic:other"))
                 .toList();
@@ -83,7 +83,7 @@ final class SimulatedUsers {
                         GrpcClient.TIMEOUT_NANOS));
     }
 
-    /// Of the calls of a version 5 client.
+    /// Returns the gRPC headers for a version 5 client's calls.
     static Map<String, String> headers(String clientId, String language, Optional<Credentials> user) {
         var authorization =
                 user.map(known -> "MQv2-HMAC-SHA1 Credential=" + known.user() + ", Signature=" + signature(known));

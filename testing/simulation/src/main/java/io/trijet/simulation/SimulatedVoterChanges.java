@@ -33,14 +33,15 @@ final class SimulatedVoterChanges {
     private final RandomGenerator chance;
     private final RandomGenerator joins;
     private SortedSet<NodeId> wanted = new TreeSet<>();
-    /// Of each broker name but the first; 0: every node keeps all, as in the end.
+    /// The replication factor of every broker name except the first. 0, the final value, means a replica on every
+    /// node.
     private int replicationFactor;
 
     private final Map<NodeId, String> racks = new TreeMap<>();
     private int changeCount;
     private boolean isAccepted;
     private boolean isLast;
-    /// The newest list that any node knew.
+    /// The newest node list seen on any node.
     private NodeList newest = NodeList.AS_FORMED;
     private final Set<SimulatedMember> retiring = new HashSet<>();
 
@@ -69,7 +70,7 @@ final class SimulatedVoterChanges {
         world.after(chance.nextLong(MAX_PAUSE_NANOS), this::step);
     }
 
-    /// A node can be removed only once it votes in no shard. The operator keeps trying until the next change.
+    /// Retries a pending node removal until the next change. A node can be removed only once it votes in no shard.
     private void removeSoon(int change) {
         world.after(REMOVE_NANOS, () -> {
             if (change != changeCount) return;
@@ -78,7 +79,7 @@ final class SimulatedVoterChanges {
         });
     }
 
-    /// One machine in three that are not in the cluster does not wait for the operator.
+    /// Lets each machine outside the cluster request to join on its own, with a probability of one third.
     private void joinBySelf() {
         var asked = cluster.members().subList(0, cluster.plan().initialMembers()).stream()
                 .map(SimulatedMember::id)
@@ -87,7 +88,7 @@ final class SimulatedVoterChanges {
             if (member.isAbsent() && !asked.contains(member.id()) && joins.nextInt(3) == 0) member.askToJoin(asked);
     }
 
-    /// Never two voters, which a cluster rejects.
+    /// Returns a random set of voters. It never has exactly two members, which a cluster rejects.
     private SortedSet<NodeId> any() {
         while (true) {
             var nodes = new TreeSet<NodeId>();
@@ -98,18 +99,18 @@ final class SimulatedVoterChanges {
     }
 
     private void requestChange() {
-        // Every other time, so that those which vote no more can leave.
+        // Keep the voters every other time, so that former voters can be removed.
         boolean staySo = !isLast && !newest.isAsFormed() && changeCount % 2 == 0;
         wanted = staySo ? new TreeSet<>(newest.with(NodeList.Role.VOTER)) : any();
         replicationFactor = isLast || chance.nextBoolean() ? 0 : 3;
-        // So many cannot all keep everything.
+        // With this many voters, not every node can replicate every shard.
         if (wanted.size() > NodeConfig.MAX_FORMED) replicationFactor = 3;
         if (replicationFactor > 0) for (var member : cluster.members()) racks.put(member.id(), "r" + chance.nextInt(4));
         changeCount++;
         isAccepted = false;
     }
 
-    /// Of any node, which passes it on.
+    /// Sends the requested change to a random node, which forwards it.
     private void ask() {
         if (cluster.wasRecovered()) replaceRelisted();
         var members =
@@ -119,7 +120,7 @@ final class SimulatedVoterChanges {
 
     private void ask(BrokerNode broker) {
         var known = broker.nodeList();
-        // The response to the request that added or removed them may have been lost.
+        // The response to an earlier request that added or removed nodes may have been lost.
         follow(known);
         var next = (known.isAsFormed() ? cluster.formedNodes() : isLast ? withNobodyAway(known) : known)
                 .after(wanted, coming(known), leaving(known))
@@ -136,7 +137,8 @@ final class SimulatedVoterChanges {
         });
     }
 
-    /// One that was away would vote again by itself, whatever is wanted last.
+    /// Returns the list with all `AWAY` nodes turned into learners. Otherwise they would become voters again on
+    /// their own, regardless of the final request.
     private static NodeList withNobodyAway(NodeList known) {
         var nodes = known.nodes().stream()
                 .map(node -> node.role() == NodeList.Role.AWAY ? node.as(NodeList.Role.LEARNER) : node)
@@ -144,7 +146,8 @@ final class SimulatedVoterChanges {
         return new NodeList(known.number(), nodes, known.added(), known.placement());
     }
 
-    /// Those that are wanted and not listed; in the end all.
+    /// Returns the machines to add: the requested voters that are not listed or, for the final change, all unlisted
+    /// machines.
     private SortedMap<NodeId, Address> coming(NodeList known) {
         var listed = known.present().stream().map(NodeList.Listed::node).toList();
         var coming = new TreeMap<NodeId, Address>();
@@ -154,7 +157,8 @@ final class SimulatedVoterChanges {
         return coming;
     }
 
-    /// One that votes no more. A cluster can have so many nodes in its life only.
+    /// Returns at most one learner to remove. Returns none once the list is long, because the number of nodes over
+    /// a cluster's lifetime is limited.
     private Set<NodeId> leaving(NodeList known) {
         int max =
                 Math.min(MAX_LISTED, NodeConfig.MAX_MEMBERS - cluster.members().size());
@@ -165,7 +169,7 @@ final class SimulatedVoterChanges {
                 .collect(Collectors.toSet());
     }
 
-    /// Starts the machines that came, and takes away those that left.
+    /// Applies a newer node list: starts the added machines and retires the removed ones.
     private void follow(NodeList listed) {
         if (listed.number() <= newest.number()) return;
         newest = listed;
@@ -177,7 +181,7 @@ final class SimulatedVoterChanges {
         }
     }
 
-    /// A forced recovery can undo a removal. The node then needs a new data directory.
+    /// Gives a new data directory to each node whose removal was undone by a forced recovery.
     private void replaceRelisted() {
         for (var member : cluster.members()) {
             if (!newest.isPresent(member.id()) || retiring.contains(member)) continue;
@@ -188,11 +192,11 @@ final class SimulatedVoterChanges {
 
     private void wipe(SimulatedMember member) {
         member.retire();
-        // It may have held the only copy of what an abandoned side acknowledged.
+        // The disk may have held the only copy of records that the abandoned side of a partition acknowledged.
         if (cluster.wasRecovered()) recoveries.disksDestroyed();
     }
 
-    /// Its last process may run on for a while.
+    /// Wipes a removed member after a random delay, during which its process keeps running.
     private void retire(SimulatedMember member) {
         cluster.situations().met(Situation.NODE_REMOVED);
         world.after(isLast ? 0 : chance.nextLong(MAX_PAUSE_NANOS), () -> {
@@ -201,8 +205,8 @@ final class SimulatedVoterChanges {
         });
     }
 
-    /// The faults are over: of a cluster that is larger than any that can be formed, all nodes are to vote where they
-    /// can.
+    /// Requests all nodes as voters, with a replication factor of 3, if the cluster exceeds the maximum initial
+    /// size. Call after the faults.
     void growWhole() {
         if (!isOn() || cluster.members().size() <= NodeConfig.MAX_FORMED) return;
         isLast = true;
@@ -214,7 +218,7 @@ final class SimulatedVoterChanges {
         insist();
     }
 
-    /// The faults are over: the operator insists on one more change.
+    /// Requests a final change, and retries until it is accepted. Call after the faults.
     void finish() {
         if (!isOn()) return;
         isLast = true;
@@ -228,7 +232,7 @@ final class SimulatedVoterChanges {
         world.after(AGAIN_NANOS, this::insist);
     }
 
-    /// True once every shard has the voters that were wanted last, if they were to change.
+    /// Returns true once every shard has the voters of the final change, or if no such change was requested.
     boolean isDone() {
         return !isOn() || !isLast || (isAccepted && cluster.shards().stream().allMatch(this::hasWanted));
     }

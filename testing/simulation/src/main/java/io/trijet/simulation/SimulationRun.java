@@ -101,7 +101,7 @@ final class SimulationRun {
         return of(world, RunPlan.draw(world, choice), _ -> {});
     }
 
-    /// `began` receives each phase after the first.
+    /// Runs the plan. `began` is called at the start of each phase after the first.
     static RunResult of(World world, RunPlan plan, Consumer<Phase> began) {
         if (ScenarioRun.scenario(plan.faults()).isPresent()) {
             began.accept(Phase.SCENARIO);
@@ -183,14 +183,14 @@ final class SimulationRun {
         began.accept(Phase.JUDGE);
         judge();
         began.accept(Phase.RESTORE);
-        // Outside of raft a leader that was replaced may not know it, and confirms an old end.
+        // Outside `raft`, a deposed leader may be unaware of its successor and confirm a stale log end.
         boolean isBinding = promise().acknowledgedSurvives() && !operator.hasPromoted();
         backups.restore(load.history(), isBinding);
         began.accept(Phase.IDLE_LOG);
         new IdleLog(cluster, demands).check(entitlement);
     }
 
-    /// Commands wait for their work, so they run here and not in an event.
+    /// Runs the fault phase. Blocking commands such as backups run here, because they cannot run inside an event.
     private void runFaults() throws IOException {
         long began = world.nanos();
         var delay = second.delayNanos();
@@ -224,7 +224,7 @@ final class SimulationRun {
         if (violations.size() < MAX_VIOLATIONS) violations.add(violation);
     }
 
-    /// After the repair every producer must soon be acknowledged.
+    /// Waits until the repaired cluster has completed pending changes and acknowledges every producer again.
     private void recover() {
         cluster.network().quality(LinkQuality.PERFECT);
         demands.demand(
@@ -250,15 +250,16 @@ final class SimulationRun {
         return plan.faults().contains(Fault.LOST_MAJORITY);
     }
 
-    /// Recoveries may meet only now, or have been asked for too late.
+    /// Runs forced recoveries until all members vote again. Conflicting recoveries may surface only after the
+    /// repair, and some may have been requested too late.
     private void restoreVoters() {
-        // A last command may be under way.
+        // A last recovery command may still be in progress.
         world.runFor(RunPlan.SECOND);
         rescuer.lookAfter(cluster.members(), recovered::isRestored);
         demands.demand("all vote again after a forced recovery", RECOVER_NANOS, recovered::isRestored);
     }
 
-    /// The load ends, and replicas become equal.
+    /// Ends the load, and waits until the replicas are equal.
     private void settle() {
 
         burst.finish();
@@ -270,7 +271,7 @@ final class SimulationRun {
         // The last offset commits are still to be written.
         world.runFor(RunPlan.SECOND);
         memory.checkReleased();
-        // The last messages may take the place of others.
+        // The last messages may push older ones over the topic's size limit.
         if (plan.keeping().isTopicSized()) world.runFor(5 * RunPlan.SECOND);
         demands.demand("replicas become equal", SETTLE_NANOS, convergence::replicasAreEqual);
         if (plan.faults().stream().noneMatch(Fault::isLatent)) return;
@@ -282,7 +283,8 @@ final class SimulationRun {
     }
 
     private void judge() {
-        // Most files are archived while the load ends, so the archive fails until now. A node then pauses for a while.
+        // Heal the archive only now, because most files are archived while the load ends. Then wait out the nodes'
+        // backoff.
         cluster.theArchive().ifPresent(SimulatedArchive::heal);
         if (cluster.theArchive().isPresent() && !plan.isLight()) world.runFor(ARCHIVE_NANOS);
         second.check();
@@ -290,7 +292,7 @@ final class SimulationRun {
         contents.pull(load.queues(), demands, this::violated);
         // During the read another member may have become leader and begun a term.
         demands.demand("replicas are equal at the end", SETTLE_NANOS, convergence::logsEndTogether);
-        // A leader's state has a change a moment before its log has the record.
+        // A leader applies a change to its state shortly before the record is in its log.
         if (!convergence.areStatesEqual()) {
             world.runFor(RunPlan.MILLI);
             demands.demand("replicas are equal after that", SETTLE_NANOS, convergence::logsEndTogether);
@@ -322,7 +324,7 @@ final class SimulationRun {
         if (plan.mode() == ReplicationMode.ASYNC) situations.met(Situation.LOSS_COUNTED_IN_ASYNC, numbers.lost());
     }
 
-    /// The guarantees of the mode, given the faults that happened (`Guarantee`).
+    /// Returns the `Guarantee` that the mode provides, given the faults that occurred.
     private Guarantee promise() {
         if (operator.hasAcceptedLoss() || rescuer.hasAcceptedLoss()) return Guarantee.COUNTED;
         if (plan.flush() == FlushMode.ASYNC && (faults.hasCutPower() || faults.hasBrokenDisk()))

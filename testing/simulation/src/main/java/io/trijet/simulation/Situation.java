@@ -18,7 +18,7 @@ enum Situation {
     KILLED_WHILE_LEAVING,
     /// Clients had time to leave before their node stopped.
     RETIRED,
-    /// A node that was to stop continued, because no other one could take over its shards in time.
+    /// A graceful shutdown was rejected, because no other node could take over the shards in time.
     RETIRE_REFUSED(In.RAFT),
     POWER_CUT,
     CRASHED_IN_CALL,
@@ -29,11 +29,11 @@ enum Situation {
     SLOWED(In.RAFT),
     JUDGED_SLOW(In.RAFT, ReplicationMetric.JUDGED_SLOW),
     ZONE_DARK(In.RAFT),
-    /// What a leader made safe was seen in two zones.
+    /// A leader's committed records were found in two zones.
     SAFE_IN_TWO_ZONES(In.RAFT),
     MAJORITY_LOST(In.RAFT),
     MIRROR_KILLED(In.RAFT),
-    /// It reached the destination after the mirror had given it up.
+    /// A mirror's send reached the destination after the mirror had treated it as failed.
     MIRROR_SEND_HELD_BACK(In.RAFT),
     COPIED_TWICE(In.RAFT),
     DEAD_LETTER_COPIED_TWICE(In.RAFT),
@@ -76,21 +76,21 @@ enum Situation {
     TRANSFER_REFUSED(In.RAFT),
     UPGRADE_FINISHED,
     UPGRADE_NOT_FINISHED(In.REPLICATED),
-    /// A node got the old version again during an upgrade.
+    /// A node was rolled back to the old version during an upgrade.
     WENT_BACK,
     VOTERS_WANTED(In.RAFT),
     VOTERS_REFUSED(In.RAFT),
     NODE_REMOVED(In.RAFT),
-    /// A new node asked the cluster to take it in.
+    /// A new node joined the cluster at its own request.
     NODE_JOINED(In.RAFT),
-    /// A node stayed away, and others were to keep what it had.
+    /// A node stayed down, and its replicas were reassigned to other nodes.
     COPIES_MADE_AGAIN(In.RAFT),
     SHARD_ADDED(In.RAFT),
     COPY_GIVEN_UP(In.RAFT),
     DISK_WIPED(In.RAFT),
     BACKUP_COMPLETED,
     BACKUP_INTERRUPTED,
-    /// Retention deleted what follows a backup, which then needs an empty directory.
+    /// Retention deleted the records that follow a backup, so the next backup needed an empty directory.
     BACKUP_REJECTED,
     RESTORE_INTERRUPTED,
     RESTORED,
@@ -134,7 +134,7 @@ enum Situation {
     STATE_SHARE_FULL,
     REQUESTS_SHARE_FULL,
     POLLS_SHARE_FULL,
-    /// Messages of a topic that is kept had to make room for others.
+    /// Messages of a kept topic were deleted because of its size limit.
     TOPIC_TOO_LARGE,
     /// An operator changed the retention while the cluster ran.
     RETENTION_EDITED,
@@ -146,25 +146,25 @@ enum Situation {
     EDIT_INVALID,
     /// An operator did not learn whether an edit was applied.
     EDIT_UNKNOWN,
-    /// What was due was deleted although nothing more was written.
+    /// Expired data was deleted although nothing more was written.
     IDLE_LOG_DELETED,
-    /// A broker asked what became of a transaction.
+    /// A broker sent a transaction check to a producer.
     TRANSACTION_CHECKED,
     TRANSACTION_COMMITTED(BrokerMetric.TRANSACTIONS_COMMITTED),
     TRANSACTION_ROLLED_BACK(BrokerMetric.TRANSACTIONS_ROLLED_BACK),
     TRANSACTION_DECIDED_TWICE(BrokerMetric.TRANSACTION_DECISIONS_IGNORED),
     DELAYED_SEND_ACKNOWLEDGED,
     POPPED,
-    /// A message was popped once more, because nobody acknowledged it in time.
+    /// A popped message was redelivered because it was not acknowledged in time.
     POPPED_AGAIN,
-    /// Nobody knows which messages a pop took.
+    /// The response to a pop was lost, so the messages that it took are unknown.
     POP_ANSWER_LOST,
-    /// The cluster was not upgraded yet.
+    /// A pop was rejected because the cluster was not upgraded yet.
     POP_REFUSED,
     POP_POSTPONED,
-    /// A consumer was too late: another one had its message.
+    /// An acknowledgement came too late: the message had been redelivered to another consumer.
     RECEIPT_SPENT,
-    /// A popped message failed too often.
+    /// A popped message was dead-lettered after too many attempts.
     POPPED_MESSAGE_DEAD(In.RAFT),
     VERSION_5_RECEIVED(In.RAFT),
     VERSION_5_DENIED(In.RAFT),
@@ -186,15 +186,15 @@ enum Situation {
     /// A candidate asked for votes in a term that nobody won.
     CONTESTED_ELECTION(In.RAFT),
     LOG_DELETED(BrokerMetric.LOG_BYTES_DELETED),
-    /// Messages were copied that outlive their part of the log.
+    /// Messages with a longer retention than the log were copied to kept files.
     MESSAGES_KEPT(StorageMetric.KEPT_FILES_WRITTEN),
-    /// A replica let go of messages that the archive has, and they were read from there.
+    /// A replica deleted its local copy of archived messages.
     MESSAGES_ARCHIVED(StorageMetric.ARCHIVED_FILES_REPLACED),
     ARCHIVE_READ(StorageMetric.ARCHIVE_BYTES_FETCHED),
     ARCHIVE_FAILED(BrokerMetric.ARCHIVE_STORES_FAILED),
-    /// A new replica got what others keep besides their logs.
+    /// A new replica fetched kept files from another replica.
     KEPT_MESSAGES_TAKEN(In.SYNC_AND_RAFT, ReplicationMetric.KEPT_FILES_TAKEN),
-    /// A message waited in a part of the log that was about to be deleted.
+    /// A delayed message was copied because its part of the log was about to be deleted.
     DELAYED_MESSAGE_COPIED(BrokerMetric.DELAYED_COPIED),
     /// A member installed a snapshot, because the log now begins after its own end, or because its state was
     /// lost.
@@ -208,7 +208,7 @@ enum Situation {
     CLIENTS_SHUT_OUT(In.RAFT, BrokerMetric.DOORS_SHUT),
     TORN_TAIL_MET(StorageMetric.TORN_TAILS_DROPPED);
 
-    /// The modes in which a cluster can meet it.
+    /// The replication modes in which a situation can occur.
     private enum In {
         ALL,
         REPLICATED,
@@ -254,12 +254,12 @@ enum Situation {
         this.metric = Optional.of(metric.name());
     }
 
-    /// Name of the nodes' counter for this situation; empty if the simulator detects it itself.
+    /// Returns the name of the node metric that counts this situation, or empty if the simulator detects it.
     Optional<String> metric() {
         return metric;
     }
 
-    /// True if a cluster in this mode can meet it.
+    /// Returns true if this situation can occur in the given mode.
     boolean isPossible(ReplicationMode mode) {
         return in.has(mode);
     }

@@ -42,7 +42,8 @@ final class Situations {
         return met.getOrDefault(situation, 0L);
     }
 
-    /// Situations that never happened although they can, in the given mode or in any.
+    /// Returns the situations that never occurred although they are possible in the given mode, or in any mode if
+    /// it is empty.
     List<Situation> missing(Optional<ReplicationMode> mode) {
         return List.of(Situation.values()).stream()
                 .filter(situation -> times(situation) == 0)
