@@ -38,7 +38,7 @@ export function problemOf(status: number, text: string): Problem {
   return {
     title: 'Unexpected response',
     status,
-    detail: `the lab returned status ${status} without a reason`,
+    detail: `the server returned status ${status} without a reason`,
     hint: "look at the lab's terminal, then try again",
   };
 }

@@ -84,8 +84,13 @@ record SavedMessages(Path file, long skip) {
     /// Resends one message. Returns an empty string if it was acknowledged, and the error otherwise.
     private static String send(DefaultMQProducer producer, Map<String, Collection<MessageQueue>> queues, JsonNode line)
             throws InterruptedException {
-        var stored =
-                ByteBuffer.wrap(Base64.getDecoder().decode(line.path("stored").asString("")));
+        ByteBuffer stored;
+        try {
+            stored = ByteBuffer.wrap(
+                    Base64.getDecoder().decode(line.path("stored").asString("")));
+        } catch (IllegalArgumentException _) {
+            return "the message is not valid Base64";
+        }
         var saved = MessageDecoder.decode(stored, true, true);
         if (saved == null) return "the message is corrupt";
         var message = again(saved);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.protocol.ResponseCode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
@@ -12,8 +14,17 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SavedMessagesTest {
+    @Test
+    void a_line_that_is_not_base64_stops_the_resend_there(@TempDir Path directory) throws Exception {
+        var file = Files.writeString(directory.resolve("saved"), "{\"stored\":\"?\"}\n");
+
+        assertThat(new SavedMessages(file, 0).sendAll(new DefaultMQProducer()))
+                .isEqualTo(new SavedMessages.Resent(0, 0, "line 1: the message is not valid Base64"));
+    }
+
     @Test
     void a_message_that_is_sent_again_waits_neither_for_its_time_nor_for_its_transaction() {
         var saved = new Message("T", "a", "key", new byte[] {1, 2});
