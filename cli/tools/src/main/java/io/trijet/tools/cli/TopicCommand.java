@@ -180,6 +180,7 @@ public final class TopicCommand {
         var edit = new Edit.DeleteTopic(topic, BrokerSelection.ALL);
         var preview = cluster.editor().preview(edit);
         if (preview.differences().stream().noneMatch(Difference::isChange)) {
+            cluster.editor().completeDeletion(edit, preview.expected());
             context.done(new Deletion(topic, false), "topic " + topic + " does not exist; nothing was deleted");
             return mayLack ? ExitCode.DONE : ExitCode.NO;
         }

@@ -3,6 +3,7 @@ package io.trijet.tools.wire;
 
 import io.trijet.environment.Address;
 import io.trijet.protocol.EditRequest;
+import io.trijet.protocol.EditResponses;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
@@ -13,6 +14,7 @@ import io.trijet.protocol.edit.ExpectedState;
 import io.trijet.protocol.edit.Preview;
 import io.trijet.protocol.edit.client.AdminDialect;
 import io.trijet.protocol.edit.client.EditClient;
+import io.trijet.protocol.name.Names;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.time.Duration;
@@ -60,6 +62,21 @@ public record ClusterEditor(ClusterAdmin cluster) {
             long deadlineNanos = System.nanoTime() + RETRY_TIMEOUT.toNanos();
             while (!tryApply(batch, deadlineNanos)) Thread.sleep(RETRY_INTERVAL);
         }
+    }
+
+    /// Repeats the deletion of a topic that is not in the catalog, because an interrupted one leaves its messages on
+    /// some broker names. Ignores a rejection. Skips the topics of consumer groups, which brokers create on demand.
+    public void completeDeletion(Edit.DeleteTopic edit, ExpectedState missing) throws Failure {
+        var transport = BlockingTransport.to(cluster);
+        if (transport.dialect() != AdminDialect.EDITS
+                || Names.groupOf(edit.name()).isPresent()) return;
+        var request = new EditRequest.ApplyEdits(List.of(edit), missing);
+        var sent = transport.send(transport.brokerOrder().getFirst(), request.code(), Fields.NONE, request.encode());
+        var _ = require(request, sent.thenApply(response -> {
+            var result = EditResponses.read(request, response);
+            boolean isFinal = result instanceof EditRejection && !(result instanceof EditRejection.Busy);
+            return isFinal ? new EditResult.Applied(transport.brokerOrder(), List.of()) : result;
+        }));
     }
 
     private boolean tryApply(List<Edit> batch, long deadlineNanos) throws Failure {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.protocol.EditResponses;
 import io.trijet.protocol.Previews;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.tools.apply.ReservedSize;
@@ -303,6 +305,29 @@ final class TopicCommandTest {
         topic("create", "t");
 
         assertThat(codes).doesNotContain(RequestCode.GET_ALL_TOPIC_CONFIG);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {ResponseCode.SUCCESS, ResponseCode.NO_PERMISSION, ResponseCode.SERVICE_NOT_AVAILABLE})
+    void a_repeated_deletion_reaches_the_controller_although_the_topic_has_left_the_catalog(int outcome)
+            throws IOException {
+        var missing = Previews.of(
+                List.of("broker-a"), List.of(new Difference.OfTopic("t", new TreeMap<>(), new TreeMap<>())));
+        var codes = new CopyOnWriteArrayList<Integer>();
+        try (var controller = new AnsweringBroker(request -> {
+            codes.add(request.code());
+            boolean fails = request.code() == RequestCode.APPLY_EDITS && outcome != ResponseCode.SUCCESS;
+            return fails ? Response.reject(outcome, "no") : EditResponses.write(missing);
+        })) {
+            controller.leadOnlyTheController();
+            var output = new PrintWriter(new StringWriter());
+            var command = CommandLineProgram.parserOf(new TopicCommand())
+                    .setOut(output)
+                    .setErr(output);
+            assertThat(command.execute("delete", "t", "--namesrv", controller.address()))
+                    .isEqualTo(outcome == ResponseCode.SERVICE_NOT_AVAILABLE ? ExitCode.TRY_AGAIN : ExitCode.NO);
+        }
+        assertThat(codes).containsExactly(RequestCode.PREVIEW_EDITS, RequestCode.APPLY_EDITS);
     }
 
     @Test
