@@ -17,8 +17,8 @@ import java.util.function.BooleanSupplier;
 /// could not detect the rollback, through no fault of its own.
 final class StaleDisk {
     private static final long GLANCE_NANOS = 1_100 * RunPlan.MILLI;
-    /// Members report their progress every second, and one message in thirty is lost: after so many moments
-    /// with a connection, a report has arrived.
+    /// The number of polls with a working connection after which a progress report is assumed to have arrived.
+    /// Members report every second, and up to one message in thirty is lost.
     private static final int CONNECTED_MOMENTS = 3;
 
     private final SimulatedMember member;
@@ -61,7 +61,7 @@ final class StaleDisk {
         return others().stream().allMatch(other -> heard.getOrDefault(other.id(), 0) >= CONNECTED_MOMENTS);
     }
 
-    /// True if the two can exchange messages.
+    /// Returns true if this member and `other` can exchange messages.
     private boolean receive(SimulatedMember other) {
         return other.isServing() && hears(member, other) && hears(other, member);
     }
@@ -73,7 +73,7 @@ final class StaleDisk {
                         .anyMatch(row -> row.node().equals(another.id()) && row.state() == MemberHealth.State.ALIVE));
     }
 
-    /// True if another process has started since, or if every shard of this one has advanced.
+    /// Returns true if, since the copy was taken, the member has restarted or all its shards have advanced.
     private boolean wentOn() {
         if (member.machine().processes() != process) return true;
         return cluster.shards().stream()
@@ -96,7 +96,8 @@ final class StaleDisk {
         down.run();
     }
 
-    /// True once the member is past everything that is safe now. Until then its rollback may be undetected.
+    /// Returns a condition that holds once the member has passed the current safe end of every shard. Until then
+    /// its rollback may be undetected.
     private BooleanSupplier hasCaughtUp() {
         var safeEnds = new TreeMap<String, Long>();
         for (var shard : cluster.shards())

@@ -92,7 +92,7 @@ final class StatisticsDrill implements Drill {
         return count;
     }
 
-    /// A node that has counted nothing answers with an error.
+    /// Returns the node's daily total of a statistic. An error response means that the node has counted nothing.
     private long today(SimulatedMember node, String name, String key) {
         var response = client.call(
                 node,

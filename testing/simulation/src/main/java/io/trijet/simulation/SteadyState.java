@@ -14,7 +14,8 @@ final class SteadyState {
     private static final Duration PERIOD = Duration.ofDays(2);
     private static final int PERIOD_COUNT = 5;
 
-    // Segments, index files and checkpoints are replaced in cycles of their own, so the peaks differ a little.
+    // The tolerated growth in the number of files. Segments, index files and checkpoints are replaced in
+    // independent cycles, so the peaks differ a little.
     private static final int SLACK_FILE_COUNT = 4;
     private static final int SLACK_BYTES = 8 << 10;
 
@@ -53,7 +54,7 @@ final class SteadyState {
         stage.require("nothing grows with age", limit.max(after).equals(limit), after + " after " + before);
     }
 
-    /// Returns the most that any node holds at the end of one of the next periods.
+    /// Runs `PERIOD_COUNT` periods, and returns the peak usage of any node at the end of a period.
     private Usage peakUsage() {
         var peak = new Usage(0, 0, 0, 0);
         for (int number = 0; number < PERIOD_COUNT; number++) {
@@ -63,7 +64,8 @@ final class SteadyState {
         return peak;
     }
 
-    /// Deletion takes several rounds of retention, so the cluster stays awake for it.
+    /// Sends one period's traffic and advances to its end. Then keeps the cluster running for the several retention
+    /// passes that deletion takes.
     private void passPeriod() {
         long firstOffset = client.maxOffset(queue);
         long end = positions(stage.leader(queue.broker())).end();

@@ -24,9 +24,9 @@ import java.util.function.Consumer;
 /// A consuming application: its listener, its ledger, and the process that currently runs it. It is the only member of
 /// its group, unless the group is broadcasting.
 final class Subscriber {
-    /// A listener that may fail does so at the first attempt of a message whose id begins like this.
+    /// The id prefix of messages that fail at their first attempt, in consumers that support retries.
     static final String FLAKY = "flaky";
-    /// A broken listener always fails a message whose id begins like this.
+    /// The id prefix of messages that always fail while the listener is broken.
     static final String POISON = "poison";
 
     static final int MAX_RETRIES = 4;
@@ -35,14 +35,14 @@ final class Subscriber {
 
     private static final long MAX_WORK_MILLIS = 40;
 
-    /// The official consumer that it uses.
+    /// The type of official consumer that a subscriber mimics.
     enum Kind {
         PUSH,
         ORDERED,
         BROADCASTING,
         LITE_PULL,
         POP,
-        /// It pops in order, as version 5 consumers of a FIFO topic do, and never gives a message up.
+        /// Pops in order, as version 5 consumers of a FIFO topic do, and never dead-letters a message.
         ORDERED_POP;
 
         String group() {
@@ -148,7 +148,8 @@ final class Subscriber {
         return resets.filter(PushedResets::isSuspended).isPresent();
     }
 
-    /// A stalled application takes no messages from its client, whose cache fills.
+    /// Sets whether the application is stalled. A stalled application takes no messages from its client, whose
+    /// cache fills up.
     void isStalled(boolean stalled) {
         isStalled = stalled;
         var blocked = List.copyOf(blockedCalls);
@@ -160,7 +161,7 @@ final class Subscriber {
         isBroken = broken;
     }
 
-    /// Runs the task when the application in that process takes its next message.
+    /// Runs the task when the application in the given process is ready for its next message.
     void whenReady(ClientProcess in, Runnable task) {
         in.after(1 + in.chance.nextLong(MAX_WORK_MILLIS), () -> {
             if (isStalled) blockedCalls.add(() -> whenReady(in, task));

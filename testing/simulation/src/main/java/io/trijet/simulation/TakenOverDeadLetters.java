@@ -49,7 +49,8 @@ final class TakenOverDeadLetters {
         brokers = List.copyOf(old.cluster().initialShards());
     }
 
-    /// The topic is unreadable at first, as early versions of RocketMQ create it.
+    /// Starts sending and copying dead letters. The topic is write-only at first, as early versions of RocketMQ
+    /// create it.
     void start() {
         for (var broker : brokers) put(broker, Permission.WRITE);
         sendLater();
@@ -110,7 +111,7 @@ final class TakenOverDeadLetters {
         copier.repair();
     }
 
-    /// After `repair`, when both clusters are whole.
+    /// Checks the copied dead letters. Call after `repair`, once both clusters are healthy.
     void judge() {
         old.demand("the last dead letters arrive", () -> underWay == 0 && copier.isStopped() && copier.isQuiet());
         var copies = copy();
@@ -130,7 +131,7 @@ final class TakenOverDeadLetters {
         if (again > 0) violated.accept(new Violation("a repeated takeover copies nothing", again + " were copied"));
     }
 
-    /// Makes one pass, and returns all copies.
+    /// Runs the copier once, and returns all dead letters at the destination.
     private List<String> copy() {
         copier.copyDeadLetters();
         old.demand("the dead letters are copied", copier::isStopped);

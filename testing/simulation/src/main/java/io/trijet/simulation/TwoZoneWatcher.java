@@ -72,7 +72,7 @@ final class TwoZoneWatcher {
             var own = view(member, shard);
             // A new shard is not in a view yet, and a replica may have lost its log to damage.
             if (own.isEmpty() || !own.get().trouble().isEmpty()) return;
-            // A forced recovery may have truncated it since.
+            // A forced recovery may have truncated this replica's log meanwhile.
             if (!own.get().recovery().generation().equals(lead.generation)) return;
             // An acknowledgement can arrive after its sender's disk was rolled back.
             if (Math.max(own.get().persistedEnd(), member.rolledBackEnd(shard, lead.term)) >= safeEnd)

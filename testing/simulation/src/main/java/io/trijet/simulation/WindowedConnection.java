@@ -17,7 +17,7 @@ import java.util.ArrayDeque;
 /// The node's end of a remoting connection with the backpressure of the real transport: requests wait while the
 /// connection's window is closed, and the broker can see that backlog.
 final class WindowedConnection implements Connection, SendBacklog.Source {
-    /// The client sends through this.
+    /// The underlying connection, on which the client sends.
     final SimulatedConnection socket;
 
     private final SimulatedMember member;
@@ -63,7 +63,7 @@ final class WindowedConnection implements Connection, SendBacklog.Source {
         }
     }
 
-    /// True if no request waits or is in progress.
+    /// Returns true if no request is queued or in progress.
     boolean isIdle() {
         return unread.isEmpty() && window.isEmpty();
     }

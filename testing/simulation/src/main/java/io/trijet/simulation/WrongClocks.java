@@ -9,20 +9,20 @@ import java.util.random.RandomGenerator;
 /// clocks are correct at any time.
 final class WrongClocks extends FaultSource {
     private static final long MIN_MILLIS = 2_000;
-    /// 2 s, doubled so often, is 97 days.
+    /// The bound on how often `MIN_MILLIS` is doubled for a clock error; this many doublings are 97 days.
     private static final int MAX_DOUBLINGS = 22;
 
     WrongClocks(FaultSource kind) {
         super(kind);
     }
 
-    /// True if an elected leader always has a majority of right clocks to go by.
+    /// Returns true if leaders can always learn the true time from a majority of correct clocks.
     static boolean isTimeKnown(RunPlan plan) {
         boolean isAnyWrong = plan.faults().contains(Fault.WRONG_CLOCK);
         return !plan.faults().contains(Fault.CLOCK_JUMP) && (!isAnyWrong || plan.mode() == ReplicationMode.RAFT);
     }
 
-    /// How many clocks may be wrong at a time, also while the cluster is as small as it began.
+    /// Returns how many clocks may be wrong at once, based on the cluster's initial size.
     static int max(RunPlan plan) {
         return Math.max(1, (plan.initialMembers() - 1) / 2);
     }
@@ -32,7 +32,7 @@ final class WrongClocks extends FaultSource {
         clock.setWall(chance.nextInt(3) == 0 ? -millis : millis);
     }
 
-    /// Puts the clock right or wrong, and every other time begins a new process with it.
+    /// Corrects the member's clock or sets it to a wrong time. Half of the time it also restarts the process.
     void strike(SimulatedMember member, MachineFailures machines) {
         long wrong = cluster.members().stream()
                 .filter(each -> !each.machine().clock().isWallRight())

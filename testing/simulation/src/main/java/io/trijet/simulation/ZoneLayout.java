@@ -10,7 +10,8 @@ import java.util.Set;
 record ZoneLayout(int count, boolean needsTwoZones, boolean prefersLast) {
     static final ZoneLayout NONE = new ZoneLayout(0, false, false);
 
-    /// Where voters change, they may all be in one zone.
+    /// Draws the layout of a run. If voters change, two zones are never required, because all voters may end up in
+    /// one.
     static ZoneLayout draw(World world, RunPlan plan) {
         if (!plan.faults().contains(Fault.ZONES)) return NONE;
         var chance = world.random("layout of zones");

@@ -10,7 +10,8 @@ import java.util.function.Predicate;
 /// Checks the sends of a burst, each of which was attempted once: an acknowledged message is stored, a rejected one is
 /// not, and no remoting send is stored twice.
 public final class BurstSends {
-    /// `isRetained` tells from the starts of the shards' logs whether retention has certainly kept the message.
+    /// A completed send. Given the shards' log start positions, `isRetained` returns true if retention cannot have
+    /// deleted the message.
     private record Ended(String id, SendOutcome outcome, int maxCopies, Predicate<Map<String, Long>> isRetained) {}
 
     private final List<Ended> sends = new ArrayList<>();
@@ -23,7 +24,8 @@ public final class BurstSends {
                 starts -> position >= starts.getOrDefault(shard, 0L)));
     }
 
-    /// For a gRPC call: its response has no position, and the node itself retries it after a leader change.
+    /// Records a gRPC send. Its response has no position, and it may be stored repeatedly because the node retries
+    /// it after a leader change.
     public void add(String id, SendOutcome outcome) {
         sends.add(new Ended(
                 id,

@@ -12,7 +12,7 @@ public sealed interface ClientCall {
 
     String node();
 
-    /// Start of a call and end of the wait for its answer.
+    /// The time from the start of a call until its response arrived or the client stopped waiting.
     record Span(long startedNanos, long endedNanos) {
         public Span {
             if (endedNanos < startedNanos)
@@ -36,7 +36,7 @@ public sealed interface ClientCall {
             long position)
             implements ClientCall {}
 
-    /// An answered pull from queue offset `from`, with its messages.
+    /// A successful pull from queue offset `from`, with its messages.
     record Pull(Span span, String client, String node, String group, QueueId queue, long from, List<Message> messages)
             implements ClientCall {
         public Pull {
@@ -48,7 +48,7 @@ public sealed interface ClientCall {
     record Moved(Span span, String client, String node, String group, QueueId queue, long from, long to)
             implements ClientCall {}
 
-    /// A commit of a group's progress. `isAnswered` if the broker accepted it.
+    /// A commit of a group's offset. `isAnswered` is true if the broker accepted it.
     record OffsetCommit(
             Span span, String client, String node, String group, QueueId queue, long queueOffset, boolean isAnswered)
             implements ClientCall {}
@@ -60,8 +60,8 @@ public sealed interface ClientCall {
     /// A queue's next offset as read from the broker.
     record MaxOffset(Span span, String client, String node, QueueId queue, long queueOffset) implements ClientCall {}
 
-    /// A pop of a group's messages in all queues of a broker, each of which is invisible then for so long. Without an
-    /// answer nobody knows what it took.
+    /// A pop from all queues of a broker, which makes the returned messages invisible for `invisibleNanos`. Without
+    /// a response, the messages that it took are unknown.
     record Pop(
             Span span,
             String client,
@@ -77,7 +77,7 @@ public sealed interface ClientCall {
         }
     }
 
-    /// A message that a pop gave out for the `attempt`-th time.
+    /// A message that a pop returned, with the number of its delivery attempt.
     record Given(QueueId queue, Message message, int attempt) {}
 
     /// An acknowledgement of a popped message.
@@ -85,7 +85,7 @@ public sealed interface ClientCall {
             Span span, String client, String node, String group, QueueId queue, long queueOffset, SendOutcome outcome)
             implements ClientCall {}
 
-    /// A consumer wants its `attempt` at a popped message to be over so long from now.
+    /// A request to change a popped message's invisible time to `invisibleNanos`, during delivery number `attempt`.
     record Postpone(
             Span span,
             String client,

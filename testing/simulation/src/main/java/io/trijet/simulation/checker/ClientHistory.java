@@ -33,7 +33,7 @@ public final class ClientHistory {
         return events.stream().filter(kind::isInstance).map(kind::cast);
     }
 
-    /// Calls by what `key` gives, those of each in the order in which they were added.
+    /// Groups the calls by `key`, preserving their order within each group.
     static <T, K> SortedMap<K, List<T>> by(Function<T, K> key, Stream<T> calls) {
         return calls.collect(Collectors.groupingBy(key, TreeMap::new, Collectors.toCollection(ArrayList::new)));
     }

@@ -43,7 +43,7 @@ final class ConsumersMissNothing implements Check {
             for (var message : pull.messages()) offsets.add(message.queueOffset());
         });
         if (!evidence.promise().readsAreStable()) return;
-        // Of a topic that is kept as a whole there is nothing to pass over.
+        // If the topic is kept completely, no redirect may skip a message.
         if (!evidence.allowance().isTopicWhole())
             evidence.history()
                     .of(ClientCall.Moved.class)
@@ -71,7 +71,8 @@ final class ConsumersMissNothing implements Check {
         }
     }
 
-    /// Stored messages could be delivered all the time, unless another replica legitimately began later.
+    /// Checks that the group skipped no message that is still stored, unless it was redirected by a replica whose
+    /// log legitimately starts later.
     private static void checkStored(RunEvidence evidence, Reading reading, Given given, Consumer<String> violated) {
         long served = evidence.servedFrom(reading.queue.broker());
         for (var message : evidence.anyReplica().of(reading.queue)) {

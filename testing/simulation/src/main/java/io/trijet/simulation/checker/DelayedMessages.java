@@ -12,25 +12,26 @@ import java.util.function.Consumer;
 /// Checks the delayed messages in one shard's log on one replica: each is delivered exactly once, and none early. Runs
 /// after all of them are due. A message that a leader stored or delivered in a `WrongClockPeriod` may be mistimed.
 public final class DelayedMessages {
-    /// A message comes at most so much before its time.
+    /// How early a message may be delivered.
     private static final long EARLY_MILLIS = 1_000;
 
-    /// The clocks of a majority may differ by so much more.
+    /// The additional tolerance for differences among the clocks of a majority.
     private static final long AGREED_MILLIS = 1_000;
-    /// No run takes so long: a message with a later date has a wrong one.
+    /// A lateness that exceeds the length of any run, and therefore indicates a wrong timestamp.
     private static final long LATE_MILLIS = 3_600_000;
 
-    /// A delayed send that was answered with success: its message waits at this position, and was not to come before
-    /// `dueMillis` by the right time.
+    /// An acknowledged delayed send. Its message is stored at `position`, and is not due before the true time
+    /// `dueMillis`.
     public record Acknowledged(String shard, String id, long position, long dueMillis) {}
 
-    /// Any delayed send, which was stored between these true times if it was stored at all.
+    /// A delayed send with any outcome. If it was stored, that happened between the true times `fromMillis` and
+    /// `untilMillis`.
     public record Attempt(String id, long fromMillis, long untilMillis) {}
 
-    /// A message that waits, or waited.
+    /// A delayed message as stored in the log before its delivery.
     public record Waiting(long position, String id, long dueMillis) {}
 
-    /// A record that ends the waiting of the message at `waitingAt`.
+    /// A record that ends the wait of the delayed message at position `waitingAt`.
     public record Ending(long position, long waitingAt, long storeMillis, long dueMillis) {}
 
     private final String where;
@@ -43,10 +44,10 @@ public final class DelayedMessages {
 
     private final List<WrongClockPeriod> wrongClocks = new ArrayList<>();
 
-    /// The ids of messages whose due time a clock that was ahead may have computed: they may still wait.
+    /// The ids of messages that may still be pending, because their due time may come from a clock that was ahead.
     private final Set<String> postponed = new HashSet<>();
 
-    /// By id, how much too early a clock that was behind may have made a message's due time.
+    /// How much too early each message's due time may be because a clock was behind, by message id.
     private final Map<String, Long> advancedMillis = new HashMap<>();
 
     public DelayedMessages(String node, String shard, long logStart) {
@@ -63,7 +64,7 @@ public final class DelayedMessages {
         endings.add(ending);
     }
 
-    /// A message of this id is in its real queue since then.
+    /// Records that the message was delivered to its destination queue at `storeMillis`.
     public void delivered(String id, long storeMillis) {
         delivered.merge(id, 1, Integer::sum);
         deliveredMillis.merge(id, storeMillis, Math::min);
@@ -80,7 +81,8 @@ public final class DelayedMessages {
         }
     }
 
-    /// `promise` says whether what was acknowledged may be lost.
+    /// Checks that each message was delivered once and not early. `promise` determines whether acknowledged
+    /// messages may be lost.
     public void check(List<Acknowledged> acknowledged, Guarantee promise, Consumer<String> violated) {
         Set<Long> ended = new HashSet<>();
         for (var ending : endings) {

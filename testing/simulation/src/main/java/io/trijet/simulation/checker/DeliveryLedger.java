@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// What became of each acknowledged message that one subscriber wants, as its application sees it. A subscriber is a
+/// Tracks the outcome of each acknowledged message for one subscriber, as its application sees it. A subscriber is a
 /// consumer group, or one instance of a broadcasting group.
 ///
 /// Every such message is consumed, owed, dead-lettered or dropped. Only the workload can declare a drop, for a reason
-/// that it has caused itself; the cluster's account excuses nothing, and must agree. Duplicates are allowed.
+/// that it has caused itself; the cluster's account justifies no loss, and must match the ledger. Duplicates are
+/// allowed.
 public final class DeliveryLedger {
     private static final int MAX_LISTED = 5;
 
@@ -22,10 +23,10 @@ public final class DeliveryLedger {
     public enum Excuse {
         /// The retention of the message's own topic has ended.
         RETENTION,
-        /// An operator has reset the group past it, so it must not come later.
+        /// An operator has reset the group's offset past the message, which must not be delivered later.
         RESET,
         TOPIC_DELETED,
-        /// An operator was warned that it may be lost, and went on.
+        /// An operator was warned that the message may be lost, and proceeded.
         DATA_LOSS
     }
 
@@ -50,8 +51,8 @@ public final class DeliveryLedger {
         this.violated = violated;
     }
 
-    /// Its producer has received the acknowledgement, and has committed its local transaction if it has one. The
-    /// subscriber may have been faster.
+    /// Records that the message's send was acknowledged and its local transaction, if any, committed. The
+    /// subscriber may already have consumed it.
     public void acknowledged(String id) {
         fates.putIfAbsent(id, Fate.OWED);
     }
@@ -60,14 +61,14 @@ public final class DeliveryLedger {
         if (fates.put(id, Fate.ROLLED_BACK) != null) reportRolledBack(id);
     }
 
-    /// The application has processed it.
+    /// Records that the application has processed the message.
     public void consumed(String id) {
         var before = fates.put(id, Fate.CONSUMED);
         if (before == Fate.SKIPPED) report("a reset holds", "consumed " + id + ", which a reset had skipped");
         if (before == Fate.ROLLED_BACK) reportRolledBack(id);
     }
 
-    /// The application has received it and failed, so it stays owed.
+    /// Records that the application failed to process the message, which stays owed.
     public void failed(String id) {
         failed.add(id);
     }
@@ -76,31 +77,31 @@ public final class DeliveryLedger {
         return failed.contains(id);
     }
 
-    /// It was read from the group's dead-letter queue.
+    /// Records that the message was found in the group's dead-letter queue.
     public void deadLettered(String id) {
         if (!hasFailed(id)) report("only failed messages are dead-lettered", "never failed " + id);
         if (fates.getOrDefault(id, Fate.OWED) == Fate.OWED) fates.put(id, Fate.DEAD_LETTERED);
     }
 
-    /// The cluster has accepted a request to redrive this dead letter of message `id` unless that was done before.
+    /// Records that the cluster accepted a first-time redrive of `letter`, a dead letter of message `id`.
     public void redriven(String letter, String id) {
         if (!redrivenLetters.add(letter)) report("a dead letter is redriven once", "was sent " + id + " again");
         fates.replace(id, Fate.DEAD_LETTERED, Fate.OWED);
     }
 
-    /// An operator resets the group to before these messages, so they are owed again.
+    /// Records an offset reset to before the given messages, which are then owed again.
     public void rewound(Collection<String> ids) {
         for (var id : ids) fates.put(id, Fate.OWED);
     }
 
-    /// Drops those of the messages that are owed.
+    /// Marks the given messages as dropped if they are still owed.
     public void drop(Collection<String> ids, Excuse excuse) {
         for (var id : ids)
             if (fates.replace(id, Fate.OWED, excuse == Excuse.RESET ? Fate.SKIPPED : Fate.DROPPED))
                 droppedCounts.merge(excuse, 1L, Long::sum);
     }
 
-    /// In the order of their acknowledgements.
+    /// Returns the ids of the owed messages, in order of acknowledgement.
     public List<String> owed() {
         return fates.keySet().stream().filter(id -> fates.get(id) == Fate.OWED).toList();
     }
@@ -113,19 +114,21 @@ public final class DeliveryLedger {
         return !fates.containsValue(Fate.OWED);
     }
 
-    /// Called once the subscriber has had time for everything. `when` names the moment in violations.
+    /// Checks that nothing is owed, once the subscriber has had time to consume everything. `when` labels the check
+    /// in violation messages.
     public void checkSettled(String when) {
         if (!isSettled()) report("every message is accounted for", "never consumed " + listOwed() + " " + when);
     }
 
-    /// Compares the cluster's account at a quiet moment: all progress is committed, and no duplicate is under way.
+    /// Checks the number of owed messages that the cluster reports. All offsets must be committed, and no duplicate
+    /// may be in flight.
     public void checkOwed(long shownCount, String when) {
         if (shownCount != owed().size())
             report("the account shows what is owed", "is owed " + listOwed() + ", not " + shownCount + ", " + when);
     }
 
-    /// The same for the number of messages that were ever dropped for this reason. `pooledCount` more may or may not be
-    /// this subscriber's: a full table of drops merges its rows.
+    /// Checks the number of messages that the cluster reports as ever dropped for the given reason. Up to
+    /// `pooledCount` more may be this subscriber's, because a full table of drops merges its rows.
     public void checkDropped(Excuse excuse, long shownCount, long pooledCount, String when) {
         long count = droppedCount(excuse);
         if (count < shownCount || count > shownCount + pooledCount)

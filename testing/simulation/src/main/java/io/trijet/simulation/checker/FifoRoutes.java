@@ -28,7 +28,7 @@ public final class FifoRoutes {
         this.violated = violated;
     }
 
-    /// The operator is about to ask for so many queues on this broker name.
+    /// Records that the operator is about to request `queueCount` queues on the broker name.
     public void asked(String broker, int queueCount) {
         asked.add(new QueueSet.Range(broker, queueCount));
     }
@@ -46,7 +46,8 @@ public final class FifoRoutes {
         if (!queues.isEmpty() && seen.add(placement)) for (var other : seen) compare(other, placement);
     }
 
-    /// The queues that a remoting producer takes from a route (RocketMQ: `topicRouteData2TopicPublishInfo`).
+    /// Returns the queues that a remoting producer derives from a route (RocketMQ:
+    /// `topicRouteData2TopicPublishInfo`).
     private static List<QueueSet.Range> ofSelector(TopicRoute route, List<QueueSet.Range> writable) {
         var ranges = new ArrayList<QueueSet.Range>();
         if (route.orderedQueues().isPresent()) {

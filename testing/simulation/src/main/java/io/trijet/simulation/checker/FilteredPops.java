@@ -15,7 +15,7 @@ public final class FilteredPops {
     private final String group;
     private final Predicate<String> matches;
 
-    /// `matches` judges the id of a message.
+    /// Creates the check. `matches` tests whether the message with a given id passes the group's filter.
     public FilteredPops(ClientHistory history, String group, Predicate<String> matches) {
         this.history = history;
         this.group = group;
@@ -30,8 +30,8 @@ public final class FilteredPops {
                 .forEach(given -> violated.accept(group + " received " + given + ", which its filter excludes"));
     }
 
-    /// Once the group has popped all that there was. `resetNanos`: by broker name, when the last reset to the oldest
-    /// message was requested.
+    /// Checks that the group received every matching message after its last reset. Call once it has popped
+    /// everything. `resetNanos` holds the request time of the last reset to the oldest message, by broker name.
     public void checkDone(ReplicaContents stored, Map<String, Long> resetNanos, Consumer<String> violated) {
         var lastNanos = new HashMap<Place, Long>();
         history.of(ClientCall.Pop.class)

@@ -41,8 +41,8 @@ public final class FloodSends {
         outcomes.put(send, outcome);
     }
 
-    /// `halves` are the half messages in the same logs as `topic`. Every acknowledged one was committed. No message may
-    /// have more than `maxCopies`.
+    /// Checks each send's outcome against the stored messages, allowing at most `maxCopies` of each. `halves` are
+    /// the half messages in the same logs as `topic`; every acknowledged one must have been committed.
     public void check(ReplicaContents topic, ReplicaContents halves, int maxCopies, Consumer<String> violated) {
         var stored = new ReplicaMessages(topic);
         var prepared = new ReplicaMessages(halves);
@@ -59,8 +59,8 @@ public final class FloodSends {
         });
     }
 
-    /// Further checks for a flood without faults: FIFO messages keep their order, and no more one-way sends are missing
-    /// than the nodes have counted.
+    /// Checks a flood without faults: FIFO messages keep their order, and no more one-way sends are missing than
+    /// the nodes counted as dropped.
     public void checkUndisturbed(ReplicaContents topic, long droppedCount, Consumer<String> violated) {
         var stored = new ReplicaMessages(topic);
         long missingCount =

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /// The messages that one group of version 5 consumers was sent and has acknowledged, checked during the run.
 public final class GroupLedger {
-    /// A message at its place.
+    /// A delivered message with its queue and offset.
     public record Delivery(String id, QueueId queue, long queueOffset) {}
 
     private final String group;
@@ -19,7 +19,7 @@ public final class GroupLedger {
     private final Consumer<String> violated;
     private final DeliveryLedger fates;
 
-    /// By queue, the offsets that were delivered and that no consumer has begun to acknowledge.
+    /// The delivered offsets for which no acknowledgement has been sent, by queue.
     private final Map<QueueId, TreeSet<Long>> untouched = new HashMap<>();
 
     private final Set<Delivery> touched = new HashSet<>();
@@ -35,12 +35,13 @@ public final class GroupLedger {
         return isOrdered;
     }
 
-    /// Its producer has had it acknowledged.
+    /// Records that the message's send was acknowledged.
     public void sent(String id) {
         fates.acknowledged(id);
     }
 
-    /// In an ordered group a batch begins at or before the first message of its queue that is still open.
+    /// Records a delivered batch. In an ordered group, it must start at or before its queue's first unacknowledged
+    /// message.
     public void delivered(List<Delivery> batch) {
         var first = batch.getFirst();
         var open = untouched.computeIfAbsent(first.queue, _ -> new TreeSet<>());
@@ -51,7 +52,7 @@ public final class GroupLedger {
                 untouched.computeIfAbsent(each.queue, _ -> new TreeSet<>()).add(each.queueOffset);
     }
 
-    /// A consumer has begun to acknowledge it; nobody may learn whether that succeeds.
+    /// Records that a consumer has sent an acknowledgement, whose outcome may never be known.
     public void acknowledging(Delivery message) {
         touched.add(message);
         untouched.getOrDefault(message.queue, new TreeSet<>()).remove(message.queueOffset);
@@ -61,13 +62,15 @@ public final class GroupLedger {
         fates.consumed(id);
     }
 
-    /// A consumer has failed with it, and asks for it to be dead-lettered. It is owed until it is found there.
+    /// Records that a consumer failed the message and requested dead-lettering. It stays owed until it is found in
+    /// the dead-letter queue.
     public void givingUp(Delivery message) {
         acknowledging(message);
         fates.failed(message.id);
     }
 
-    /// It is in the group's dead-letter queue. No listener fails so often that the group's retries are used up.
+    /// Records that the message was found in the dead-letter queue. That is valid only after `givingUp`, since no
+    /// listener exhausts the group's retries.
     public void deadLettered(String id) {
         fates.deadLettered(id);
     }
@@ -76,7 +79,7 @@ public final class GroupLedger {
         return fates.isSettled();
     }
 
-    /// Once the group has had time for all of it.
+    /// Checks that nothing is owed. Call once the group has had time to consume everything.
     public void checkDone() {
         fates.checkSettled("after the faults");
     }

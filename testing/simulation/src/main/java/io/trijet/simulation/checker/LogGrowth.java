@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /// The end of each shard's log over time. Not thread-safe. Members are only sampled, so a time is known as a lower or
 /// an upper bound.
 public final class LogGrowth {
-    /// Members are looked at more often than this.
+    /// An upper bound on the sampling interval.
     private static final long UNSEEN_NANOS = 100_000_000;
 
     private final Map<String, NavigableMap<Long, Long>> furthest = new HashMap<>();
@@ -21,30 +21,30 @@ public final class LogGrowth {
 
     private record Look(long term, long end, long nanos) {}
 
-    /// A member's log ends at `end` now.
+    /// Records a sample of a member's log end.
     public void saw(String broker, long end, long nanos) {
         var ends = furthest.computeIfAbsent(broker, _ -> new TreeMap<>());
         if (ends.isEmpty() || end > ends.lastKey()) ends.put(end, nanos);
     }
 
-    /// The log of the leader of `term` ends at `end` now.
+    /// Records a sample of the log end of the leader of `term`.
     public void sawLeader(String broker, long term, long end, long nanos) {
         var looks = leaders.computeIfAbsent(broker, _ -> new ArrayList<>());
         if (looks.isEmpty() || looks.getLast().term != term || looks.getLast().end != end)
             looks.add(new Look(term, end, nanos));
     }
 
-    /// A leader's log begins at `start` now.
+    /// Records a sample of a leader's log start.
     public void sawStart(String broker, long start, long nanos) {
         if (start > 0) starts.computeIfAbsent(broker, _ -> new TreeMap<>()).putIfAbsent(start, nanos);
     }
 
-    /// For each broker, the positions at which a leader's log began, and when that was first seen.
+    /// Returns, for each broker name, the leaders' log start positions and when each was first seen.
     Map<String, NavigableMap<Long, Long>> starts() {
         return starts;
     }
 
-    /// A position that no log had passed at this time.
+    /// Returns an upper bound for the end of the broker's log at the given time.
     long endBy(String broker, long nanos) {
         long end = 0;
         for (var seen : furthest.getOrDefault(broker, new TreeMap<>()).entrySet()) {
@@ -54,13 +54,14 @@ public final class LogGrowth {
         return nanos == Long.MAX_VALUE || end == 0 ? Long.MAX_VALUE : end;
     }
 
-    /// A time at which no log had reached `position` yet.
+    /// Returns a time at which no replica's log had reached `position` yet.
     public long notBefore(String broker, long position) {
         var earlier = furthest.getOrDefault(broker, new TreeMap<>()).lowerEntry(position);
         return earlier == null ? 0 : earlier.getValue();
     }
 
-    /// A time after the leader of `term` appended its record at `position`; infinite if that was not observed.
+    /// Returns a time after the leader of `term` appended its record at `position`, or `Long.MAX_VALUE` if that was
+    /// not observed.
     public long notAfter(String broker, long term, long position) {
         return leaders.getOrDefault(broker, List.of()).stream()
                 .filter(look -> look.term == term && look.end > position)

@@ -10,13 +10,14 @@ import java.util.Set;
 
 /// What happened at two sites, for `MirrorKeepsAll`. Times are the world's, as epoch milliseconds.
 public final class MirrorHistory {
-    /// A stored message. `id` is the producer's; `content` is all that an application sees of it, unpacked.
+    /// A stored message. `id` is assigned by the producer; `content` is everything that an application sees, after
+    /// decompression.
     public record Stored(QueueId queue, long offset, String id, String content, long storedMillis) {}
 
     /// The producer at `site` received an acknowledgement that the message is stored and readable.
     public record Sent(String site, String id, long acknowledgedMillis) {}
 
-    /// What a mirror from `site` said of a queue: `waiting` is -1 if it did not know.
+    /// A queue's status as reported by a mirror from `site`. `waiting` is the backlog, or -1 if unknown.
     public record Reported(
             String site, QueueId queue, long askedMillis, long toldMillis, long waiting, long behindMillis) {}
 
@@ -29,7 +30,7 @@ public final class MirrorHistory {
     private final List<Finished> finished = new ArrayList<>();
     private final Set<String> withoutStoredMapping = new HashSet<>();
 
-    /// Each id is sent once.
+    /// Records the site to which a message is sent. Each id is sent once.
     public void sending(String site, String id) {
         origins.put(id, site);
     }
@@ -46,7 +47,7 @@ public final class MirrorHistory {
         finished.add(one);
     }
 
-    /// A mirror from `site` warned that the destination has no room for its queue mapping.
+    /// Records that a mirror from `site` warned that the destination has no room for its queue mapping.
     public void mappingRejected(String site) {
         withoutStoredMapping.add(site);
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// - The mirror never reported a smaller backlog or lag than the true one.
 /// - A mirror that exited successfully had copied everything that was acknowledged before it started.
 public final class MirrorKeepsAll {
-    /// The clocks of the machines drift.
+    /// The tolerance for clock drift between machines.
     private static final long SLACK_MILLIS = 200;
 
     private final String site;
@@ -31,7 +31,8 @@ public final class MirrorKeepsAll {
         this.violated = violated;
     }
 
-    /// Both lists are in queue order. Returns the number of duplicate copies.
+    /// Checks this site's messages against the other site's, and returns the number of duplicate copies. Both lists
+    /// must be in queue order.
     public long check(List<MirrorHistory.Stored> here, List<MirrorHistory.Stored> there) {
         for (var message : here)
             if (history.isFrom(site, message.id()) && originals.put(message.id(), message) != null)
@@ -93,7 +94,7 @@ public final class MirrorKeepsAll {
                     reported + ", but " + waiting.size() + " were waiting, for up to " + behind + " ms");
     }
 
-    /// Acknowledged before the one time, and not copied at the other.
+    /// Returns the messages that were acknowledged before `beforeMillis` and not yet copied at `atMillis`.
     private Stream<MirrorHistory.Stored> waiting(
             List<MirrorHistory.Sent> acknowledged, long beforeMillis, long atMillis) {
         return acknowledged.stream()

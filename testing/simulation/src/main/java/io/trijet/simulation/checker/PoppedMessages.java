@@ -17,10 +17,10 @@ import java.util.function.Predicate;
 ///
 /// A pop without a response may have taken any message, so each such pop can account for one attempt at any message.
 public final class PoppedMessages {
-    /// A pop that gave out a message, and for which time.
+    /// One delivery of a message, with the pop that returned it.
     private record Gift(ClientCall.Pop pop, ClientCall.Given given) {}
 
-    /// History of the message at one place.
+    /// The history of the message at one queue offset.
     private static final class Story {
         private final List<Gift> gifts = new ArrayList<>();
         private final List<ClientCall.Acknowledge> acknowledged = new ArrayList<>();
@@ -53,7 +53,8 @@ public final class PoppedMessages {
     private final Map<Place, Story> stories = new TreeMap<>();
     private final List<ClientCall.Pop> lost;
 
-    /// The group's messages are given out so often at most. Nodes may be wrong about the time by `slackNanos`.
+    /// Creates the check. `attempts` is the maximum number of deliveries per message, and `slackNanos` the
+    /// tolerated clock error of the nodes.
     public PoppedMessages(ClientHistory history, String group, int attempts, long slackNanos) {
         this.group = group;
         this.attempts = attempts;
@@ -81,7 +82,8 @@ public final class PoppedMessages {
         return stories.computeIfAbsent(new Place(queue, queueOffset), _ -> new Story());
     }
 
-    /// Whether each message was given out when it could be, and only then.
+    /// Checks that no message was delivered while invisible or after its acknowledgement, and that its attempts are
+    /// counted correctly.
     public void checkGiven(Consumer<String> violated) {
         stories.forEach((place, story) -> {
             Consumer<String> report = what -> violated.accept(group + " popped " + place + ": " + what);
@@ -140,7 +142,7 @@ public final class PoppedMessages {
                     + next.pop.client() + " at " + nextNanos);
     }
 
-    /// Whether only messages that failed as often as they may are among the dead letters. Returns how many there are.
+    /// Checks that only messages that exhausted their attempts were dead-lettered, and returns their number.
     public int checkDead(ReplicaContents dead, Consumer<String> violated) {
         Set<String> ids = ids(dead);
         Map<String, Integer> given = new TreeMap<>();
@@ -154,13 +156,13 @@ public final class PoppedMessages {
         return ids.size();
     }
 
-    /// Once the group has popped all that there was: whether it was given each stored message until it had
-    /// acknowledged it, or until that was among the dead letters.
+    /// Checks that each stored message was delivered until it was acknowledged or dead-lettered. Call once the
+    /// group has popped everything.
     public void checkDone(ReplicaContents stored, ReplicaContents dead, Consumer<String> violated) {
         checkDone(stored, _ -> true, dead, violated);
     }
 
-    /// The same for some of the queues.
+    /// Checks that each stored message in the queues that match `isOwed` was acknowledged or dead-lettered.
     public void checkDone(
             ReplicaContents stored, Predicate<QueueId> isOwed, ReplicaContents dead, Consumer<String> violated) {
         Set<String> ids = ids(dead);
@@ -204,7 +206,7 @@ public final class PoppedMessages {
         });
     }
 
-    /// The number of redriven messages that the group was given.
+    /// Returns the number of redriven messages that the group received.
     public long redrivenCount() {
         return stories.entrySet().stream()
                 .filter(each -> each.getKey().queue.queueId() >= RetryQueues.FIRST_ALIAS)

@@ -16,7 +16,8 @@ final class ProgressIsKept implements Check {
                 .forEach((reading, calls) -> checkReading(reading, calls, violated));
     }
 
-    /// The one consumer asks again only after it got an answer.
+    /// Checks the offset reads of one group and queue. They never overlap, because the single consumer waits for
+    /// each response.
     private static void checkReading(String reading, List<ClientCall.OffsetRead> reads, Consumer<String> violated) {
         reads.sort(Comparator.comparingLong(read -> read.span().startedNanos()));
         for (int i = 1; i < reads.size(); i++) {

@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 public final class RecoveriesKeepTheRest {
     private RecoveriesKeepTheRest() {}
 
-    /// What is known of sends beyond the logs. One `isOfLast` generation if its node had entered that before.
+    /// Facts about sends that the logs do not show. `isOfLast` is true if a send's node had entered the last
+    /// generation before the send started.
     public record Fates(
             Predicate<ClientCall.Send> isOfLast,
             Predicate<ClientCall.Send> isDiverged,
@@ -54,7 +55,7 @@ public final class RecoveriesKeepTheRest {
         });
     }
 
-    /// Ids of messages by queue and group.
+    /// Returns the ids of the pulled messages, by queue and group.
     private static Map<QueueId, Map<String, Set<String>>> given(ClientHistory history) {
         var given = new HashMap<QueueId, Map<String, Set<String>>>();
         history.pulls().forEach(pull -> {

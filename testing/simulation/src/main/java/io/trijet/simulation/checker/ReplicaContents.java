@@ -30,29 +30,29 @@ public final class ReplicaContents {
         messages.computeIfAbsent(queue, _ -> new ArrayList<>()).add(message);
     }
 
-    /// The log has one more copy of the dead letter with this id.
+    /// Records one redriven copy of the dead letter with this id.
     public void redriven(String letter) {
         redrives.merge(letter, 1, Integer::sum);
     }
 
-    /// The number of copies by the id of their dead letter.
+    /// Returns the number of redriven copies, by dead letter id.
     SortedMap<String, Integer> redrives() {
         return redrives;
     }
 
-    /// Messages of the queue take so many bytes more.
+    /// Adds to the total size in bytes of the queue's messages.
     public void takes(QueueId queue, long more) {
         bytes.merge(queue, more, Long::sum);
     }
 
-    /// The bytes passed to `takes`, summed over the queues of each shard.
+    /// Returns the total size in bytes of the messages, by shard.
     SortedMap<String, Long> bytes() {
         var sums = new TreeMap<String, Long>();
         bytes.forEach((queue, some) -> sums.merge(queue.broker(), some, Long::sum));
         return sums;
     }
 
-    /// True if a queue of the broker does not begin with its first message.
+    /// Returns true if any queue of the broker starts at an offset above 0.
     public boolean lacksFirst(String broker) {
         return messages.entrySet().stream()
                 .filter(queue -> queue.getKey().broker().equals(broker))
@@ -65,12 +65,13 @@ public final class ReplicaContents {
         bytes.remove(queue);
     }
 
-    /// The broker's log begins at `start`.
+    /// Records the start position of the broker's log.
     public void begins(String broker, long start) {
         starts.put(broker, start);
     }
 
-    /// The topic begins on each broker with its first message here: all before were deleted, in whichever queue.
+    /// Sets the topic's start on each broker to the position of its oldest recorded message. Earlier messages in
+    /// any queue count as deleted.
     public void topicBegins() {
         messages.forEach(
                 (queue, all) -> topicStarts.merge(queue.broker(), all.getFirst().position(), Math::min));
@@ -80,7 +81,7 @@ public final class ReplicaContents {
         loggedStarts.add(start);
     }
 
-    /// Equal on two replicas only if all bytes of their logs are.
+    /// Sets the log digest, which is equal on two replicas only if their logs have identical bytes.
     public void logDigest(String digest) {
         logDigest = digest;
     }
@@ -97,12 +98,12 @@ public final class ReplicaContents {
         return Collections.unmodifiableSortedMap(messages);
     }
 
-    /// Start of each broker's log.
+    /// Returns the start position of each broker's log.
     public SortedMap<String, Long> starts() {
         return Collections.unmodifiableSortedMap(starts);
     }
 
-    /// Start of the broker's log, or of the topic if that is later; 0 if unknown.
+    /// Returns the start position of the broker's log, or of the topic if that is later; 0 if unknown.
     public long start(String broker) {
         return Math.max(starts.getOrDefault(broker, 0L), topicStarts.getOrDefault(broker, 0L));
     }
@@ -111,7 +112,7 @@ public final class ReplicaContents {
         return Collections.unmodifiableList(loggedStarts);
     }
 
-    /// The last logged position at which the broker's log may begin.
+    /// Returns the highest start position that was logged for the broker's log.
     public long loggedStart(String broker) {
         return loggedStarts.stream()
                 .filter(each -> each.broker().equals(broker))
@@ -120,7 +121,7 @@ public final class ReplicaContents {
                 .orElse(0);
     }
 
-    /// True if a message at this position was deleted. False if its position is unknown.
+    /// Returns true if the message at this position was deleted; false if the position is unknown (negative).
     public boolean isDeleted(QueueId queue, long position) {
         return position >= 0 && position < start(queue.broker());
     }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 public final class RestoredClusterCheck {
     private RestoredClusterCheck() {}
 
-    /// `owed` has the backup's messages first.
+    /// Checks that the replica serves all `owed` messages, which list the backup's messages first.
     public static void check(
             List<ClientCall.Send> owed, ReplicaContents served, boolean isDeleting, Consumer<String> violated) {
         var stored = new ReplicaMessages(served);

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 /// A log must not begin after the start position that a leader logged, and that position must follow from the
 /// limits that the cluster had. A message missing because it lies before the start was therefore deleted correctly.
 final class RetentionKeepsItsLimits implements Check {
-    /// Allows for the drift of clocks.
+    /// The factor applied to the retention time to tolerate clock drift.
     private static final double SLACK = 0.999;
 
     @Override
@@ -21,7 +21,7 @@ final class RetentionKeepsItsLimits implements Check {
             });
             for (var logged : replica.loggedStarts()) checkLogged(evidence, replica, logged, violated);
         }
-        // The final logs have only the last few of these records.
+        // Also check the sampled starts, because the final logs contain only the last few log start records.
         evidence.growth()
                 .starts()
                 .forEach((broker, starts) -> starts.forEach((start, nanos) -> {
@@ -44,7 +44,8 @@ final class RetentionKeepsItsLimits implements Check {
                 + " and found on " + replica.node() + ", does not follow from " + allowance);
     }
 
-    /// Whether the segment before `start` was due at some time up to `nanos`, when the log ended at `end` at most.
+    /// Returns true if the segment before `start` was eligible for deletion at some time up to `nanos`, given that
+    /// the log ended at or before `end`.
     private static boolean wasDue(RunEvidence evidence, String broker, long start, long end, long nanos) {
         var growth = evidence.growth();
         long lastDeleted = start - evidence.allowance().segmentBytes();

@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 /// Checks a consumer group that fails every message: each is retried as often as the group's policy says and never
 /// early, and then dead-lettered.
 public final class RetryLedger {
-    /// For a consumer that must receive every attempt: longer than any run.
+    /// The `lostMillis` value for a consumer that must receive every attempt; longer than any run.
     public static final long NEVER_MILLIS = Integer.MAX_VALUE;
 
-    /// The nodes' clocks run at slightly different speeds.
+    /// The tolerance for clock drift between nodes.
     private static final long SLACK_MILLIS = 100;
 
     private record Attempt(String id, int number) {}
@@ -27,7 +27,8 @@ public final class RetryLedger {
     private final Map<Attempt, Long> failedMillis = new HashMap<>();
     private final Set<String> dead = new HashSet<>();
 
-    /// `delaysMillis` has the delay before each retry. An attempt whose delivery is lost takes at least `lostMillis`.
+    /// Creates a ledger. `delaysMillis` holds the delay before each retry. An attempt whose delivery is lost takes
+    /// at least `lostMillis`.
     public RetryLedger(List<Long> delaysMillis, long lostMillis, Consumer<String> violated) {
         this.delaysMillis = List.copyOf(delaysMillis);
         this.lostMillis = lostMillis;
@@ -51,7 +52,7 @@ public final class RetryLedger {
         dead.add(id);
     }
 
-    /// The delay after this attempt; 0 after the last.
+    /// Returns the retry delay after the given attempt, or 0 after the last one.
     public long delayMillis(int attempt) {
         return attempt <= delaysMillis.size() ? delaysMillis.get(attempt - 1) : 0;
     }

@@ -16,12 +16,12 @@ public record RunEvidence(
         if (replicas.isEmpty()) throw new IllegalArgumentException("no replica to check");
     }
 
-    /// One replica's contents, for use after all were shown to be equal.
+    /// Returns one replica's contents, for checks that rely on all replicas being equal.
     public ReplicaContents anyReplica() {
         return replicas.getFirst();
     }
 
-    /// The last logged position at which the broker's log may begin.
+    /// Returns the highest start position that was logged for the broker's log on any replica.
     public long loggedStart(String broker) {
         return replicas.stream()
                 .mapToLong(replica -> replica.loggedStart(broker))
@@ -29,7 +29,7 @@ public record RunEvidence(
                 .orElse(0);
     }
 
-    /// Messages below may be deleted.
+    /// Returns the position below which the broker's messages may have been deleted.
     public long servedFrom(String broker) {
         return replicas.stream().mapToLong(replica -> replica.start(broker)).reduce(loggedStart(broker), Math::max);
     }

@@ -75,7 +75,7 @@ public record RunSummary(
                 .count();
     }
 
-    /// The longest time between two acknowledgements while a producer was trying.
+    /// Returns the longest time between two consecutive acknowledgements.
     private static long longestSilence(ClientHistory history) {
         var ends = history.acknowledged()
                 .map(send -> send.span().endedNanos())

@@ -5,10 +5,10 @@ package io.trijet.simulation.checker;
 public enum SendOutcome {
     /// `SEND_OK`: the message must survive.
     OK,
-    /// Stored, but not safe yet: the message may or may not survive.
+    /// Stored, but not committed yet: the message may or may not survive.
     STORED,
     /// Not stored, and never will be.
     FAIL,
-    /// No answer, or a broken connection: the message may or may not exist.
+    /// No response, or a broken connection: the message may or may not exist.
     UNKNOWN
 }

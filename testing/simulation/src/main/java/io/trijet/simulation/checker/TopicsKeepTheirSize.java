@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 
 /// A topic with a size limit must not exceed it on any replica, and must not lose any message that would fit.
 final class TopicsKeepTheirSize implements Check {
-    /// No record is larger: five messages with bodies of 2 KiB.
+    /// An upper bound on a record's size: five messages with 2 KiB bodies.
     private static final long RECORD_BYTES = 12 << 10;
 
     @Override

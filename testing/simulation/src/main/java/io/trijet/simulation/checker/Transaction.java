@@ -4,7 +4,7 @@ package io.trijet.simulation.checker;
 /// One transaction as its producer knows it: where its half message was stored, if that was acknowledged, and how it
 /// ended.
 public record Transaction(String id, String broker, long halfPosition, boolean isCommitted) {
-    /// Whether the producer received an acknowledgement for its half message.
+    /// Returns true if the producer received an acknowledgement for the half message.
     public boolean isAcknowledged() {
         return halfPosition >= 0;
     }

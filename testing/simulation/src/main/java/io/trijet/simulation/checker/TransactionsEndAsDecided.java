@@ -12,8 +12,9 @@ import java.util.function.Consumer;
 public final class TransactionsEndAsDecided {
     private TransactionsEndAsDecided() {}
 
-    /// `delivered` is what a replica has of the topic that only transactions write. `acknowledgedSurvives` as
-    /// in `Promise`. A message of which the half lies where retention deleted may be deleted itself.
+    /// Checks the transactions against `delivered`, one replica's messages of the topic that only transactions
+    /// write. A committed message may be missing if retention deleted its half message. See `Guarantee` for
+    /// `acknowledgedSurvives`.
     public static void check(
             Collection<Transaction> transactions,
             ReplicaContents delivered,

@@ -5,10 +5,10 @@ package io.trijet.simulation.checker;
 /// `errorMillis` ahead, or behind if that is negative. Delayed messages that it stored or delivered may be mistimed by
 /// that much.
 public record WrongClockPeriod(String shard, long fromMillis, long untilMillis, long errorMillis) {
-    /// Allows for clock drift.
+    /// The tolerance for clock drift.
     private static final long DRIFT_MILLIS = 100;
 
-    /// True if the leader's clock showed this time during the period.
+    /// Returns true if the leader's clock showed the given time during this period.
     boolean showed(long storeMillis) {
         return overlaps(storeMillis - errorMillis - DRIFT_MILLIS, storeMillis - errorMillis + DRIFT_MILLIS);
     }
