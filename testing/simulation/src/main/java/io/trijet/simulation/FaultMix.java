@@ -41,7 +41,7 @@ final class FaultMix {
             Map.entry(Fault.VERSION_5, 33),
             Map.entry(Fault.ZONES, 33));
 
-    /// These kinds would displace, starve or slow down what `--with` asks for, so they are not drawn beside it.
+    /// The kinds that are not drawn with `--with`, because they would displace, starve or slow the requested ones.
     private static final Set<Fault> DOMINANT = Set.of(
             Fault.APPLICATIONS,
             Fault.BURST,

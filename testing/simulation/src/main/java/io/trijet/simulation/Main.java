@@ -50,10 +50,10 @@ public final class Main implements Callable<Integer> {
     private long firstSeed = 1;
 
     @Option(names = "--seed", description = "run only this seed and print its statistics")
-    private @Nullable Long seed; // picocli leaves what was not given null
+    private @Nullable Long seed; // null if the option is absent
 
     @Option(names = "--mode", description = "single, async, sync or raft; chosen by the seed if not given")
-    private @Nullable String mode; // picocli leaves what was not given null
+    private @Nullable String mode; // null if the option is absent
 
     @Option(
             names = "--fault-seconds",
@@ -77,21 +77,21 @@ public final class Main implements Callable<Integer> {
     private Set<String> onlySizes = Set.of();
 
     @Option(names = "--producers", description = "maximum number of producers")
-    private @Nullable Integer producers; // picocli leaves what was not given null
+    private @Nullable Integer producers; // null if the option is absent
 
     @Option(names = "--consumers", description = "maximum number of consumers")
-    private @Nullable Integer consumers; // picocli leaves what was not given null
+    private @Nullable Integer consumers; // null if the option is absent
 
     @Option(
             names = "--nodes",
             description = "number of nodes, 1 to " + MAX_NODES + ", with --mode raft; chosen by the seed if not given")
-    private @Nullable Integer nodes; // picocli leaves what was not given null
+    private @Nullable Integer nodes; // null if the option is absent
 
     @Option(names = "--shrink", description = "look for a smaller run of --seed that fails in the same way")
     private boolean shrink;
 
     @Option(names = "--minutes", description = "keep running seeds for this many minutes of real time")
-    private @Nullable Integer minutes; // picocli leaves what was not given null
+    private @Nullable Integer minutes; // null if the option is absent
 
     @Option(names = "--until-failure", description = "stop at the first seed that fails")
     private boolean untilFailure;

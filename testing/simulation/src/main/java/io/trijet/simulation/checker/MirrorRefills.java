@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Checks two sites of which one has lost its data at `lostMillis`, once the mirrors have copied all:
+/// Checks two sites of which one has lost its data at `lostMillis`, once the mirrors have copied everything:
 ///
 /// - Both have the same messages, unchanged.
-/// - An acknowledged message is missing only if it was sent to the lost cluster, after the last mirror began that
-///   exited successfully.
+/// - An acknowledged message is missing only if it was sent to the lost cluster, after the start of the last
+///   successful mirror run.
 /// - No message was mirrored back to the cluster that acknowledged it.
 public record MirrorRefills(MirrorHistory history, String lostSite, long lostMillis, Consumer<Violation> violated) {
     public void check(String site, List<MirrorHistory.Stored> here, List<MirrorHistory.Stored> there) {
