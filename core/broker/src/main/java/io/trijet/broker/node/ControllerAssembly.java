@@ -9,6 +9,7 @@ import io.trijet.controller.access.SuperUserRecovery;
 import io.trijet.controller.access.UserAdministration;
 import io.trijet.controller.catalog.CatalogDeletions;
 import io.trijet.controller.edit.EditHandler;
+import io.trijet.controller.edit.PendingDeletions;
 import io.trijet.controller.foreign.ForeignRegistration;
 import io.trijet.controller.group.GroupAdministration;
 import io.trijet.controller.group.SubscriptionGroups;
@@ -41,7 +42,7 @@ import java.util.function.BooleanSupplier;
 final class ControllerAssembly {
     private ControllerAssembly() {}
 
-    static List<Feature> of(ShardServices services, SubscriptionGroups groups) {
+    static List<Feature> of(ShardServices services, SubscriptionGroups groups, PendingDeletions deletions) {
         var context = services.context();
         var config = context.config();
         var state = services.state();
@@ -55,7 +56,7 @@ final class ControllerAssembly {
         var nodes = cluster.nodes();
         var access = config.settings().access();
         var members = clusterMembers(services);
-        var edits = new EditHandler(context, log(services), state.changes());
+        var edits = new EditHandler(context, log(services), state.changes(), deletions);
         BooleanSupplier leadsSettledNodes =
                 () -> leadership.isHere() && nodes.isFulfilled(config.nodes().list());
         return List.of(
@@ -72,7 +73,7 @@ final class ControllerAssembly {
                 new ReadIndex(context, cluster.catalog(), level, router),
                 new CatalogDeletions(machine, config::shards),
                 edits,
-                new TopicAdministration(context, machine, state.topics(), edits),
+                new TopicAdministration(context, machine, state.topics(), edits, deletions),
                 new GroupAdministration(context, machine, edits, groups),
                 nameServer(services),
                 new ForeignRegistration(context, machine, routes.foreign()),

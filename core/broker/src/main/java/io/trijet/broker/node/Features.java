@@ -9,9 +9,11 @@ import io.trijet.broker.send.SendHandler;
 import io.trijet.broker.timer.RecallHandler;
 import io.trijet.broker.timer.TimerDelivery;
 import io.trijet.broker.timer.TimerLog;
+import io.trijet.broker.topic.AbsenceCheck;
 import io.trijet.broker.topic.DeletedStateCleaner;
 import io.trijet.broker.topic.TopicCreator;
 import io.trijet.broker.transaction.Transactions;
+import io.trijet.controller.edit.PendingDeletions;
 import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.index.IndexAdmission;
@@ -26,10 +28,11 @@ final class Features {
     static List<Feature> of(ShardServices services) {
         var context = services.context();
         var state = services.state();
-        var maker = topicCreator(services);
+        var deletions = new PendingDeletions(context.lane());
+        var maker = topicCreator(services, deletions);
         var locks = queueLocks(services);
         var groups = new SubscriptionGroups(
-                context.config(), state.catalog(), services.node().cluster().level(), state.machine());
+                context.config(), state.catalog(), services.node().cluster().level(), state.machine(), deletions);
         var sends = sendHandler(services, groups, maker, locks);
         var features = new ArrayList<Feature>();
         // First, so that a new leader logs its generation before any message.
@@ -42,14 +45,20 @@ final class Features {
                 services.replication(),
                 services.leadership(),
                 services.node().cluster().level()));
-        if (context.isFirst()) features.addAll(ControllerAssembly.of(services, groups));
-        else features.add(new DeletedStateCleaner(context, state.topics(), state.changes()));
+        if (context.isFirst()) features.addAll(ControllerAssembly.of(services, groups, deletions));
+        else features.add(new DeletedStateCleaner(context, state.topics(), state.changes(), absenceCheck(services)));
         features.addAll(ConsumerFeatures.of(services, groups, sends));
         features.add(sends);
         return features;
     }
 
-    private static TopicCreator topicCreator(ShardServices services) {
+    private static AbsenceCheck absenceCheck(ShardServices services) {
+        var cluster = services.node().cluster();
+        var router = services.node().requests().router();
+        return new AbsenceCheck(services.context(), cluster.catalog(), cluster.level(), router);
+    }
+
+    private static TopicCreator topicCreator(ShardServices services, PendingDeletions deletions) {
         var state = services.state();
         var requests = services.node().requests();
         return new TopicCreator(
@@ -62,7 +71,8 @@ final class Features {
                         state.topics(),
                         requests.router(),
                         requests.parked()),
-                services.node().cluster().catalog());
+                services.node().cluster().catalog(),
+                deletions);
     }
 
     private static QueueLocks queueLocks(ShardServices services) {

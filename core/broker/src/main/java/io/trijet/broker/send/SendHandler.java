@@ -151,7 +151,8 @@ public final class SendHandler implements Feature {
     private void take(Arrival arrival) {
         switch (SendRules.decide(arrival.send, factsFor(arrival))) {
             case Decision.Reject(int code, var why, var reason) -> reject(arrival, code, why, reason);
-            case Decision.Accept accept when accept.isNew() && !maker.isHere() -> makeTopic(arrival, accept.topic());
+            case Decision.Accept accept
+            when accept.isNew() && !maker.isHere(accept.topic().name()) -> makeTopic(arrival, accept.topic());
             case Decision.Accept accept
             when RedriveGuard.isRedrive(arrival.send) ->
                 parts.redrives

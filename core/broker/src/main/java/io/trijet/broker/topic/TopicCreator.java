@@ -3,6 +3,7 @@ package io.trijet.broker.topic;
 
 import io.trijet.cluster.config.Limit;
 import io.trijet.controller.edit.EditPlanner;
+import io.trijet.controller.edit.PendingDeletions;
 import io.trijet.controller.topic.TopicAdministration;
 import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.protocol.Fields;
@@ -60,19 +61,21 @@ public final class TopicCreator {
 
     private final ShardContext context;
     private final Parts parts;
+    private final PendingDeletions deletions;
     private final Map<String, Making> makings = new HashMap<>();
     private long waiterCount;
 
     /// Creates an instance. Shards other than the first learn from `shared` that a topic has been created.
-    public TopicCreator(ShardContext context, Parts parts, SharedCatalog shared) {
+    public TopicCreator(ShardContext context, Parts parts, SharedCatalog shared, PendingDeletions deletions) {
         this.context = context;
         this.parts = parts;
+        this.deletions = deletions;
         if (!context.isFirst()) shared.listen(() -> context.lane().post(this::look));
     }
 
-    /// Returns true on the first shard, which creates topics in its own log.
-    public boolean isHere() {
-        return context.isFirst();
+    /// Returns true on the first shard, which creates topics in its own log, unless the topic is being deleted.
+    public boolean isHere(String topic) {
+        return context.isFirst() && !deletions.hasTopic(topic);
     }
 
     /// Returns false for a FIFO topic that exists on other broker names, because adding queues would remap its

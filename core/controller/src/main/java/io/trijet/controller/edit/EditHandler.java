@@ -33,10 +33,12 @@ public final class EditHandler implements Feature {
     private final ClusterLog log;
     private final StateProposals proposals;
     private final ShardCleanup cleanup;
+    private final PendingDeletions deletions;
 
-    public EditHandler(ShardContext context, ClusterLog log, StateProposals proposals) {
+    public EditHandler(ShardContext context, ClusterLog log, StateProposals proposals, PendingDeletions deletions) {
         this.log = log;
         this.proposals = proposals;
+        this.deletions = deletions;
         config = context.config();
         cleanup = new ShardCleanup(context, log.router());
     }
@@ -47,12 +49,13 @@ public final class EditHandler implements Feature {
         handlers.on(EditRequest.ApplyEdits.class, this::apply);
     }
 
-    /// Applies edits unconditionally, and responds as RocketMQ does. `RequestRouter` passes a deletion on to the other
-    /// shards.
+    /// Applies edits unconditionally, and responds as RocketMQ does.
     public void applyTranslated(List<Edit> edits, Exchange exchange) {
-        switch (EditPlanner.plan(context(EditContext.Purpose.APPLY), edits, ExpectedState.ANY)) {
+        var context = context(EditContext.Purpose.APPLY);
+        switch (EditPlanner.plan(context, edits, ExpectedState.ANY)) {
             case EditPlan.Rejected(var rejection) -> exchange.answer(EditResponses.write(rejection));
-            case EditPlan.Accepted plan -> propose(edits, plan, exchange, () -> exchange.answer(Response.ok()));
+            case EditPlan.Accepted plan ->
+                propose(edits, plan, exchange, () -> cleanup.run(edits, context.brokers(), exchange, Response.ok()));
         }
     }
 
@@ -89,6 +92,7 @@ public final class EditHandler implements Feature {
 
     /// Proposes the plan's records. Deletions are accepted even if the memory budget is used up.
     private void propose(List<Edit> edits, EditPlan.Accepted plan, Exchange exchange, Runnable whenSafe) {
+        deletions.track(edits, exchange);
         boolean onlyDeletes = edits.stream().allMatch(edit -> edit instanceof Edit.Delete<?>);
         if (onlyDeletes || proposals.admit(plan.records(), exchange))
             proposals.commit(plan.records(), plan.events(), exchange, whenSafe);

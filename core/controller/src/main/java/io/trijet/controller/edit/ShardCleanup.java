@@ -77,6 +77,6 @@ record ShardCleanup(ShardContext context, RequestRouter router) {
         return Response.reject(
                 ResponseCode.SERVICE_NOT_AVAILABLE,
                 "the configuration is deleted, but messages and offsets may remain on " + String.join(", ", brokers)
-                        + ": repeat the deletion");
+                        + ": repeat the deletion, unless the topic or group has been created again");
     }
 }

@@ -3,6 +3,7 @@ package io.trijet.controller.group;
 
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.controller.edit.EditPlanner;
+import io.trijet.controller.edit.PendingDeletions;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.name.Names;
@@ -31,13 +32,19 @@ public final class SubscriptionGroups {
     private final Supplier<? extends Catalog> catalog;
     private final FeatureLevel level;
     private final StateMachine machine;
+    private final PendingDeletions deletions;
 
     public SubscriptionGroups(
-            NodeConfig config, Supplier<? extends Catalog> catalog, FeatureLevel level, StateMachine machine) {
+            NodeConfig config,
+            Supplier<? extends Catalog> catalog,
+            FeatureLevel level,
+            StateMachine machine,
+            PendingDeletions deletions) {
         this.config = config;
         this.catalog = catalog;
         this.level = level;
         this.machine = machine;
+        this.deletions = deletions;
     }
 
     private boolean mayCreate() {
@@ -104,7 +111,9 @@ public final class SubscriptionGroups {
     /// name and `orderly` of each config are used. `whenDone` runs on success and on failure, since the next
     /// heartbeat retries.
     public void createMissing(List<GroupConfig> wanted, Runnable whenDone) {
-        var missing = missing(wanted);
+        var missing = missing(wanted).stream()
+                .filter(group -> !isBeingDeleted(group.name()))
+                .toList();
         var records = missing.isEmpty()
                 ? List.<StateChange>of()
                 : EditPlanner.autoCreate(config, machine.state(), level, missing);
@@ -120,6 +129,10 @@ public final class SubscriptionGroups {
                     config.self(),
                     wanted.stream().map(GroupConfig::name).toList());
         else whenDone.run();
+    }
+
+    private boolean isBeingDeleted(String group) {
+        return deletions.hasGroup(group) || deletions.hasTopic(Names.retryTopic(group));
     }
 
     /// Returns the groups that `createMissing` would create.

@@ -6,6 +6,7 @@ import io.trijet.controller.catalog.ListResponses;
 import io.trijet.controller.catalog.PagedList;
 import io.trijet.controller.edit.EditHandler;
 import io.trijet.controller.edit.EditPlanner;
+import io.trijet.controller.edit.PendingDeletions;
 import io.trijet.controller.edit.TopicRules;
 import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.Fields;
@@ -39,17 +40,24 @@ public final class TopicAdministration implements Feature {
     private final NodeConfig config;
     private final StateMachine machine;
     private final EditHandler edits;
+    private final PendingDeletions deletions;
     private final BrokerTopics topics;
     private final ClusterTopics cluster;
     private final PagedList<TopicConfig> pages = new PagedList<>();
     private final ListResponses lists;
 
-    public TopicAdministration(ShardContext context, StateMachine machine, BrokerTopics topics, EditHandler edits) {
+    public TopicAdministration(
+            ShardContext context,
+            StateMachine machine,
+            BrokerTopics topics,
+            EditHandler edits,
+            PendingDeletions deletions) {
         config = context.config();
         lists = new ListResponses(context);
         this.machine = machine;
         this.topics = topics;
         this.edits = edits;
+        this.deletions = deletions;
         cluster = new ClusterTopics(config, this::catalog);
     }
 
@@ -98,7 +106,7 @@ public final class TopicAdministration implements Feature {
                 request.ordered(),
                 change.get());
         if (exchange.request().fields().get(IF_MISSING) == null) put(List.of(topic), scope, exchange);
-        else putWhereMissing(topic, exchange);
+        else deletions.afterTopic(topic.name(), () -> exchange.guard(() -> putWhereMissing(topic, exchange)));
     }
 
     /// Auto-creates a topic for a send, on the broker names that lack it. An existing FIFO topic never gains queues

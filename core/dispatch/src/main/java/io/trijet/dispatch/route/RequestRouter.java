@@ -172,13 +172,15 @@ public final class RequestRouter {
     }
 
     /// Applies a request to the catalog first, and then to any other shards that it affects. A shard thus deletes
-    /// its own state only once nothing can be added to it.
+    /// its own state only once nothing can be added to it. From feature level 5 on, every controller asks the other
+    /// shards itself.
     private void askCatalog(ArrivedRequest request, int address) {
         var meant = addressing.shardsOf(request, address);
         var named = meant.size() == 1 ? addressing.naming(request, meant.getFirst()) : request;
         var others =
                 meant.stream().filter(shard -> shard != ShardSelector.FIRST).toList();
-        if (request.command().scope() == Scope.CATALOG || others.isEmpty()) ask(ShardSelector.FIRST, named);
+        if (request.command().scope() == Scope.CATALOG || others.isEmpty() || level.current() >= FeatureLevel.ACCOUNTS)
+            ask(ShardSelector.FIRST, named);
         else askInTurn(ShardSelector.FIRST, others, named.own());
     }
 

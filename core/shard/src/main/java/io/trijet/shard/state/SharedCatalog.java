@@ -39,6 +39,11 @@ public final class SharedCatalog implements StoredSettings.Source {
         return known;
     }
 
+    /// Returns whether all changes below the log position `end` are published. Thread-safe.
+    public boolean hasReached(long end) {
+        return shownEnd >= end;
+    }
+
     /// Returns whether any record has been applied; false on a new disk until the first records arrive.
     /// Thread-safe.
     public boolean showsAnyRecord() {

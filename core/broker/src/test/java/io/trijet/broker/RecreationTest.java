@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.protocol.EditRequest;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.ExpectedState;
+import io.trijet.protocol.message.MessageProperties;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.ReplicationMode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Topics and groups that are created again while their deletion is on its way to the other broker names.
+final class RecreationTest {
+    private static final Edit TOPIC = new Edit.PutTopic(
+            TopicConfig.of("T", 1, Permission.READ_WRITE),
+            ConfigPatch.NONE,
+            Edit.Mode.CREATE_OR_ALTER,
+            BrokerSelection.ALL);
+    private static final Edit GROUP =
+            new Edit.PutGroup(GroupConfig.named("G"), ConfigPatch.NONE, Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL);
+    private static final Fields QUEUE = Fields.of("topic", "T", "queueId", "0");
+
+    private final TestCluster cluster = new TestCluster(
+            ReplicationMode.RAFT, 3, List.of("broker-a", "broker-b", "broker-c"), UnaryOperator.identity());
+
+    @BeforeEach
+    void start() {
+        cluster.node(0).machine.loops(16);
+        cluster.start();
+        apply(TOPIC);
+        apply(GROUP);
+        assertThat(leader(2).sendMessage("T", "old").code()).isZero();
+    }
+
+    @Test
+    void a_late_deletion_keeps_the_messages_of_the_new_topic() {
+        var operator = leader(0);
+        int deletion = deleteLate(operator, new Edit.DeleteTopic("T", BrokerSelection.ALL));
+        apply(TOPIC);
+        assertThat(leader(2).sendMessage("T", "new").code()).isZero();
+        cluster.pass(Duration.ofSeconds(3));
+
+        assertThat(firstOffset()).isLessThanOrEqualTo(1);
+        assertThat(operator.answer(deletion).code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
+    }
+
+    @Test
+    void a_late_deletion_keeps_the_offsets_of_the_new_group() {
+        deleteLate(leader(0), new Edit.DeleteGroup("G", true, BrokerSelection.ALL));
+        apply(GROUP);
+        var offset = Fields.builder()
+                .addAll(QUEUE)
+                .add("consumerGroup", "G")
+                .add("commitOffset", 1)
+                .build();
+        assertThat(leader(2).ask(RequestCode.UPDATE_CONSUMER_OFFSET, offset).code())
+                .isZero();
+        cluster.pass(Duration.ofSeconds(3));
+
+        assertThat(cluster.node(2).shard(2).state().offsetsOf("G")).isNotEmpty();
+    }
+
+    @Test
+    void automatic_creation_waits_for_the_deletion() {
+        var operator = leader(0);
+        int deletion = deleteLate(operator, new Edit.DeleteTopic("T", BrokerSelection.ALL));
+        var producers = List.of(leader(0), leader(2));
+        var sends = new ArrayList<Integer>();
+        for (var producer : producers) sends.add(producer.sendMessage("T", 0, "new", MessageProperties.NONE));
+
+        for (int i = 0; i < sends.size(); i++)
+            assertThat(producers.get(i).await(sends.get(i)).code()).isZero();
+        assertThat(operator.await(deletion).code()).isZero();
+        assertThat(firstOffset()).isOne();
+    }
+
+    @Test
+    void automatic_creation_waits_for_a_deletion_by_mqadmin() {
+        var operator = leader(0);
+        delayCleanup();
+        int deletion = operator.send(RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", "T", "bname", "broker-c"));
+        cluster.pass(Duration.ofMillis(100));
+
+        assertThat(leader(2).sendMessage("T", "new").code()).isZero();
+        assertThat(operator.await(deletion).code()).isZero();
+        assertThat(firstOffset()).isOne();
+    }
+
+    @Test
+    void a_deletion_by_mqadmin_works_before_the_upgrade_is_finished() throws Exception {
+        for (int level : List.of(1, FeatureLevel.ACCOUNTS - 1)) {
+            var older = new TestCluster(
+                    ReplicationMode.RAFT, 3, cluster.node(0).config.shards(), UnaryOperator.identity());
+            for (var node : older.nodes) FeatureLevel.begin(node.machine.disk(), level);
+            older.start();
+            var client = new TestClient(older, older.node(2), 2);
+            assertThat(client.sendMessage("T", "old").code()).isZero();
+            assertThat(client.ask(RequestCode.DELETE_TOPIC_IN_BROKER, QUEUE).code())
+                    .isZero();
+            assertThat(client.sendMessage("T", "new").code()).isZero();
+            older.pass(Duration.ofSeconds(1));
+
+            assertThat(TestClient.field(client.ask(RequestCode.GET_MIN_OFFSET, QUEUE), "offset"))
+                    .isEqualTo("1");
+        }
+    }
+
+    private int deleteLate(TestClient operator, Edit edit) {
+        delayCleanup();
+        int number = send(operator, edit);
+        cluster.pass(Duration.ofMillis(100));
+        return number;
+    }
+
+    /// Stalls the lane that forwards the first node's requests to the leader of `broker-c`.
+    private void delayCleanup() {
+        var lane = cluster.node(0).machine.lane("broker-c");
+        lane.stallUntil(cluster.world.nanos() + Duration.ofMillis(800).toNanos());
+    }
+
+    private void apply(Edit edit) {
+        var client = leader(0);
+        assertThat(client.await(send(client, edit)).code()).isZero();
+    }
+
+    private static int send(TestClient client, Edit edit) {
+        var request = new EditRequest.ApplyEdits(List.of(edit), ExpectedState.ANY);
+        return client.send(request.code(), Fields.NONE, request.encode(), 0);
+    }
+
+    private long firstOffset() {
+        cluster.pass(Duration.ofSeconds(1));
+        return Long.parseLong(TestClient.field(leader(2).ask(RequestCode.GET_MIN_OFFSET, QUEUE), "offset"));
+    }
+
+    private TestClient leader(int shard) {
+        return new TestClient(cluster, cluster.node(shard), shard);
+    }
+}
