@@ -31,7 +31,7 @@ class EveryCommandTest {
     private static final String BODY = """
             {"clientID":"c", "clientId":"c", "consumerGroup":"G", "group":"G", "groupName":"G", "topic":"T",
              "consumerDataSet":[], "subscriptionData":{"topic":"T", "subString":"*"}, "mqSet":[],
-             "topicConfigList":[], "groupConfigList":[], "acks":[],
+             "topicConfigList":[], "groupConfigList":[], "acks":[], "expected":{},
              "policies":[{"entries":[{"resource":"*", "actions":["All"], "decision":"Allow"}]}]}""";
 
     private final TestCluster cluster = new TestCluster(ReplicationMode.ASYNC, 1, NAMES, UnaryOperator.identity());
