@@ -37,9 +37,9 @@ public record ApiAccess(Optional<String> token, List<Path> tokenFiles, User user
         return token.map(ApiAccess::bearer);
     }
 
-    /// Returns the `Authorization` headers to try, in order, after an error response that names `tokenFile`. The
-    /// user comes before this machine's token, so that changes are made in the user's name, and because the file
-    /// has the same name but a different token on every machine.
+    /// Returns the `Authorization` headers to try, in order, after a server has rejected a request and named its
+    /// `tokenFile`. The user's credentials come before the token in the local file of that name, so that changes
+    /// are attributed to the user, and because that file holds a different token on every machine.
     List<String> authorizations(String host, String tokenFile) throws IOException {
         if (token.isPresent()) return List.of();
         var found = new ArrayList<String>();

@@ -30,7 +30,8 @@ public final class Configuration {
         this.notes = List.copyOf(notes);
     }
 
-    /// Reads the file (none if null) and combines it with environment and flags.
+    /// Reads the configuration file, unless `file` is null, and merges it with the environment variables and
+    /// command-line flags.
     public static Configuration load(@Nullable Path file, Map<String, String> environment, Map<String, String> flags)
             throws ConfigException {
         return of(

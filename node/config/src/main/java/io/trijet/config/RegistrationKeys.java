@@ -45,8 +45,8 @@ final class RegistrationKeys {
         return List.of(NAME_SERVERS, USER_FILE, TRUST, FOREIGN_BROKERS);
     }
 
-    /// Returns the registration settings. `shareAddress` is true if several broker names share one client address,
-    /// which rules out registration.
+    /// Returns the settings for registering with external name servers. `shareAddress` is true if several shards
+    /// share one client address, which makes registration impossible.
     static RegistrationSettings settings(Configuration values, boolean shareAddress) throws ConfigException {
         var nameServers = values.get(NAME_SERVERS);
         if (nameServers.isEmpty()) return RegistrationSettings.NONE;

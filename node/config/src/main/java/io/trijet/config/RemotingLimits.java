@@ -45,7 +45,7 @@ public record RemotingLimits(
             64L << 20,
             List.of());
 
-    /// The number of unsent bytes that each client is allowed regardless of the total.
+    /// The number of response bytes that may always be queued for a client, however much is queued for the others.
     private static final int FAIR_BYTES = 16 << 10;
 
     /// Returns the maximum number of connections under the given limit of open files.

@@ -16,10 +16,11 @@ import java.util.function.Function;
 final class RocketKeys {
     private static final String IGNORED_KEYS = "ignored-rocketmq-keys.txt";
     private static final Answer NOT_NEEDED = new Answer.Ignored("a node already behaves this way");
-    /// For each RocketMQ key, a function from its value to its treatment.
+    /// For each RocketMQ key, a function that decides from the key's value whether it is ignored, rejected or must
+    /// be replaced.
     private static final Map<String, Function<String, Answer>> ANSWERS = answers();
 
-    /// The treatment of a RocketMQ key with a given value.
+    /// How a RocketMQ setting is handled: it is ignored, is rejected, or must be replaced.
     sealed interface Answer {
         /// The key has no effect and may stay in the file.
         record Ignored(String reason) implements Answer {}
@@ -41,7 +42,8 @@ final class RocketKeys {
         return ANSWERS.keySet();
     }
 
-    /// Returns the treatment of a RocketMQ key; empty if the key is not RocketMQ's, or is an alias of a Trijet key.
+    /// Returns whether a RocketMQ setting is ignored, rejected or must be replaced; empty if the key is not
+    /// RocketMQ's, or is an alias of a Trijet key.
     static Optional<Answer> answer(String name, String value) {
         return Optional.ofNullable(ANSWERS.get(name)).map(answer -> answer.apply(WrittenValue.plain(value)));
     }

@@ -72,8 +72,8 @@ public record ServerConfig(
     /// automatically.
     public record NodeChanges(boolean areAllowed, boolean isNew, boolean asks) {}
 
-    /// The number of event loops, and the maximum number of requests from other loops that may be queued for a
-    /// lane.
+    /// The number of event loops, and the maximum number of requests that other loops may queue for one lane (a
+    /// shard's single-threaded executor).
     public record Loops(int count, int laneLimit) {
         public Loops {
             if (count < 1 || count > 64) throw new IllegalArgumentException("loops must be 1 to 64, was " + count);

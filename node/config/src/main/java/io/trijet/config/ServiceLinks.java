@@ -14,8 +14,8 @@ final class ServiceLinks {
 
     private ServiceLinks() {}
 
-    /// Returns the environment without the service link variables that are named like a configuration key, and adds
-    /// a note for each.
+    /// Returns the environment without the Kubernetes service link variables whose names collide with a
+    /// configuration key. Adds a note for each removed variable.
     static Map<String, String> removed(Map<String, String> environment, List<String> notes) {
         var settings = new HashMap<>(environment);
         for (var key : Keys.all()) {

@@ -33,7 +33,7 @@ public record RequestSource(
         origin = origin.toLowerCase(Locale.ROOT);
     }
 
-    /// Creates a source that is not proxied, and is not a browser with an unknown originating page.
+    /// Creates a source with `isProxied` and `isPageUnknown` set to false.
     public RequestSource(String host, String origin, String fetchSite, boolean isNavigation) {
         this(host, origin, fetchSite, isNavigation, false, false);
     }

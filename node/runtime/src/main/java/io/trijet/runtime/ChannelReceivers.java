@@ -21,8 +21,8 @@ final class ChannelReceivers {
     private final long maxWaitingBytes;
     private final MemberMemory memory;
 
-    /// A receiver and its lane. `waitingBytes` is the size of the copied messages queued for a lane on another
-    /// loop.
+    /// A receiver and the lane (executor) on which it runs. `waitingBytes` is the size of the message copies queued
+    /// for that lane if it is on another event loop.
     private record Registered(Lane lane, Receiver receiver, AtomicLong waitingBytes) {}
 
     /// Creates a registry that drops messages for a lane while more than `maxWaitingBytes` are queued for it.

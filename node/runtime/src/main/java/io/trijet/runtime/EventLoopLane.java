@@ -50,7 +50,8 @@ public final class EventLoopLane implements Lane {
         this.whenFailed = whenFailed;
     }
 
-    /// An event loop, its end-of-pass scheduler, and the executor that submits tasks to it.
+    /// An event loop, the scheduler for tasks that run at the end of each of its iterations, and the executor that
+    /// submits tasks to it.
     record LoopAndPassEnd(SingleThreadEventLoop loop, EventLoopPass passEnd, Executor inbox) {}
 
     /// Returns this lane's event loop. Connections on that loop reach the lane without switching threads.
@@ -104,8 +105,8 @@ public final class EventLoopLane implements Lane {
         return loop.inEventLoop();
     }
 
-    /// Runs `task` now, on the lane's own thread, as a task of this pass: used for bytes that a socket has
-    /// received.
+    /// Runs `task` immediately, as part of the current event loop iteration. Must be called on this lane's thread.
+    /// Used to process bytes received from a socket.
     public void enter(Runnable task) {
         assert isCurrent() : "entered from outside lane " + name;
         if (failed) return;

@@ -26,21 +26,22 @@ final class EventLoopPass {
         this.yielded = new YieldedTasks(clock);
     }
 
-    /// Runs `task` once at the end of this pass.
+    /// Runs `task` once at the end of the current event loop iteration.
     void defer(Runnable task) {
         assert loop.inEventLoop() : "deferred from outside the loop";
         deferred.add(task);
         arm();
     }
 
-    /// Runs `write` once after all deferred tasks of this pass. A deferred task may call this too.
+    /// Runs `write` once after all deferred tasks of the current event loop iteration. A deferred task may call
+    /// this too.
     void write(Runnable write) {
         assert loop.inEventLoop() : "written from outside the loop";
         writes.add(write);
         arm();
     }
 
-    /// Runs `rest` in a later pass, after the I/O and tasks that are ready in that pass.
+    /// Runs `rest` in a later event loop iteration, after the I/O and tasks that are ready by then.
     void yieldThen(Runnable rest) {
         assert loop.inEventLoop() : "yielded from outside the loop";
         yielded.add(rest);

@@ -61,14 +61,14 @@ public final class EventLoops implements AutoCloseable {
         }
     }
 
-    /// Returns the lane with the given name, creating it if necessary. New lanes are assigned to the loops
-    /// round-robin, starting with the second loop.
+    /// Returns the named lane (single-threaded executor), creating it if necessary. New lanes are assigned to the
+    /// event loops round-robin, starting with the second loop.
     public EventLoopLane lane(String name) {
         return lane(name, () -> List.copyOf(all()).get(++spreadLanes % passEnds.size()));
     }
 
-    /// Returns the lane with the given name, creating it if necessary on the first loop, which runs the member
-    /// network.
+    /// Returns the named lane (single-threaded executor), creating it if necessary on the first event loop, which
+    /// also handles the connections between members.
     public EventLoopLane laneBesideNetwork(String name) {
         return lane(name, this::first);
     }
@@ -91,7 +91,7 @@ public final class EventLoops implements AutoCloseable {
         return new LoopInbox(loop, passEnds);
     }
 
-    /// Runs `task` at once, as part of this pass, if the caller is on `lane`; else posts it.
+    /// Runs `task` immediately if the caller is on the thread of `lane`; otherwise queues it there.
     static void deliver(Lane lane, Runnable task) {
         if (lane instanceof EventLoopLane here && here.isCurrent()) here.enter(task);
         else lane.post(task);

@@ -26,7 +26,7 @@ public final class FailedRequests {
         silentUntilNanos = new AtomicLong(clock.nanos());
     }
 
-    /// Starts counting failures in the given meter. Commands that serve no clients have none.
+    /// Starts counting failures in the given meter. Commands that serve no clients have no meter.
     public void countIn(Meter counting) {
         counting.add(ServerMetric.REQUESTS_FAILED, 0);
         meter = Optional.of(counting);

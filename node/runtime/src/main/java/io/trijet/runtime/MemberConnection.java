@@ -41,8 +41,9 @@ final class MemberConnection extends ByteToMessageDecoder {
         void silent(MemberConnection connection);
     }
 
-    /// The multiplier of the silence timeout with epoll. There the kernel detects dead machines, so a silent member
-    /// is usually just starved of CPU. The result is longer than the election timeout.
+    /// The factor by which the timeout for a silent peer is extended when epoll is used. With epoll the kernel
+    /// detects dead machines, so a silent member is usually just starved of CPU. The extended timeout is longer
+    /// than the election timeout.
     private static final int STARVATION_FACTOR = 3;
 
     private static final int MIN_READ_BYTES = 1 << 11;
@@ -168,7 +169,8 @@ final class MemberConnection extends ByteToMessageDecoder {
         var _ = ctx.writeAndFlush(buffer.writeInt(message.length).writeBytes(message));
     }
 
-    /// Queues a message to be sent at the end of the pass. Returns false if the message was dropped.
+    /// Queues a message to be sent at the end of the current event loop iteration. Returns false if the message was
+    /// dropped.
     boolean send(byte[] channel, MemorySegment head, MemorySegment body) {
         var known = streams;
         var box = outbox;

@@ -46,7 +46,8 @@ public final class SocketWriter {
     private long borrowed;
 
     private LongPredicate memory = _ -> true;
-    /// The number of borrowed bytes that TLS has copied for encryption.
+    /// The number of bytes that were queued without copying (`addBorrowed`), but that TLS has copied to encrypt
+    /// them.
     private long encryptedBytes;
     private int gatheringBytes;
     private boolean isDropping;
@@ -108,8 +109,8 @@ public final class SocketWriter {
         var _ = channel.close();
     }
 
-    /// Returns whether `addBorrowed` holds on to `body` until it is sent, which requires all parts to be off-heap.
-    /// A heap part would be retained without being counted.
+    /// Returns whether `addBorrowed` sends `body` without copying it, and so retains it until it is sent. All parts
+    /// must be off-heap, because a retained heap part would escape memory accounting.
     public static boolean borrows(List<MemorySegment> body) {
         for (var part : body) if (!part.isNative()) return false;
         return true;

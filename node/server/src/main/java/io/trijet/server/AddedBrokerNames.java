@@ -21,7 +21,7 @@ final class AddedBrokerNames implements AutoCloseable {
             1, Thread.ofPlatform().name("new-broker-names").daemon().factory());
     private boolean isWaiting;
 
-    /// The steps that the process performs for a new broker name, other than opening its log.
+    /// The steps that the process performs for a new shard, other than opening its log.
     interface Host {
         /// Opens the shard's client ports. Called again after a failure.
         void listen(Lacking shard) throws IOException;

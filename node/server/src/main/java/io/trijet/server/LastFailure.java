@@ -37,8 +37,8 @@ public record LastFailure(Instant at, boolean isOfDisk, String reason) {
         return new LastFailure(now, false, "the process was killed or crashed, exit code " + code);
     }
 
-    /// Returns whether the exception is a disk error. If the operating system fails a read or write, the JDK throws
-    /// the exception; Trijet's own exceptions report problems that it detected, such as a diverged log.
+    /// Returns whether the exception is a disk error, judging by where it was thrown. Failed reads and writes are
+    /// thrown by the JDK, whereas Trijet's own code throws for problems that it detects, such as a diverged log.
     private static boolean isOfDisk(Throwable root) {
         var trace = root.getStackTrace();
         boolean isOwn = trace.length > 0 && trace[0].getClassName().startsWith("io.trijet.");

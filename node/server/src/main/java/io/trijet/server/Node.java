@@ -91,7 +91,7 @@ public final class Node implements AutoCloseable {
     /// The bound address of the member port. Written by the thread that opens the node, before clients are
     /// accepted.
     private Address member;
-    /// The shards' lanes. Each is added before its shard serves requests.
+    /// The shards' single-threaded executors. Each is added before its shard serves requests.
     private final List<EventLoopLane> lanes = new CopyOnWriteArrayList<>();
     /// The socket for a watchdog's probes; empty until the data directory is locked. Written by the thread that
     /// opens the node, before clients are accepted.
@@ -243,9 +243,9 @@ public final class Node implements AutoCloseable {
         return Optional.ofNullable(node.get()).flatMap(known -> known.bootstrap.waitsFor());
     }
 
-    /// Starts the blocked-loop detector. A blocked loop makes the node reject clients after the same delay as a
-    /// lost quorum. Any other loops stop sending to the members; otherwise the node would remain a leader that no
-    /// client can reach.
+    /// Starts the detector for blocked event loops. If a loop blocks, the node rejects clients after the same delay
+    /// as when it loses its quorum. The remaining loops then stop sending to other members too; otherwise the node
+    /// would remain a leader that no client can reach.
     private static BlockedLoopDetector detector(
             EventLoops loops, ServerConfig config, SystemClock clock, Listener listener, TcpNetwork network) {
         var delays = config.node().settings().admission();
@@ -334,8 +334,8 @@ public final class Node implements AutoCloseable {
         return broker().orElseThrow(() -> new IllegalStateException("the log is not recovered yet"));
     }
 
-    /// Handles a client's frame on its connection's loop. `shard` is the index of the shard whose port received it.
-    /// An exception in the broker fails a lane of this loop, which stops the node.
+    /// Handles a client's frame on its connection's event loop. `shard` is the index of the shard whose port
+    /// received it. An exception in the broker marks one of this loop's executors as failed, which stops the node.
     private void handle(MemorySegment bytes, Connection connection, int shard) throws MalformedFrameException {
         var frame = FrameCodec.decode(bytes, config.node().settings().protocol());
         var node = recovered();

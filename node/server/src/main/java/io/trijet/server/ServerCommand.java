@@ -167,7 +167,7 @@ final class ServerCommand implements Callable<Integer> {
         return Exit.DONE;
     }
 
-    /// Returns the node's configuration, including the broker names that were added since the cluster was formed.
+    /// Returns the node's configuration, including the shards that were added since the cluster was formed.
     private static NodeConfig grown(ServerConfig config) throws IOException {
         var node = config.node();
         if (!Files.exists(config.data().resolve(StoredNodes.FILE))) return node;
@@ -177,8 +177,8 @@ final class ServerCommand implements Callable<Integer> {
         return node.grown();
     }
 
-    /// Opens the node. A disk error exits as a failure, which allows a restart: unlike invalid data, it may be gone
-    /// at the next start.
+    /// Opens the node. On a disk error the process exits with a code that allows a restart, because a disk error,
+    /// unlike invalid data, may be transient.
     private static Node open(ServerConfig config, DataDirectoryCheck data, FailureFile failures)
             throws ConfigException, IOException {
         try {
@@ -200,8 +200,8 @@ final class ServerCommand implements Callable<Integer> {
         return file;
     }
 
-    /// Halts the process without draining, because the lane's state is no longer trusted. Waits only briefly for
-    /// the reason to be recorded, since the disk or the reader of the log output may hang.
+    /// Halts the process without draining, because its in-memory state can no longer be trusted. Waits only briefly
+    /// for the reason to be recorded, since the disk or the reader of the log output may hang.
     private static void fail(Throwable why, FailureFile failures) {
         var lastWords = Thread.ofPlatform().name("last words").daemon(true).start(() -> {
             failures.write(LastFailure.of(why, Instant.now()));

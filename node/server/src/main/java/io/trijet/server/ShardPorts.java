@@ -61,7 +61,7 @@ final class ShardPorts {
             openAdded(shards.get(number), number, addresses);
     }
 
-    /// Opens the ports of a broker name that was added after the cluster was configured.
+    /// Opens the ports of a shard that was added after the cluster was configured.
     void openAdded(String shard, int number, Map<String, String> addresses) throws IOException {
         var first = config.listening().broker();
         int port = config.node().addressOf(number).port();

@@ -28,7 +28,8 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
     private static final Path NOWHERE = Path.of("/dev/null");
     private static final Duration HOLD_WITHIN = Duration.ofSeconds(10);
 
-    /// Restores any node data that a lab left on `SmallVolume`s. No node may be running.
+    /// Moves back any node data that was left on the small volumes that simulate a full disk. No node may be
+    /// running.
     public static void restoreAll(Path directory) throws ClusterException, InterruptedException {
         var beside = directory.resolve("conf");
         try {

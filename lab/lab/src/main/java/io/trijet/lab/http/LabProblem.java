@@ -74,8 +74,8 @@ public final class LabProblem extends RuntimeException {
         };
     }
 
-    /// Returns the error's JSON body. `type` distinguishes it from other lines of a stream, and is omitted if
-    /// empty.
+    /// Returns the error's JSON body. `type` marks the error as such when it is one line of a streamed response,
+    /// and is omitted if empty.
     ProblemDetails page(String type) {
         return new ProblemDetails(type, Status.create(status).reasonPhrase(), status, detail(), hint, "");
     }

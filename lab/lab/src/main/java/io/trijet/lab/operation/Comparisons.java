@@ -12,7 +12,8 @@ import tools.jackson.databind.JsonNode;
 
 /// Stores the result of the last comparison in files that outlive this process. Thread-safe. `directory` must exist.
 public record Comparisons(Path directory) {
-    /// Last line that the command printed, and the time when it ended, in milliseconds since 1970.
+    /// A saved benchmark comparison: its end time in epoch milliseconds, and its result, which is the last line
+    /// that the command printed.
     public record Kept(long endedMillis, JsonNode result) {}
 
     /// Returns the path of the HTML report.

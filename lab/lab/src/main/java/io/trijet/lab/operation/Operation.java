@@ -35,7 +35,7 @@ public record Operation(
     /// The reason why the operation failed, with the same fields as an error response.
     public record Trouble(int status, String detail, String hint) {}
 
-    /// Work of an operation, on a thread of its own. Returns its result.
+    /// The work that an operation performs. It runs on a dedicated thread and returns the operation's result.
     public interface Work {
         Object run(Progress progress) throws Exception;
 

@@ -45,7 +45,7 @@ public final class ToolRunner {
         void start(List<String> names) throws ClusterException, InterruptedException;
     }
 
-    /// Receives each line, which is a JSON object. An exception ends the run.
+    /// Receives each line of a command's output, which is a JSON object. Throwing an exception aborts the command.
     public interface Listener {
         void line(String json) throws IOException;
     }
@@ -57,9 +57,9 @@ public final class ToolRunner {
         this.nodes = nodes;
     }
 
-    /// Runs a command that accepts `-o json`, `--data` and `--beside-lab`, and returns its last line, the result.
-    /// Throws a `LabProblem` if a command is already running or if there is no result. The listener receives the
-    /// result last, after the learner's nodes have been restarted.
+    /// Runs a command that accepts `-o json`, `--data` and `--beside-lab`, and returns its last output line, which
+    /// is the result. The lab's own nodes are stopped meanwhile, and the listener receives the result only after
+    /// they have been restarted. Throws a `LabProblem` if a command is already running or if there is no result.
     public JsonNode run(List<String> arguments, Work.Progress progress, Listener listener)
             throws ClusterException, IOException, InterruptedException {
         progress.onCancel(this::cancel);
@@ -90,8 +90,8 @@ public final class ToolRunner {
         return run(List.of("bug", Integer.toString(bug.number())), progress, listener);
     }
 
-    /// Keeps the nodes stopped while another process runs its own clusters, until the thread is interrupted. The
-    /// first line is sent once they have stopped, and names the affected nodes.
+    /// Keeps the lab's nodes stopped until this thread is interrupted, so that another process can run its own
+    /// clusters. The listener receives its first line, which names the nodes, once they have stopped.
     public Object standStill(Listener listener) throws ClusterException, IOException, InterruptedException {
         return alone(listener, () -> {
             listener.line("{\"type\":\"still\"}");
@@ -258,7 +258,8 @@ public final class ToolRunner {
                     / Math.max(1, line.path("total").asDouble(1));
         }
 
-        /// Returns the completed fraction of one mode, which has a throughput pass and optionally a crash pass.
+        /// Returns the completed fraction of one replication mode's benchmark, which consists of a throughput
+        /// measurement and an optional crash test.
         private double share(String step, double ratio) {
             double part = isCrashed ? 0.5 : 1;
             return switch (step) {

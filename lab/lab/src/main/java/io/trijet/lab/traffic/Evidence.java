@@ -88,7 +88,8 @@ public final class Evidence implements AutoCloseable {
         return Files.exists(ledgerFile) ? Optional.empty() : Optional.of(0L);
     }
 
-    /// Performs one run of the continuous traffic.
+    /// Sends continuous background traffic until the sender is stopped, its time limit expires, or the ledger of
+    /// acknowledged sends is full.
     private void sendOn(Supplier<String> nameServers, Sender.Order order, Consumer<Sender> begun)
             throws IOException, InterruptedException {
         lock.lockInterruptibly();
@@ -213,8 +214,8 @@ public final class Evidence implements AutoCloseable {
                 .toList();
     }
 
-    /// Waits, with a timeout, until every responding node's safe end reaches the one that the leader had in
-    /// `first`.
+    /// Waits, with a timeout, until every responding node has reached the safe end (high watermark) that the leader
+    /// had in the view `first`.
     private static ClusterView awaitCaughtUp(ClusterView first, Call<ClusterView, RuntimeException> look)
             throws InterruptedException {
         if (areLevel(first, first)) return first;
@@ -225,8 +226,9 @@ public final class Evidence implements AutoCloseable {
         return first.brokerNames().stream().allMatch(brokerName -> areLevel(first, view, brokerName));
     }
 
-    /// Returns whether the shard's replicas have reached the leader's safe end in `first`. True if there was no
-    /// leader: no replica can catch up then, and only their common range is compared.
+    /// Returns whether the shard's replicas have reached the safe end (high watermark) that the leader had in the
+    /// view `first`. Returns true if there was no leader: no replica can catch up then, so verification compares
+    /// only the log range that all replicas have.
     private static boolean areLevel(ClusterView first, ClusterView view, String brokerName) {
         if (first.leader(brokerName).isEmpty()) return true;
         long target = first.account(brokerName).map(ShardReport::safeEnd).orElse(0L);
@@ -296,14 +298,15 @@ public final class Evidence implements AutoCloseable {
         ledger = Optional.empty();
     }
 
-    /// Reads the messages that a leaderless replica holds above its safe end, which it does not serve to consumers.
+    /// Reads the messages that a leaderless replica stores but does not serve to consumers, because they are above
+    /// its safe end (high watermark).
     ///
     /// They are decoded with RocketMQ's own message decoder, like everything that is read back.
     record UnservedRead(NodeApiClient http, String brokerName, String topic) {
         private static final Duration WITHIN = Duration.ofSeconds(10);
 
-        /// Passes the node's unserved messages to `reader`. There are none if the node has found a leader in the
-        /// meantime.
+        /// Passes to `reader` the messages that the node stores but cannot serve without a leader. There are none
+        /// if the node has found a leader in the meantime.
         void read(NodePlan node, ReadBack.Reader reader) throws IOException, InterruptedException {
             long from = 0;
             while (true) {

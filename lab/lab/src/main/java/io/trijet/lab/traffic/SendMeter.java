@@ -44,8 +44,8 @@ public final class SendMeter {
     static final long OUTAGE_MILLIS = 500;
     private static final int INTERVALS_PER_OUTAGE = 3;
 
-    /// The statistics of one sampling interval. `failed` counts all unacknowledged sends, and `outages` lists those
-    /// that ended in the interval.
+    /// The statistics of one sampling interval. `failed` counts all unacknowledged sends, and `outages` lists the
+    /// outages that ended in the interval.
     public record Look(
             long acknowledged,
             long failed,
@@ -53,14 +53,14 @@ public final class SendMeter {
             Optional<Double> p99Millis,
             List<Outage> outages) {}
 
-    /// A time in which nothing was acknowledged.
+    /// A period in which no send was acknowledged.
     public record Outage(long endMillis, long durationMillis) {}
 
-    /// A period without acknowledgements from one broker name, which ended at `endMillis`. A sender had been active
-    /// since `sendingSinceMillis`.
+    /// A period without acknowledgements from one shard, which ended at `endMillis`. A sender had been active since
+    /// `sendingSinceMillis`.
     private record Pause(long sendingSinceMillis, long endMillis) {}
 
-    /// Times of one broker name's acknowledgements, and the pauses between them.
+    /// The times of one shard's acknowledgements, and the pauses between them.
     private static final class Rhythm {
         long lastMillis;
         final Deque<Pause> pauses = new ArrayDeque<>();
@@ -142,7 +142,8 @@ public final class SendMeter {
     }
 
     /// Returns how many milliseconds a sender waited after `fromMillis` for the shard's first acknowledgement,
-    /// excluding time without an active sender. Empty if no retained pause ended after that moment.
+    /// excluding time without an active sender. Returns empty if no recorded gap between acknowledgements ended
+    /// after `fromMillis`.
     public OptionalLong firstAcknowledgedAfter(String brokerName, long fromMillis) {
         synchronized (rhythms) {
             var rhythm = rhythms.get(brokerName);

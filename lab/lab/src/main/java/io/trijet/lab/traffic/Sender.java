@@ -39,7 +39,7 @@ public final class Sender implements AutoCloseable {
     static final int STREAMS = 16;
     private static final int QUEUES = 8;
     private static final int WAITING_FOR_LEDGER = 4_096;
-    /// The interval at which a stream that waits for its next send checks whether the run has ended.
+    /// How often a sending thread checks whether it should stop while it waits for its next message to become due.
     private static final long LOOKS_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Ledger ledger;
@@ -56,16 +56,16 @@ public final class Sender implements AutoCloseable {
             return perSecond == 0 ? Duration.ZERO : Duration.ofSeconds(1).dividedBy(perSecond);
         }
 
-        /// Returns when the next message is due, given that the previous one was due at `lastNanos`. Missed
-        /// slots are not made up in a burst: a late sender takes the next slot.
+        /// Returns the time at which the next message is due, given that the previous one was due at `lastNanos`. A
+        /// late sender skips the missed time slots instead of catching up in a burst.
         long nextNanos(long lastNanos, long nowNanos) {
             long next = lastNanos + interval().toNanos();
             return next - nowNanos < 0 ? nowNanos : next;
         }
     }
 
-    /// Number of one run's messages by outcome; the four outcomes sum to `sent`.
-    /// `retries`: sends beyond each first.
+    /// The message counts of one call of `send`, by outcome; the four outcomes sum to `sent`. `retries` counts the
+    /// attempts after each message's first.
     public record Outcome(
             long sent,
             long acknowledged,
@@ -88,7 +88,7 @@ public final class Sender implements AutoCloseable {
         return new Sender(ledger, meter, producer);
     }
 
-    /// Creates the topic on all broker names. The client's automatic creation would cover only those that currently
+    /// Creates the topic on all shards. The client's automatic creation would cover only the shards that currently
     /// have a leader.
     private static void createTopic(String namesrvAddresses) {
         try {
@@ -98,7 +98,8 @@ public final class Sender implements AutoCloseable {
         }
     }
 
-    /// One call of `send` while it runs. Counters are written by the streams, read when they are done.
+    /// The state of one call of `send`. The sending threads update the counters, which are read after those threads
+    /// have finished.
     private static final class Run {
         final String name = SentMessageId.newRun();
         final Order order;
@@ -188,7 +189,8 @@ public final class Sender implements AutoCloseable {
                 String.valueOf(run.firstError.get()));
     }
 
-    /// Moves acknowledgements to the ledger, many per fsync, until all streams are done. Returns how many.
+    /// Appends acknowledged sends to the ledger file, many per fsync, until all sending threads have finished.
+    /// Returns the number appended.
     private long keepLedger(Run run, SendingThreads threads) throws IOException, InterruptedException {
         long acknowledged = 0;
         var batch = new ArrayList<Acknowledged>();

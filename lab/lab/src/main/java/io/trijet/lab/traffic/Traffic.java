@@ -32,10 +32,10 @@ public final class Traffic implements AutoCloseable {
         static final Options NONE = new Options(0, 0);
     }
 
-    /// One run of sends whose acknowledgements go into the ledger.
+    /// Sends messages until it is stopped, and records the acknowledged ones in the ledger file.
     public interface Sending {
-        /// Passes the sender to `begun` before it starts, and returns when that sender is stopped. A
-        /// `LabProblem` means that nothing more can be sent.
+        /// Creates a sender, passes it to `begun`, and then sends until the sender is stopped. Throws a
+        /// `LabProblem` if nothing more can be sent.
         void send(Sender.Order order, Consumer<Sender> begun) throws IOException, InterruptedException;
     }
 
@@ -62,9 +62,9 @@ public final class Traffic implements AutoCloseable {
         return options;
     }
 
-    /// Suspends the traffic until a matching `resume`, so that the ledger stops changing; calls may nest. Does not
-    /// wait for the sends in flight. Returns true if a run has yet to finish, even one that was already asked to
-    /// stop.
+    /// Suspends the traffic until a matching `resume`, so that the ledger of acknowledged sends stops changing;
+    /// calls may nest. Does not wait for the sends in flight. Returns true if a sender is still running, even one
+    /// that was already asked to stop.
     public synchronized boolean pause() {
         pauses++;
         stopRun();

@@ -21,8 +21,8 @@ final class ChangeRule {
 
     private ChangeRule() {}
 
-    /// Returns events for the changes in `now` that came after those in `before`. Both lists are one node's reports
-    /// for one shard.
+    /// Returns an event for each leadership change in `now` that is newer than those in `before`. The lists are
+    /// successive reports from one node about one shard.
     static List<Draft> drafts(String node, String brokerName, List<Change> before, List<Change> now, boolean elects) {
         long lastMillis = before.stream().mapToLong(Change::atMillis).max().orElse(0);
         var drafts = new ArrayList<Draft>();

@@ -64,7 +64,7 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
     }
 
     /// Returns the most reliable report on the shard: the leader's or, without a leader, the one with the highest
-    /// safe end.
+    /// committed position.
     public Optional<ShardReport> account(String brokerName) {
         return leader(brokerName)
                 .flatMap(node -> node.shard(brokerName))
@@ -83,8 +83,9 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                 .toList();
     }
 
-    /// Returns whether every running node knows the same leader, and that leader waits for a replica if one is
-    /// running. A client then gets the same response from any node.
+    /// Returns whether the shard is stable, so that a client gets the same response from any node. All running
+    /// nodes must agree on the leader and, unless the leader runs alone, it must acknowledge sends only once they
+    /// are committed.
     private boolean isSettled(String brokerName) {
         var leader = leader(brokerName);
         if (leader.isEmpty()) return false;
@@ -98,7 +99,8 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                                 .isPresent());
     }
 
-    /// Returns whether every shard is settled, and no node is still preparing to accept clients.
+    /// Returns whether every shard has a stable leader that all running nodes know, and no node is still preparing
+    /// to accept clients.
     public boolean isSettled() {
         return !isPreparing() && brokerNames().stream().allMatch(this::isSettled);
     }

@@ -29,13 +29,14 @@ public final class Failovers {
     private final Deque<Entry> entries = new ArrayDeque<>();
     private boolean areStill;
 
-    /// Fault of a node, and its time.
+    /// The description and time of a node's fault.
     private record Fault(String what, long atMillis) {}
 
-    /// One node's leadership. `sinceMillis` is 0 if the leader no longer reports it.
+    /// A leader and its term. `sinceMillis` is the time at which it became leader, or 0 if it no longer reports
+    /// that time.
     private record Led(String leader, long term, long sinceMillis) {}
 
-    /// One change. Its times are filled in as the nodes report them.
+    /// One leader change. The times of its phases are filled in as the nodes report them.
     private static final class Entry {
         final String brokerName;
         final Led before;
@@ -156,7 +157,8 @@ public final class Failovers {
         OptionalLong firstAcknowledgedAfter(String brokerName, long fromMillis);
     }
 
-    /// Fills in what the lab's own producer saw of each change.
+    /// Records, for each leader change, how long the lab's producer waited for its first acknowledgement after the
+    /// change.
     public synchronized void acknowledged(Producer producer) {
         for (var entry : entries) {
             var safe = entry.times.safe();

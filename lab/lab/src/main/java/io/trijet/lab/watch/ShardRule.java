@@ -40,7 +40,7 @@ public final class ShardRule {
                 replicas);
     }
 
-    /// Returns the node whose last report has the highest safe end. Used when the shard has no leader.
+    /// Returns the node that last reported the highest committed position. Used when the shard has no leader.
     private static Optional<ClusterSnapshot.Node> longest(ClusterSnapshot snapshot, String brokerName) {
         return snapshot.nodes().stream()
                 .filter(node -> node.shard(brokerName).isPresent())
@@ -90,10 +90,10 @@ public final class ShardRule {
                 .max(Comparator.comparingLong(row -> row.end().orElse(0L)));
     }
 
-    /// Returns the leader of a broker name in one snapshot: the responding node that claims leadership in the
-    /// highest term ever seen.
+    /// Returns a shard's leader in the given snapshot: the responding node that claims leadership in the highest
+    /// term ever seen.
     ///
-    /// An unresponsive node or a deposed leader never qualifies, and the result is empty if two nodes do.
+    /// An unresponsive node or a deposed leader never qualifies. The result is empty if two nodes qualify.
     static Optional<ClusterSnapshot.Node> leader(ClusterSnapshot snapshot, String brokerName) {
         long highest = snapshot.terms().getOrDefault(brokerName, 0L);
         var claiming = snapshot.nodes().stream()

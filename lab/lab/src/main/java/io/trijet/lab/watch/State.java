@@ -22,7 +22,7 @@ public record State(
         @Nullable Failover lastFailover,
         Ledger ledger,
         @Nullable String standStill) {
-    /// Health of the cluster, in one word for programs.
+    /// The cluster's health as a machine-readable value.
     public enum Level {
         HEALTHY,
         DEGRADED,
@@ -40,7 +40,7 @@ public record State(
     /// Health of the cluster, in one sentence.
     public record Verdict(Level level, String text) {}
 
-    /// The state of one broker name. `leader` is null unless a responding node leads in the highest known term.
+    /// The state of one shard. `leader` is null unless a responding node leads in the highest known term.
     public record Shard(
             @JsonProperty("group") String brokerName,
             String mode,
@@ -84,7 +84,8 @@ public record State(
             long sinceMillis,
             String text) {}
 
-    /// Counts of the lab's sends. `acknowledged` is null until the ledger was read.
-    /// `failed`: sends of this lab that were not acknowledged. `perSecond` is what the steady traffic is set to.
+    /// The lab's send statistics. `acknowledged` is null until the ledger file has been read. `failed` counts the
+    /// unacknowledged sends since the lab started, and `perSecond` is the configured rate of the continuous
+    /// traffic.
     public record Ledger(@Nullable Long acknowledged, long failed, boolean running, int perSecond) {}
 }

@@ -18,7 +18,8 @@ public final class VerdictRule {
     /// The last leader change: how long ago it was, and the length of its outage, if known.
     public record LastSwitch(Duration ago, Optional<Long> outageMillis) {}
 
-    /// Facts that the nodes do not report. `standStill`: why the nodes are stopped on purpose.
+    /// The inputs to the health verdict that come from the lab rather than the nodes. `standStill` is the reason
+    /// why the nodes were deliberately stopped, if they were.
     public record Besides(
             List<State.Fault> faults,
             Optional<LastSwitch> lastSwitch,

@@ -8,7 +8,7 @@ import java.util.List;
 /// `members` are all nodes of the cluster; `http` is the URL at which this node serves health checks.
 public record BalancerTargets(
         String node, List<String> members, String publicHost, boolean proxyProtocol, String http, List<Port> ports) {
-    /// A port that the load balancer forwards. `name` is the same on every node. `brokerName` is the broker name
-    /// whose leader is the preferred target, or empty if there is no preference.
+    /// A port that the load balancer forwards. `name` is the same on every node. `brokerName` names the shard whose
+    /// leader is the preferred target, or is empty if there is no preference.
     public record Port(String name, String brokerName, int publicPort, String target) {}
 }

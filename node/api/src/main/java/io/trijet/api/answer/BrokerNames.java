@@ -9,9 +9,9 @@ public record BrokerNames(List<BrokerName> brokerNames) {
         brokerNames = List.copyOf(brokerNames);
     }
 
-    /// A broker name and its `state`: `open`, or `closed` to producers. A new broker name is `coming` until all
-    /// nodes have opened it and it has a leader, and then `readable` while only consumers know it. `missingOn`
-    /// lists the nodes that lack it.
+    /// A shard's name and `state`, which is normally `open`, or `closed` to producers. A new shard is `coming`
+    /// until all nodes have opened it and it has a leader, and then `readable` while it is visible only to
+    /// consumers. `missingOn` lists the nodes that lack the shard.
     public record BrokerName(String name, String state, List<String> missingOn) {
         public static final String OPEN = "open";
         public static final String CLOSED = "closed";

@@ -25,8 +25,8 @@ public record ClusterVoters(
     /// A node and its rack, which is a set of machines that can fail together.
     public record Place(String node, String rack) {}
 
-    /// The target (`wanted`) and current voters of one broker name. During a change, `next` holds the new voters,
-    /// and a majority of both `voters` and `next` is required.
+    /// The target (`wanted`) and current voters of one shard. During a change, `next` holds the new voters, and a
+    /// majority of both `voters` and `next` is required.
     public record Shard(
             @JsonProperty("group") String brokerName, List<String> wanted, List<String> voters, List<String> next) {
         public Shard {

@@ -58,14 +58,15 @@ public final class ConsolePages {
             long term,
             List<Copy> replicas) {}
 
-    /// A broker name's replica on one member.
+    /// A shard's replica on one member.
     public record Copy(String node, Optional<Long> end, Optional<Long> lagBytes, Optional<Boolean> inSync) {}
 
     /// One page of topics; `count` is the total number of topics.
     public record TopicList(int count, List<TopicRow> topics) {}
 
     /// The details of a topic. `attributes` are its RocketMQ attributes, such as `reserve.time`. `missing` are the
-    /// nodes whose producers are not listed. `consumers` may lack groups that consume only `missingBrokerNames`.
+    /// nodes whose producers are not listed. `missingBrokerNames` are the shards that did not respond; `consumers`
+    /// may omit groups that consume only from them.
     public record TopicPage(
             @JsonUnwrapped TopicRow topic,
             Map<String, String> attributes,
@@ -80,8 +81,8 @@ public final class ConsolePages {
         }
     }
 
-    /// Returns a warning that consumer groups may be missing because the given broker names did not respond; empty
-    /// if the list is empty.
+    /// Returns a warning that consumer groups may be missing because the named shards did not respond; empty if the
+    /// list is empty.
     public static Optional<String> missingGroups(List<String> brokerNames) {
         if (brokerNames.isEmpty()) return Optional.empty();
         return Optional.of("consumer groups may be missing: no response from " + String.join(", ", brokerNames));
@@ -105,8 +106,8 @@ public final class ConsolePages {
     public record ConsumerList(int count, List<ConsumerSummary> consumers) {}
 
     /// The summary of a consumer group. `waitingSinceMillis` is the store time of its oldest unread message. The
-    /// lag of a group that `broadcasts` is known only to its clients. `totals` is empty if the group's account is
-    /// unknown.
+    /// lag of a group that `broadcasts` is known only to its clients. `totals` counts the group's outstanding and
+    /// dropped messages, and is empty if they are unknown.
     public record ConsumerSummary(
             String consumer,
             Optional<Long> lag,
@@ -127,7 +128,7 @@ public final class ConsolePages {
     }
 
     /// The details of a consumer group. The rates cover the last minute, and are empty if a leader did not respond.
-    /// `quotas` are the group's own quotas. `missing` lists the broker names that did not respond.
+    /// `quotas` are the group's own quotas. `missing` lists the shards that did not respond.
     public record ConsumerPage(
             @JsonUnwrapped ConsumerSummary consumer,
             Optional<List<ConsumedQueue>> queues,

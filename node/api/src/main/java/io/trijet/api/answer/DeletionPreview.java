@@ -19,6 +19,7 @@ public record DeletionPreview(
 
     public record Shortened(String key, String from, String to) {}
 
-    /// The number of a broker name's messages that the current settings retain and the change would delete at once.
+    /// The number of messages in one shard that are currently retained, but that the proposed settings would delete
+    /// immediately.
     public record Count(String brokerName, long messages) {}
 }

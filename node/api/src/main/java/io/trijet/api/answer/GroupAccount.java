@@ -48,10 +48,11 @@ public record GroupAccount(
     public record WaitingReset(
             String topic, @JsonProperty("group") String brokerName, int queue, long to, String reason, String text) {}
 
-    /// The sums over all topics. `retrying` is part of `owed`. Unless `exact`, `dropped` is a lower bound.
+    /// A consumer group's message counts over all topics. `owed` counts the messages still to be consumed,
+    /// including those that are `retrying`. If `exact` is false, `dropped` is a lower bound.
     public record AccountTotals(long owed, long retrying, long dropped, boolean exact) {}
 
-    /// Sums the responses of all broker names. Returns empty if any is incomplete, because a partial sum would be
+    /// Sums the responses of all shards. Returns empty if any is incomplete, because a partial sum would be
     /// mistaken for the total.
     public static Optional<GroupAccount> of(Map<String, Accounts> byBrokerName) {
         var all = byBrokerName.values();

@@ -31,7 +31,7 @@ public final class LogAnswers {
             long segmentBytes,
             @JsonProperty("groups") List<String> brokerNames) {}
 
-    /// The safe end of a log, as its leader has just confirmed it.
+    /// The safe end (high watermark) of a log, freshly confirmed by its leader.
     public record LeaderEnd(long safeEnd) {}
 
     /// The bounds of a log. `termBefore` is the term of the record that ends at the requested position.

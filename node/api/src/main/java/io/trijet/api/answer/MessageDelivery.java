@@ -18,8 +18,8 @@ public record MessageDelivery(
         String state,
         String text) {
     /// The response of `GET /v1/console/trace`. `replicas` lists the nodes that have the message, and `others` the
-    /// remaining replicas of its broker name, which lack it or did not respond. `consumers` may lack groups that
-    /// consume only `missingBrokerNames`.
+    /// shard's remaining replicas, which lack it or did not respond. `missingBrokerNames` are the shards that did
+    /// not respond; `consumers` may omit groups that consume only from them.
     public record Trace(
             List<String> replicas,
             List<String> others,

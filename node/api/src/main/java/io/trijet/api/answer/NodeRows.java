@@ -9,15 +9,15 @@ import java.util.Optional;
 public final class NodeRows {
     private NodeRows() {}
 
-    /// A topic. The queue counts are per broker name. `messages` is the number of retained messages on all broker
-    /// names, and `bytes` their approximate size, or empty until it is known.
+    /// A topic. The queue counts are per shard. `messages` is the number of retained messages on all shards, and
+    /// `bytes` their approximate size, or empty until it is known.
     public record TopicRow(
             String topic, int readQueues, int writeQueues, int permission, long messages, Optional<Long> bytes) {}
 
     /// A consumer group, its clients on this node, and how many messages it has yet to read.
     public record ConsumerRow(String group, long clients, long lag) {}
 
-    /// A queue of a broker name, with its first retained offset and the next offset to be written.
+    /// A queue of a shard, with its first retained offset and the next offset to be written.
     public record QueueRow(
             @JsonProperty("group") String brokerName, String topic, int queue, long minOffset, long maxOffset) {}
 

@@ -8,7 +8,8 @@ import java.util.Optional;
 /// The target offsets of a consumer group reset, by queue: the response of `POST /v1/console/reset-preview`.
 /// `remaining` is empty if the group's account is unknown.
 public record OffsetReset(String consumer, List<QueueReset> queues, Optional<Remaining> remaining) {
-    /// The messages that wait outside the reset queues, and that the group still receives after the reset.
+    /// The numbers of retries, delayed messages and undecided transactional messages that the group still receives
+    /// after an offset reset, because they wait outside the queues being reset.
     public record Remaining(long retrying, long delayed, long undecided) {}
 
     /// The reset of one queue. `skipped` counts the unconsumed messages that it skips, and `repeated` the consumed

@@ -5,7 +5,7 @@ import java.util.List;
 
 /// What a forced recovery would do, or did, with each broker name, as one node sees it: the response of `/v1/recovery`.
 public record RecoveryAnswer(String node, List<RecoveryRow> brokerNames) {
-    /// The recovery status of one broker name.
+    /// The recovery status of one shard.
     ///
     /// `verdict` is `needless`, `refused`, `contested`, `possible` or `done`. `founder` is the node with the most
     /// complete log, and is empty unless the recovery is possible. `isRecovering` means that an earlier recovery is

@@ -27,7 +27,8 @@ public record ReplicationReport(
     /// The reason in `unready` for a node that is already serving and will shortly become ready by itself.
     public static final String PREPARING = "TLS for version 5 clients is being prepared: wait";
 
-    /// Nodes of version 0.1.0 do not report their feature levels: they support only the first.
+    /// Defaults to the lowest feature level for nodes of version 0.1.0, which support only that level and report
+    /// none.
     public ReplicationReport {
         featureLevel = Math.max(1, featureLevel);
         newestFeatureLevel = Math.max(1, newestFeatureLevel);
@@ -37,7 +38,8 @@ public record ReplicationReport(
     /// `ack-zones` setting, which an operator may have `relaxed`.
     public record ZoneReport(Map<String, String> ofNodes, int ackZones, boolean relaxed) {}
 
-    /// This node's view of one shard. `start` and the ends are log positions.
+    /// This node's view of one shard. `start`, `end`, `persistedEnd` and `safeEnd` (the high watermark) are log
+    /// positions.
     public record ShardReport(
             @JsonProperty("group") String brokerName,
             String mode,

@@ -29,11 +29,12 @@ final class CallMemory {
     private final int loopCount;
     private final long reserveBytes;
     private final AtomicLong largeBytes = new AtomicLong();
-    /// The limit for all calls, including the second reserve, while the first reserve is exhausted; otherwise
-    /// `NO_CEILING`.
+    /// The emergency memory limit for the calls that consumers need to make progress: what all calls held when the
+    /// normal reserve ran out, plus a second reserve. `NO_CEILING` while the normal reserve has room.
     private final AtomicLong ceilingBytes = new AtomicLong(NO_CEILING);
 
-    /// The budgets that wait for their first large request, in order. Guarded by this object's lock.
+    /// The per-loop budgets that are empty and waiting to admit a large request, in arrival order. Guarded by this
+    /// object's lock.
     private final SequencedSet<MessageBudget> turns = new LinkedHashSet<>();
 
     CallMemory(MemoryBudget budget, int loopCount) {
@@ -51,8 +52,9 @@ final class CallMemory {
         return connectionBytes < (isNewWork ? freeWithReserveBytes() : freeWithBothReservesBytes());
     }
 
-    /// Returns whether both reserves are exceeded and the connection is not lightly loaded. This can happen because
-    /// even a rejected call holds memory until its client reads the rejection.
+    /// Returns whether gRPC calls have exceeded their memory limit, including all reserves, and the connection
+    /// holds more than `LIGHT_BYTES`. This can happen because even a rejected call holds memory until its client
+    /// reads the rejection.
     boolean isOverdrawnBy(long connectionBytes) {
         return connectionBytes > LIGHT_BYTES && freeWithBothReservesBytes() < 0;
     }
@@ -63,7 +65,7 @@ final class CallMemory {
         return Math.min(limit / 3 * 2 - account.heldBytes(), limit - budget.usedBytes(MemoryShare.REQUESTS));
     }
 
-    /// Returns the free memory including the first reserve, which the share's other users cannot consume.
+    /// Returns the free request memory plus a small reserve that only gRPC calls may use.
     long freeWithReserveBytes() {
         long free = budget.limitBytes(MemoryShare.REQUESTS) - budget.usedBytes(MemoryShare.REQUESTS);
         return reserveBytes + Math.max(free, -account.heldBytes());
@@ -100,8 +102,9 @@ final class CallMemory {
         if (Math.abs(bytes) > GrpcConnection.WINDOW_BYTES) largeBytes.addAndGet(bytes);
     }
 
-    /// Returns whether an empty budget may admit a large request. One such request can exceed its loop's limit, so
-    /// the loops take turns. If this returns false, the budget stays queued until it is admitted or calls `leave`.
+    /// Returns whether an event loop's budget, which currently holds no memory, may admit a large request. One such
+    /// request can exceed the per-loop limit, so the loops take turns. If this returns false, the budget stays
+    /// queued until a later call succeeds or it calls `leave`.
     synchronized boolean admitsFirst(MessageBudget asking, long bytes) {
         turns.add(asking);
         long large = largeBytes.get();

@@ -18,7 +18,8 @@ import java.util.concurrent.TimeUnit;
 /// connection if the client stops sending or reading. The first handler of its pipeline. Owned by the connection's
 /// loop.
 final class ConnectionLimits extends ChannelDuplexHandler {
-    /// The response bytes that each connection may queue, regardless of the total.
+    /// The number of response bytes that a connection may always queue, however much the other connections have
+    /// queued.
     private static final int FAIR_BYTES = 16 << 10;
     /// The size up to which a response is always queued, since its rejection would be no smaller. Writes up to this
     /// size, such as pings, do not count as progress.
@@ -26,8 +27,9 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     /// How long a client that makes no progress may hold memory that other clients need.
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /// The number of unsent responses at which rejected calls are reset instead. Netty is slow to close a stream
-    /// with a queued response, and closes all streams of a connection in one step.
+    /// The number of unsent responses at which further calls are rejected with a stream reset instead of an error
+    /// response. The limit is needed because Netty is slow to close a stream with a queued response, and closes all
+    /// streams of a connection in one step.
     static final int MAX_UNSENT = 2048;
 
     private final GrpcConnection connection;
@@ -37,13 +39,13 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     private final MessageBudget.Share large;
     private final long openedNanos;
 
-    /// The receives that are deferred until the client has read its queued responses.
+    /// The `ReceiveMessage` calls that are deferred until the client has read its queued responses.
     private final SequencedSet<Runnable> paused = new LinkedHashSet<>();
 
     private long queuedBytes;
     private int unsentCount;
     private long heldBytes;
-    /// The heap held by this connection's calls, excluding requests that have a `claim`.
+    /// The heap held by this connection's calls, excluding requests whose memory was reserved through `claim`.
     private long callBytes;
     private boolean isGreeted;
     private boolean isPinged;
@@ -183,7 +185,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         paused.add(receive);
     }
 
-    /// Removes a deferred receive whose call has ended.
+    /// Removes a deferred `ReceiveMessage` call that has ended.
     void forget(Runnable receive) {
         paused.remove(receive);
     }

@@ -45,7 +45,7 @@ final class GrpcCall implements Responder {
     /// The service's listener; null before the call is opened and after the listener is notified of a cancellation.
     private @Nullable CallListener listener;
 
-    /// The receive that is deferred until the client reads its queued responses, if any.
+    /// The `ReceiveMessage` request, if any, that is deferred until the client reads its queued responses.
     private @Nullable Runnable paused;
 
     /// The estimated heap size of this call, including its headers.
@@ -160,8 +160,9 @@ final class GrpcCall implements Responder {
         listener = connection.loop().service().open(method, caller, GrpcHeaders.timeoutNanos(headers), this);
     }
 
-    /// Passes a complete request to the service. Only a receive is deferred while responses are unread: other calls
-    /// have small responses, and release resources.
+    /// Passes a complete request to the service. A `ReceiveMessage` request is deferred until the client has read
+    /// its queued responses. Other requests are never deferred, because they have small responses and release
+    /// resources.
     void request(byte[] bytes) {
         var service = Objects.requireNonNull(listener);
         // Headers overtake request bodies. Under the same limit, new calls would starve those whose request is
@@ -185,8 +186,8 @@ final class GrpcCall implements Responder {
         else reject(Code.BAD_REQUEST, "the call has no request");
     }
 
-    /// Called when the stream closes. Cancels the call unless its response was already being written; in that case
-    /// the write's outcome decides.
+    /// Called when the stream closes. Cancels the call, unless its response is already being written, in which case
+    /// the result of that write determines the call's outcome.
     void closed() {
         hold(0);
         if (isEnded) return;

@@ -217,7 +217,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
         limits.flushed();
     }
 
-    /// Lets the client send this many bytes without waiting for a window update after each piece.
+    /// Enlarges the stream's flow-control window, so that the client can send `bytes` bytes without waiting for
+    /// window updates.
     void widen(Http2Stream stream, long bytes) {
         var windows = decoder().flowController();
         try {
@@ -306,7 +307,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
             if (isLast) call.reader().received(Unpooled.EMPTY_BUFFER, true);
         }
 
-        /// Returns the bytes that are consumed now.
+        /// Passes a DATA frame to its call, and returns the number of bytes to credit to the flow-control window
+        /// immediately.
         @Override
         public int onDataRead(ChannelHandlerContext ctx, int streamId, ByteBuf data, int padding, boolean isLast) {
             GrpcCall call = connection().stream(streamId).getProperty(callKey);

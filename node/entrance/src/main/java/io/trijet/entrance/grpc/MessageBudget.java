@@ -13,7 +13,7 @@ final class MessageBudget {
     private final long configuredBytes;
     private final CallMemory memory;
     private final Executor soon;
-    /// The shares that have waiting claims, in round-robin order.
+    /// The connections that have requests waiting for memory, in round-robin order.
     private final SequencedSet<Share> waiting = new LinkedHashSet<>();
     private long usedBytes;
     private boolean isRetryDue;
@@ -25,7 +25,7 @@ final class MessageBudget {
         this.soon = soon;
     }
 
-    /// Creates the share of a new connection.
+    /// Creates the object that tracks a new connection's use of this budget.
     Share share() {
         return new Share();
     }

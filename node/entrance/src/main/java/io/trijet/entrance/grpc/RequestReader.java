@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class RequestReader {
     static final int PREFIX_BYTES = 5;
 
-    /// The size up to which a request needs no claim and is charged to its call, so that heartbeats,
-    /// acknowledgements and receives never wait behind sends.
+    /// The size up to which a request is charged directly to its call instead of waiting for the `MessageBudget`.
+    /// Heartbeats, acknowledgements and receive requests therefore never wait behind sends.
     private static final int FREE_BYTES = 1 << 10;
 
     /// The bytes of a request that must arrive to count as progress in the stall check.
@@ -48,7 +48,8 @@ final class RequestReader {
     private long prefix;
     private byte[] request = NO_BYTES;
 
-    /// The bytes read so far of the prefix or, once admitted, of the request.
+    /// The number of bytes read so far: first of the gRPC length prefix and then, once memory is granted, of the
+    /// request itself.
     private int filled;
 
     private long admittedNanos;

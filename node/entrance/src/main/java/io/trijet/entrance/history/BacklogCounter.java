@@ -36,7 +36,8 @@ public final class BacklogCounter {
     private final BiPredicate<String, String> wants;
     private Map<String, Map<QueueKey, Standstill>> before = Map.of();
     private long beforeNanos;
-    /// The number of queues, among those not known to be stalled, that the current rotation has already watched.
+    /// The rotation cursor, used when there are too many lagging queues to watch at once: the number of queues that
+    /// have already had their turn. Queues known to be stalled are not counted.
     private int passedCount;
 
     /// Creates a counter. `wants` returns whether a group still subscribes to a topic.

@@ -28,7 +28,8 @@ public final class ClusterHistory {
     /// The heap size of a sample, or of an event without its text.
     private static final int ENTRY_BYTES = 150;
 
-    /// An event with its origin: the node, the start of its process, and the event's number there.
+    /// An event with its origin: the node, the start time of the node's process, and the event's sequence number in
+    /// that process.
     record Noted(String node, long startedMillis, long number, long atMillis, String kind, String text, String who) {}
 
     /// Identifies the latest event received from a node.
@@ -104,9 +105,9 @@ public final class ClusterHistory {
                 merged.size() > MAX_SHOWN_EVENTS);
     }
 
-    /// Returns the events since `fromMillis`, oldest first. Equal events from several nodes or broker names are
-    /// merged, unless the same node saw another event about the same subject in between: "down, up, down" remains
-    /// three events.
+    /// Returns the events since `fromMillis`, oldest first. Equal events from several nodes or shards are merged,
+    /// unless the same node saw another event about the same subject in between: "down, up, down" remains three
+    /// events.
     private List<ClusterEvent> merged(long fromMillis) {
         var merged = new ArrayList<ClusterEvent>();
         var lastBySubject = new HashMap<String, Integer>();

@@ -28,8 +28,8 @@ record AccountLookup(ClusterQueries cluster, NodeView view, boolean isUpgraded) 
         this(cluster, view, view.featureLevel() >= FeatureLevel.ACCOUNTS);
     }
 
-    /// Queries a group's account, using this node's replicas where possible. Only leaders report why a reset is
-    /// pending.
+    /// Queries a consumer group's counts of outstanding and dropped messages, using this node's replicas where
+    /// possible. Only leaders report why an offset reset is pending.
     Pending<GroupAccount> nearest(String group) {
         return sum(shard -> of(shard.name(), group));
     }

@@ -89,7 +89,7 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
                 ports);
     }
 
-    /// Adds the ports of one broker name, which may be one that has not been added to the cluster yet.
+    /// Adds the ports of one shard, which need not exist in the cluster yet.
     private void addBroker(int number, NodeConfig node, List<BalancerTargets.Port> ports) {
         var listening = facts.get().config().listening();
         var own = new Address(listening.broker().host(), node.addressOf(number).port());

@@ -35,8 +35,8 @@ final class ChecksumRoute {
         void checksum(String shard, long from, long to, ChecksumCaller caller);
     }
 
-    /// Creates the route. `isAlive` reports whether the node is making progress, `json` encodes a response, and
-    /// `interval` is the time between two empty lines.
+    /// Creates the route. `isAlive` reports whether the node is making progress, and `json` encodes a response.
+    /// While a checksum is being computed, an empty line is sent every `interval` as a keep-alive.
     ChecksumRoute(Log log, BooleanSupplier isAlive, Function<Object, byte[]> json, Duration interval) {
         this.log = log;
         this.isAlive = isAlive;

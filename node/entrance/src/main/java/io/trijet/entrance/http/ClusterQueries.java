@@ -34,7 +34,8 @@ record ClusterQueries(NodeQueries node) {
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
     /// The timeout for calls that need a leader; longer than the time for which a request waits for an election.
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
-    /// The sender of operators' requests. Shards record no event for port 0, because `ChangeLog` does.
+    /// The placeholder client address of operators' requests. Port 0 tells the shards not to record an event for a
+    /// change, because `ChangeLog` already records one.
     private static final Address OPERATOR = new Address("127.0.0.1", 0);
 
     /// The pending result of a query. If the query fails, the console shows the value as unknown.
@@ -76,7 +77,8 @@ record ClusterQueries(NodeQueries node) {
         return pending(call, LEADER_TIMEOUT, reply -> requests().submit(shard, call, sender, reply));
     }
 
-    /// Returns whether every node supports edits. Until then, changes use the requests of earlier versions.
+    /// Returns whether every node supports `Edit` requests (incremental metadata changes). If not, changes must use
+    /// the requests of earlier versions.
     boolean supportsEdits() {
         return node.requiredView().featureLevel() >= FeatureLevel.ACCOUNTS;
     }
@@ -99,7 +101,8 @@ record ClusterQueries(NodeQueries node) {
         return outcome.value().orElse(List.of());
     }
 
-    /// Reads from this node's replica, whether or not it is the leader. Without a local replica, the leader reads.
+    /// Reads a page of a queue from this node's replica, even if it is a follower. Queries the leader if this node
+    /// has no replica.
     QueuePage page(String shard, QueuePage.Wanted wanted) {
         if (!isKept(shard))
             return ask(shard, QueuePageHandler.request(wanted))

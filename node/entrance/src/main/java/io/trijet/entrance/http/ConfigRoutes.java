@@ -122,7 +122,8 @@ final class ConfigRoutes {
                 cluster.submitToController(call(parsed, change, expected)).awaitOutcome());
     }
 
-    /// Returns the call for a change. `expected` is the digest from its preview.
+    /// Returns the call that applies a settings change. `expected` is the digest of the settings as they were when
+    /// the change was previewed.
     private OperatorCall<?> call(SettingScope scope, SettingsChange change, Optional<String> expected) {
         if (!cluster.supportsEdits()) {
             if (expected.isPresent())

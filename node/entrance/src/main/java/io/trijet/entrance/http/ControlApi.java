@@ -119,7 +119,7 @@ public final class ControlApi implements AutoCloseable {
         history.start();
     }
 
-    /// Uses another certificate for new connections.
+    /// Switches to a new TLS certificate for subsequent connections.
     private void secure(Tls changed) {
         server.reloadTls(changed);
     }

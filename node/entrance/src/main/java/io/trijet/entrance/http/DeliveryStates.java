@@ -74,8 +74,8 @@ record DeliveryStates(String group) {
                 group, true, true, 0, Math.max(0, letter.tries() - 1), true, "dead-lettered", "dead-lettered");
     }
 
-    /// Returns whether a message was consumed or may have been dropped, given that the group has advanced past
-    /// `last`, its newest copy. `accounts` are the group's accounts on that copy's shard.
+    /// Determines whether a message was consumed or may have been dropped, given that the group has advanced past
+    /// `last`, its newest copy. `accounts` holds the group's counts of dropped messages on that copy's shard.
     MessageDelivery passed(FoundMessage last, Accounts accounts) {
         if (!accounts.countsDrops()) return passedUncounted(last);
         return accounts.drops().stream()

@@ -13,7 +13,8 @@ import java.util.TreeMap;
 /// replicas report on every candidate, because a group may fail on one broker name and succeed on the others. Must not
 /// run on a lane.
 record FailingGroups(MemberSurvey survey) {
-    /// Returns the failing groups, in descending order of failures. The list is empty until an upgrade is finished.
+    /// Returns the failing consumer groups, in descending order of failures. The list is empty while the cluster's
+    /// feature level is too low for this query.
     List<FailingGroup> find() {
         if (survey.view().featureLevel() < FeatureLevel.ACCOUNTS) return List.of();
         var candidates = ask(List.of()).stream().map(FailingGroup::consumer).toList();

@@ -35,7 +35,7 @@ public record Health(List<String> reasons, List<String> refusals, List<String> t
         return reasons.isEmpty();
     }
 
-    /// Returns everything except `reasons` as one list, as `/health/ready` reports it.
+    /// Returns `refusals`, `troubles` and `warnings` as one list, as `/health/ready` reports them.
     List<String> notes() {
         return Stream.of(refusals, troubles, warnings).flatMap(List::stream).toList();
     }

@@ -35,8 +35,8 @@ final class LagCauses {
             Optional<Rates> rates,
             Optional<GroupAccount> account,
             Optional<FailingGroup> failing) {
-        /// Returns the number of messages being retried. Without the group's account, only the retries of POP
-        /// consumers are counted.
+        /// Returns the number of messages being retried. If the group's message counts (`GroupAccount`) are
+        /// unavailable, only the retries of POP consumers are counted.
         long retrying() {
             return account.map(known -> known.totals().retrying())
                     .orElseGet(() ->

@@ -111,8 +111,8 @@ final class MemberFigures {
                 numbers(own, "getTransferredTps").reduce(Double::sum));
     }
 
-    /// Returns a member's reasons for rejecting requests, without duplicates: several broker names may report the
-    /// same reason.
+    /// Returns a member's reasons for rejecting requests, without duplicates: several shards may report the same
+    /// reason.
     private static List<String> rejections(Collection<Map<String, String>> tables) {
         return tables.stream()
                 .map(table -> table.getOrDefault("refusals", ""))

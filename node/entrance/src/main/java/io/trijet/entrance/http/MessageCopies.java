@@ -70,7 +70,7 @@ record MessageCopies(ClusterQueries cluster, NodeView view) {
     }
 
     /// Returns the newest retry or dead letter of the message in a group. Searches all shards, because clients may
-    /// send a failed message back to any broker name.
+    /// send a failed message back to any of them.
     Newest afterFailure(String group, FoundMessage message) {
         if (message.uniqueKey().isEmpty()) return new Newest(Optional.empty(), true, 0, false);
         var own = List.of(Names.retryTopic(group), Names.deadLetterTopic(group));

@@ -77,7 +77,8 @@ public final class NodeQueries implements MessageLocator {
         return loops.isInKernel() || loops.areAllRunning(QUICK);
     }
 
-    /// Returns the node's current view, or the previous one if the lane is too busy. Returns empty during startup.
+    /// Returns a current snapshot of the node's state, or the previous one if the event loop is too busy. Returns
+    /// empty during startup.
     Optional<NodeView> view() {
         return node.get().map(known -> ask(QUICK, known::look).orElseGet(known::view));
     }
@@ -87,7 +88,7 @@ public final class NodeQueries implements MessageLocator {
         return health().isReady();
     }
 
-    /// Returns the node's health. Uses no lane, so that it works even if a lane hangs.
+    /// Returns the node's health. Does not wait for an event loop, so it works even if one hangs.
     Health health() {
         var known = node.get();
         var ofNode = known.map(BrokerNode::warnings).orElse(List.of());

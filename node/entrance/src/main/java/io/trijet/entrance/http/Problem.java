@@ -40,7 +40,8 @@ final class Problem extends RuntimeException {
         }
     }
 
-    /// Returns the error for a query that threw an exception on a lane. The lane has already logged the exception.
+    /// Returns the error for a query that threw an exception on an event loop, where the exception has already been
+    /// logged.
     static Problem failedQuery() {
         return new Problem(500, "Internal error", "the node failed to run the query", "see the node's log");
     }

@@ -40,7 +40,8 @@ final class SettingsPreview {
         return new DeletionPreview(shortened, shards, counts, expected);
     }
 
-    /// Returns the digest of the edited scope on this node, or empty if the leader may be unable to check it.
+    /// Returns a digest of the current settings in the edited scope, with which the leader can detect a change
+    /// since the preview. Returns empty if the leader's version may not support this check.
     private static Optional<String> digest(ClusterQueries cluster, Edit.AlterSettings edit) {
         if (!cluster.supportsEdits()) return Optional.empty();
         var values = cluster.node().known().catalog().settings().of(edit.scope());

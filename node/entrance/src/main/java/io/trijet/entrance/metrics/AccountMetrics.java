@@ -16,7 +16,8 @@ import java.util.function.ToLongFunction;
 record AccountMetrics(NodeView view, MetricLines out) {
     private static final String CONSUMER_GROUP = "consumer_group";
 
-    /// Writes all account metrics. `failing` lists the consumer groups whose attempts to consume all fail.
+    /// Writes the metrics on consumer groups' outstanding and dropped messages. `failing` lists the groups whose
+    /// attempts to consume all fail.
     void write(List<String> failing) {
         var led = view.shards().stream()
                 .filter(shard -> shard.replication().leadership() instanceof Leadership.Leading)
@@ -39,8 +40,8 @@ record AccountMetrics(NodeView view, MetricLines out) {
                     1);
     }
 
-    /// Writes a shard's owed messages, and collects its pending resets in `resets`. A value that is still being
-    /// counted is NaN.
+    /// Writes the numbers of a shard's messages that consumer groups have yet to consume, and collects its pending
+    /// offset resets in `resets`. A value that is still being counted is NaN.
     private void owed(NodeView.ShardView shard, Map<Labels, Long> resets) {
         boolean isComplete = shard.accounts().isComplete();
         var byGroup = shard.accounts().byGroup();

@@ -25,8 +25,8 @@ import java.util.function.LongSupplier;
 /// queue. Only messages stored before this process's first scrape are read. A result is remembered, within
 /// `StatisticsPart.LAG_AGES`, until the consumer group moves on.
 final class LagAges {
-    /// The maximum number of messages that one scrape reads for their store time. The rest are dated at the first
-    /// scrape until they are read, which understates their age.
+    /// The maximum number of messages that one metrics scrape reads to find their store time. A message not yet
+    /// read is assumed to have been stored at the time of this process's first scrape, which understates its age.
     static final int READ_PER_SCRAPE = 64;
     /// The time limit for one scrape's lookups. The next scrape continues where this one stopped.
     static final Duration LOOKUP_TIME = Duration.ofSeconds(2);
@@ -39,7 +39,8 @@ final class LagAges {
     private final long maxBytes;
     private final Map<String, LogTimeline> timelines = new ConcurrentHashMap<>();
     private final Map<TopicLag.Series, Known> known = new ConcurrentHashMap<>();
-    /// The index of the lag at which the next scrape resumes its lookups.
+    /// The index, among all pairs of consumer group and topic, at which the next metrics scrape resumes its
+    /// lookups.
     private volatile int passedCount;
 
     /// The time at which a message was stored. Unless `isFinal` is set, the message may be older.
@@ -49,8 +50,8 @@ final class LagAges {
         }
     }
 
-    /// A cached lookup: the lag's fingerprint, the store time of its oldest message, and when a scrape last used
-    /// it.
+    /// The cached lookup for one consumer group and topic: a hash that identifies its oldest unconsumed messages,
+    /// the store time of the oldest, and when a scrape last used the entry.
     private record Known(long fingerprint, Stored stored, long seenNanos) {}
 
     LagAges(MemoryBudget budget, LongSupplier nanos, LongSupplier wallMillis) {
@@ -136,7 +137,8 @@ final class LagAges {
                     .orElse(sampled);
         }
 
-        /// Ends the scrape after all lags were visited, and evicts the entries of lags that no longer exist.
+        /// Ends the scrape after all consumer groups and topics were visited, and evicts the cache entries of those
+        /// that no longer lag.
         void end() {
             known.values().removeIf(one -> one.seenNanos - begunNanos < 0);
             passedCount = nextTurn < lagCount ? nextTurn : 0;

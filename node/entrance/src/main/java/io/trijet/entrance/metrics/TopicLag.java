@@ -25,7 +25,8 @@ final class TopicLag {
         this.series = series;
     }
 
-    /// Visits every lag, ordered by group and topic. Only one group's lags are in memory at a time.
+    /// Visits the lag of every consumer group on each of its topics, ordered by group and topic. Only one group's
+    /// values are in memory at a time.
     static void forEach(NodeView view, Consumer<TopicLag> visitor) {
         var groups = new TreeSet<String>();
         for (var shard : view.shards()) groups.addAll(shard.state().groupsWithOffsets());

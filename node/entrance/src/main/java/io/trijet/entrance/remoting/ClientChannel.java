@@ -53,10 +53,11 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     /// Whether reading is paused because too many responses are queued across all clients, including some for this
     /// one.
     private boolean isCrowded;
-    /// Whether requests are waiting for the loop's next pass, or for the connection's window to open.
+    /// Whether requests are waiting for the next event loop iteration, or for the connection to drop below its
+    /// limit on requests in flight.
     private boolean isQueued;
 
-    /// Whether the connection's window was open when the current frame started to arrive.
+    /// Whether the connection was below its limit on requests in flight when the current frame started to arrive.
     private boolean isInWindow;
     private long notedQueuedBytes;
     private long lastUsedNanos;
@@ -114,8 +115,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         readAgain();
     }
 
-    /// Applies fair scheduling to reads of partial frames. Otherwise thousands of sockets could stretch one pass of
-    /// the loop to seconds.
+    /// Applies fair scheduling to reads of partial frames. Otherwise thousands of sockets could stretch one event
+    /// loop iteration to seconds.
     private void readInTurns() {
         isQueued = !clients.turns().mayGoOn(this);
         if (isQueued) connection.reading(false);
@@ -157,8 +158,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         return !isQueued;
     }
 
-    /// Returns whether the connection's window admits the frame, and pauses reading if not. Checked at the start of
-    /// a frame, so that the rest of a large one stays in the socket.
+    /// Returns whether the connection's limit on requests in flight allows the next frame, and pauses reading if
+    /// not. Checked at the start of a frame, so that the rest of a large one stays in the socket.
     private boolean fitsWindow() {
         if (isQueued) return false;
         if (!isInWindow) isInWindow = connection.window().isOpen();

@@ -46,7 +46,7 @@ final class ClientChannels {
         open.remove(client);
     }
 
-    /// Closes all connections, each after the bytes that were already pushed to it.
+    /// Closes every connection after writing the bytes already queued for it.
     void shutOut() {
         for (var client : new ArrayList<>(open)) client.shutOut();
     }

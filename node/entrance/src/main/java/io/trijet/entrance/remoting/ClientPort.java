@@ -79,7 +79,7 @@ final class ClientPort {
         });
     }
 
-    /// Reopens the port after `cutOff`, unless it is shut. Thread-safe.
+    /// Reopens the port after `cutOff`, unless it was also closed by `shut`. Thread-safe.
     void restore() {
         owner.execute(() -> {
             isCutOff = false;

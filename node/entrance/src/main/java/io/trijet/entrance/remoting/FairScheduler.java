@@ -33,8 +33,8 @@ final class FairScheduler {
         void goOn();
     }
 
-    /// Executors tied to the event loop's passes. `atEnd` runs a task at the end of the current pass; `inNext` runs
-    /// it in the next pass, after the ready sockets.
+    /// Executors tied to the event loop's iterations. `atEnd` runs a task at the end of the current iteration;
+    /// `inNext` runs it in the next one, after the ready sockets have been handled.
     record Passes(Executor atEnd, Executor inNext) {
         static Passes of(SingleThreadEventLoop loop) {
             return new Passes(loop::executeAfterEventLoopIteration, loop);

@@ -213,7 +213,8 @@ public final class Listener implements AutoCloseable {
         counts.meter().add(ServerMetric.EVENT_LOOPS_BLOCKED, 1);
     }
 
-    /// Reopens the ports after `cutOff`, unless they are shut. Called when the event loops run again. Thread-safe.
+    /// Reopens the ports after `cutOff`, unless they were also closed by `shut`. Called when the event loops are no
+    /// longer blocked. Thread-safe.
     public void restore() {
         isCutOff = false;
         ports.forEach(ClientPort::restore);

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 final class NettyConnection implements Connection, SendBacklog.Source {
     private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
     private static final Duration LINGERS = Duration.ofSeconds(1);
-    /// The size up to which a response from another thread is passed as an uncounted heap copy; its request used as
-    /// much heap.
+    /// The size up to which a response from another thread is copied to the heap without being charged to the
+    /// connection. This is safe because the request already used as much heap.
     private static final int SMALL_BYTES = 512;
 
     private final Channel channel;
@@ -80,8 +80,8 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         }
     }
 
-    /// Copies a response into a buffer that is charged to the connection, and passes it to the socket's loop. One
-    /// pass of another loop may produce thousands of responses.
+    /// Copies a response into a buffer that is charged to the connection, and passes it to the socket's event loop.
+    /// The charge matters because another loop may produce thousands of responses in one iteration.
     private void handOver(MemorySegment head, List<MemorySegment> body) {
         int size = Math.toIntExact(head.byteSize()
                 + body.stream().mapToLong(MemorySegment::byteSize).sum());
@@ -155,9 +155,9 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         return isLeaving.get();
     }
 
-    /// Closes the output, and the socket when the client has closed it too or after a delay. If a socket is
-    /// closed with unread bytes the kernel resets it, and after a reset the official client lets waiting sends
-    /// time out instead of trying another broker at once.
+    /// Closes gracefully: shuts down the output, and closes the socket once the client has closed its end or a
+    /// timeout expires. Closing a socket with unread bytes would cause a TCP reset, after which the official client
+    /// lets pending sends time out instead of trying another broker at once.
     void sendAway() {
         if (!isLeaving.compareAndSet(false, true)) return;
         outbox.onLoop(() -> {

@@ -24,7 +24,7 @@ final class ProgressLine implements BackupProgress {
     /// The bytes copied so far, excluding the log range in progress.
     private long copiedBytes;
 
-    /// The bytes copied so far from the current shard's files of kept messages.
+    /// The bytes copied so far from the current shard's kept files (messages retained beyond the commit log).
     private long keptBytes;
 
     ProgressLine(PrintStream out) {

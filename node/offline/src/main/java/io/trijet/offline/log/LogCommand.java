@@ -188,8 +188,8 @@ public final class LogCommand {
         return isSound ? Exit.DONE : Exit.NO;
     }
 
-    /// Returns the numbers of the kept files to verify. For a backup they come from its manifest, so that a missing
-    /// file is detected; otherwise from the directory.
+    /// Returns the numbers of the kept files (messages retained beyond the commit log) to verify. For a backup they
+    /// come from its manifest, so that a missing file is detected; otherwise from the directory.
     private static List<Long> keptFiles(Place place, int shard) throws IOException {
         var named = BackupManifest.read(place.root())
                 .filter(manifest -> shard < manifest.shards().size())

@@ -7,8 +7,8 @@ import io.netty.buffer.PooledByteBufAllocator;
 /// another has freed. With a small heap, Netty's default allocator takes each buffer above 16 KiB from the system and
 /// zeroes it.
 public final class BufferPool {
-    /// The minimum size at which a pending write is counted. This also bounds the roughly 300 bytes of heap objects
-    /// per write.
+    /// The minimum number of bytes charged for a pending write, however small. This limits the number of pending
+    /// writes, each of which also takes about 300 bytes of heap.
     public static final int MIN_WRITE_BYTES = 4 << 10;
 
     /// The heap size per allocator arena. Arenas cannot share free space, so their number scales with memory, not

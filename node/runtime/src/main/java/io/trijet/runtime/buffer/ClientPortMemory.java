@@ -22,10 +22,11 @@ import java.util.concurrent.atomic.AtomicLong;
 /// whole share, the connections that hold the most are closed. Their loops free that memory a little later, and until
 /// then reads on all connections are throttled.
 public final class ClientPortMemory {
-    /// The buffer size up to which a connection is closed only if it ranks among the largest, not merely for
-    /// growing.
+    /// The buffer size up to which a connection is not closed merely because its buffers grow during a memory
+    /// shortage. It may still be closed as one of the largest.
     private static final int LIGHT_BYTES = 8 << 10;
-    /// The maximum object memory reclaimed per second by closing connections, which takes time on their loops.
+    /// The maximum heap memory to reclaim per second by closing connections. It is limited because closing takes
+    /// time on the event loops.
     private static final int REPAID_BYTES = 4 << 20;
 
     private final MemoryBudget budget;
@@ -83,8 +84,9 @@ public final class ClientPortMemory {
         return false;
     }
 
-    /// Starts the periodic task that returns borrowed memory, once the connections' objects exceed their guaranteed
-    /// minimum. Any loop can run it, because all loops live as long as the node.
+    /// Once connections use more heap than their guaranteed minimum, starts a periodic task that closes some of
+    /// them if the excess is needed elsewhere. Any event loop can run the task, because all loops live as long as
+    /// the node.
     void watchLoan(EventLoop loop) {
         if (objects.heldBytes() <= guaranteedObjectBytes || isLoanWatched.getAndSet(true)) return;
         var _ = loop.scheduleWithFixedDelay(this::repayLoan, 1, 1, TimeUnit.SECONDS);
@@ -111,8 +113,9 @@ public final class ClientPortMemory {
         stayingBytes.addAndGet(bytes);
     }
 
-    /// Called when a connection's buffers have grown. Above the limit, closes the largest connections. If the loops
-    /// are far behind in closing those, also closes the connection that grew.
+    /// Called when a connection's buffers have grown. If the total exceeds the limit, closes the connections with
+    /// the largest buffers. If the event loops are far behind in closing those, also closes the connection that
+    /// grew.
     void grew(ConnectionMemory connection) {
         if (stayingBytes.get() > limitBytes) evictHeaviest();
         if (buffers.heldBytes() > limitBytes / 4 * 5 && connection.stayingBytes() > LIGHT_BYTES) evict(connection);

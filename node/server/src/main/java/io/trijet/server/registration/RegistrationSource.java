@@ -55,8 +55,9 @@ final class RegistrationSource {
                 topics.of(node.catalog(), isClosed || isForConsumers)));
     }
 
-    /// Returns the client addresses of all members' replicas of this broker name. A member that has not advertised
-    /// its address since this node started is assumed to use the same offset from its first port as this node.
+    /// Returns the client addresses of this shard on all members. If a member has not advertised its address since
+    /// this node started, the shard's port is assumed to be as far from that member's first client port as it is on
+    /// this node.
     Set<String> ownAddresses() {
         return config.members().stream()
                 .map(NodeConfig.Member::node)

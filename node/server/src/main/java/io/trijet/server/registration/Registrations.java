@@ -32,7 +32,8 @@ public final class Registrations implements AutoCloseable {
         this.meter = meter;
     }
 
-    /// Keeps this broker name of the node registered from now on. Does nothing without name servers.
+    /// Registers the named shard with the external name servers, and keeps it registered. Does nothing if none are
+    /// configured.
     public void start(BrokerNode node, String broker) {
         for (var nameServer : settings.nameServers()) {
             var source = new RegistrationSource(node.config(), node, broker);
