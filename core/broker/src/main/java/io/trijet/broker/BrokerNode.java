@@ -173,9 +173,9 @@ public final class BrokerNode implements AutoCloseable {
         return newShards;
     }
 
-    /// Handles one request. The frame's bytes must be valid only during the call. On the lane of the target shard,
-    /// the request is handled before this returns; on any other thread it is copied and submitted to that lane, or
-    /// rejected as busy if the lane is full.
+    /// Handles one request. The frame's bytes need to stay valid only during the call. On the target shard's lane
+    /// (executor), the request is handled synchronously; on any other thread it is copied and submitted to that
+    /// lane, or rejected as busy if the lane is full.
     public void handle(Frame frame, Connection connection) {
         handle(frame, connection, 0);
     }
@@ -200,9 +200,9 @@ public final class BrokerNode implements AutoCloseable {
         shutdown.drain(whenDrained);
     }
 
-    /// Registers a listener for admission changes, which runs on a lane. It receives the reason when client
-    /// connections must be closed and new ones refused (immediately if that is already the case), and empty when
-    /// clients are admitted again.
+    /// Registers a listener that runs on a lane when the node stops or resumes accepting clients. It receives the
+    /// reason when client connections must be closed and new ones refused (immediately if that is already the
+    /// case), and empty when clients are accepted again.
     public void onAdmission(Consumer<Optional<String>> listener) {
         admission.onChange(listener);
     }
@@ -245,8 +245,8 @@ public final class BrokerNode implements AutoCloseable {
                         next, outcome -> whenKnown.accept(nodes.hasLeftBy(next) ? CallOutcome.applied() : outcome));
     }
 
-    /// Proposes a node list for a caller that retries after any failure. `failure` receives empty once `next` is
-    /// committed.
+    /// Proposes a new list of cluster nodes, for callers that retry after any failure. `failure` receives the
+    /// error, or empty once `next` is committed.
     public void changeNodes(NodeList next, Consumer<Optional<String>> failure) {
         proposeNodes(next, outcome -> failure.accept(outcome.failureMessage()));
     }
@@ -263,7 +263,7 @@ public final class BrokerNode implements AutoCloseable {
         return NodeListRule.stillNeeded(nodeList(), next, shards.toList());
     }
 
-    /// Returns the node's effective configuration, which includes the broker names added to the cluster later.
+    /// Returns the node's effective configuration, which includes the shards added to the cluster later.
     public NodeConfig config() {
         return config;
     }
@@ -407,7 +407,7 @@ public final class BrokerNode implements AutoCloseable {
         replicas.named(shardName).backupPiece(from, whenRead);
     }
 
-    /// Reads the next chunk, about 1 MiB, of the shard's kept messages.
+    /// Reads the next chunk, about 1 MiB, of the shard's kept messages (those retained beyond the commit log).
     public void kept(String shardName, KeptFetchRequest ask, QueryCaller<KeptFetchResponse> whenRead) {
         replicas.named(shardName).kept(ask, whenRead);
     }

@@ -52,8 +52,8 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
                 : wanted.places().of(Section.ROLES, RoleName.of(subject));
     }
 
-    /// Checks role names, and the limits on policies and roles. Pruned ones still count, because they are removed
-    /// last.
+    /// Checks role names, and the limits on the number of policies and roles. Those that the plan deletes still
+    /// count, because deletions run last.
     private void checkPolicies(FileErrors faults) {
         var roles = present.roles();
         for (var put : plan.access().policies().puts()) {

@@ -163,8 +163,8 @@ record AccessPlan(
         return Stream.concat(userChanges.stream(), policies.changes().stream());
     }
 
-    /// Applies all changes except those left to `finish`. Roles are assigned last, after their policies have
-    /// created them.
+    /// Applies all changes except deletions and updates that would lock the caller out (see `finish`). Roles are
+    /// assigned last, because a role exists only once it has policies.
     void run(UserAdmin users) throws Failure {
         for (var user : sorted(creations, this::creationRank)) users.create(user);
         for (var user : sorted(updates, user -> isRevoking(user) ? 1 : 0)) if (!locksOut(user)) users.update(user);

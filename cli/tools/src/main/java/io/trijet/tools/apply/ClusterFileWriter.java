@@ -105,7 +105,7 @@ public final class ClusterFileWriter {
         return text.toString();
     }
 
-    /// Returns the non-default settings of each topic or group, taken from the first broker name that has it.
+    /// Returns the non-default settings of each topic or group, taken from the first shard that has it.
     private static <C extends NamedConfig<C>> Map<String, Object> named(
             Settings<C> settings, SortedMap<String, SortedMap<String, C>> byBroker) {
         var all = new TreeMap<String, Object>();

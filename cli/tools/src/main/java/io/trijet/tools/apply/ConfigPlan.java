@@ -75,7 +75,7 @@ record ConfigPlan<C extends NamedConfig<C>>(
                         : new Change(change.kind(), change.what(), name, change.settings(), brokers)));
     }
 
-    /// Returns the edit that sets the file's values and no others. Defaults apply only if the name is new.
+    /// Returns the edit that sets only the values given in the file. Defaults apply only to a new topic or group.
     private static <C extends NamedConfig<C>> Edit.Put<C> edit(
             Settings<C> settings, String name, Map<String, String> values, Collection<C> known) {
         var usual = settings.usual().apply(name);
@@ -93,7 +93,7 @@ record ConfigPlan<C extends NamedConfig<C>>(
                         staysPut ? BrokerSelection.PRESENT : BrokerSelection.ALL);
     }
 
-    /// Returns the configs of a changed name after the plan, by broker name; empty if it is deleted.
+    /// Returns the config that a changed topic or group will have on each shard; empty if the plan deletes it.
     SortedMap<String, C> after(String name) {
         return after.getOrDefault(name, Collections.emptySortedMap());
     }

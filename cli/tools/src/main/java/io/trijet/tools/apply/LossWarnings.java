@@ -26,10 +26,10 @@ import java.util.stream.Collectors;
 record LossWarnings(TopicAdmin admin, long nowMillis) {
     private static final int MAX_NAMED = 5;
 
-    /// The topic's config on one broker name, before and after the change.
+    /// The topic's config on one shard, before and after the change.
     private record Step(String broker, TopicConfig before, TopicConfig after) {}
 
-    /// Counts the affected messages on one broker name.
+    /// Counts the affected messages on one shard.
     private interface Counter {
         MessageCount count(Step step, TopicStats stats) throws Failure;
     }
@@ -111,8 +111,8 @@ record LossWarnings(TopicAdmin admin, long nowMillis) {
         return warnings;
     }
 
-    /// Returns a warning if the retention time is shortened or set for the first time. In the latter case it may
-    /// exceed the log's retention, so there is no warning if it deletes nothing now.
+    /// Returns a warning if the topic's retention time is shortened, or is set for the first time and deletes
+    /// messages now. A first value that deletes nothing may be longer than the commit log's retention.
     private Optional<String> shorterTime(List<Step> steps) {
         var shorter = where(
                 steps,

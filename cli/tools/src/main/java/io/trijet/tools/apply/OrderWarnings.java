@@ -18,7 +18,7 @@ public record OrderWarnings(TopicAdmin admin) {
     private static final String CONSEQUENCE = "new messages of a key that moves can overtake its unconsumed ones,"
             + " and remoting producers with a queue selector move nearly all their keys."
             + " To preserve order, stop the producers and let the consumers catch up first";
-    /// The maximum number of topics listed in the warnings about a broker name.
+    /// The maximum number of topics listed in the warnings about a shard.
     private static final int MAX_TOPICS = 20;
 
     /// Returns a warning for each FIFO topic whose writable queues change, followed by one explanation.
@@ -39,7 +39,7 @@ public record OrderWarnings(TopicAdmin admin) {
         return explained(warnings);
     }
 
-    /// Returns the warnings for closing a broker name to producers, or for opening it if `isOffered` is true.
+    /// Returns the warnings for closing a shard to producers, or for opening it if `isOffered` is true.
     public List<String> ofBrokerName(String broker, boolean isOffered) throws Failure {
         var byBroker = admin.cluster().topicsByBroker();
         var there = byBroker.get(broker);

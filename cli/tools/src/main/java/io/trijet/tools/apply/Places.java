@@ -29,18 +29,20 @@ final class Places {
         return Objects.requireNonNull(sections.get(section));
     }
 
-    /// Records the location of a name. If the name is already defined, returns its earlier location instead.
+    /// Records where a resource is defined in the YAML files. For a duplicate, returns the first definition's
+    /// location instead.
     Optional<Place> add(Section section, Member member) {
         return Optional.ofNullable(members.putIfAbsent(new Name(section, member.key()), member))
                 .map(Member::place);
     }
 
-    /// Returns the location of a name, which must occur in the files.
+    /// Returns where the named resource is defined. It must occur in the YAML files.
     Place of(Section section, String name) {
         return member(section, name).place();
     }
 
-    /// Returns the location of the key's value, or that of the name if the file omits the key.
+    /// Returns the file location of the value of a resource's `key`, or of the resource itself if the key is
+    /// absent.
     Place of(Section section, String name, String key) {
         return member(section, name).value().members("", new FileErrors()).stream()
                 .filter(member -> member.key().equals(key))

@@ -84,11 +84,12 @@ public record Plan(
         return change.kind() == Kind.DELETE;
     }
 
-    /// Makes the changes, and stops at a topic, group or scope of settings that has changed since it was read.
+    /// Applies the changes. Stops if a topic, group or settings scope was modified after the plan read it.
     ///
-    /// Limits are set first and removed last, because the other changes may need higher ones. Topics come after
-    /// users and groups, because clients may use a topic at once. A topic gets its own retention before the log's
-    /// changes, and loses it afterwards, so an interrupted run deletes no messages that the files retain.
+    /// Limits are set first and removed last, because the other changes may need higher limits. Topics come after
+    /// users and groups, because clients may use a topic at once. Per-topic retention is set before the commit
+    /// log's retention changes, and removed only after that, so an interrupted run deletes no messages that should
+    /// be retained.
     public void run(Admins admins) throws Failure {
         var editor = admins.cluster().editor();
         var expected = preview().expected();
@@ -114,7 +115,8 @@ public record Plan(
         access.finish(admins.users());
     }
 
-    /// Returns the edits of the topics that have their own retention time afterwards, or of those that have none.
+    /// Returns the edits of the topics that will have a topic-level retention time or, if `isOwn` is false, of
+    /// those that will not.
     List<Edit.Put<TopicConfig>> topicsWithRetention(boolean isOwn) {
         return topics.edits().stream()
                 .filter(edit -> hasOwnRetention(edit.name()) == isOwn)

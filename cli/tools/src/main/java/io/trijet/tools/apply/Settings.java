@@ -152,13 +152,13 @@ record Settings<C extends NamedConfig<C>>(
         return all.stream().map(Setting::key).toList();
     }
 
-    /// Returns the configuration with these values, by key.
+    /// Returns a copy of `config` with the given key-value pairs applied.
     C with(Map<String, String> values, C config) {
         return patch(values, List.of(config)).applyTo(config);
     }
 
-    /// Returns the patch that sets these values, by key. It omits a value that all `configs` already have, so that
-    /// an equivalent form, such as an exponential retry policy, is kept.
+    /// Returns the patch that sets the given key-value pairs. Omits values that all `configs` already have, so that
+    /// an equivalent representation, such as an exponential retry policy, is not overwritten.
     ConfigPatch patch(Map<String, String> values, Collection<C> configs) {
         var patch = ConfigPatch.NONE;
         for (var setting : all) {

@@ -86,7 +86,8 @@ record SettingsPlan(
         return Stream.concat(sets.keySet().stream(), removals.keySet().stream()).toList();
     }
 
-    /// Returns the edits that set the log's retention, or those that set all other keys.
+    /// Returns the edits that set the log's retention keys if `isOfRetention` is true, and all other keys
+    /// otherwise.
     List<Edit.AlterSettings> assignments(boolean isOfRetention) {
         return part(isOfRetention).entrySet().stream()
                 .map(each ->
@@ -103,7 +104,8 @@ record SettingsPlan(
         return part;
     }
 
-    /// Returns the edits that remove the log's retention, or those that remove all other unwanted keys.
+    /// Returns the edits that unset unwanted keys: the log's retention keys if `isOfRetention` is true, and the
+    /// others otherwise.
     List<Edit.AlterSettings> deletions(boolean isOfRetention) {
         var edits = new ArrayList<Edit.AlterSettings>();
         removals.forEach((scope, all) -> {

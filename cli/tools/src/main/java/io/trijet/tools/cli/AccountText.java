@@ -23,8 +23,8 @@ final class AccountText {
         return isExact ? Long.toString(count) : count == 0 ? UNKNOWN : "at least " + count;
     }
 
-    /// Formats the tables of owed messages, dropped messages and pending resets, each after a blank line. Empty
-    /// tables are omitted.
+    /// Formats a group's outstanding messages, dropped messages and pending offset resets as tables, each after a
+    /// blank line. Empty tables are omitted.
     static String tables(GroupAccount account) {
         return table(
                         account.topics(),

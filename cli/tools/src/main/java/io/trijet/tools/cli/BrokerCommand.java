@@ -53,8 +53,8 @@ public final class BrokerCommand {
         }
     }
 
-    /// Waits until the new broker name can be advertised to consumers. This takes a few seconds, unless a node
-    /// cannot open it.
+    /// Waits until the new shard can be advertised to consumers. This takes a few seconds, unless a node cannot
+    /// open it.
     private static BrokerNames awaitOpened(HttpApi api, String name) throws Failure, InterruptedException {
         long endNanos = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
@@ -110,7 +110,7 @@ public final class BrokerCommand {
     }
 
     /// Returns the warnings about FIFO order. Falls back to a general warning if topics cannot be listed, so that a
-    /// broker name without a leader can still be closed.
+    /// shard without a leader can still be closed.
     private static List<String> orderWarnings(ClusterAdmin admin, String name, boolean isOffered) throws Failure {
         try {
             return new OrderWarnings(TopicAdmin.of(admin)).ofBrokerName(name, isOffered);

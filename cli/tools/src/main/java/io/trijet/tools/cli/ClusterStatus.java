@@ -33,7 +33,7 @@ record ClusterStatus(
         FailureTolerance tolerance,
         ZoneTolerance zones,
         List<String> unasked) {
-    /// The role reported for a node that has no replica of the broker name.
+    /// The role reported for a node that has no replica of the shard.
     private static final String NO_REPLICA = "none";
 
     /// One node. `process` is the process state reported by the lab, or else whether the node responded; `http` is
@@ -51,9 +51,9 @@ record ClusterStatus(
             long safeEnd,
             List<Replica> replicas) {}
 
-    /// One replica. `role` and `term` come from the node itself if it responds, because the leader knows only
-    /// whether another replica is a `voter`. A voter reports itself as a learner until its data directory is
-    /// admitted.
+    /// The status of one replica. `role` and `term` come from its own node if that responds, because the leader
+    /// knows only whether it is a `voter`. A voter reports itself as a learner until the cluster has accepted its
+    /// data directory.
     record Replica(
             String node,
             boolean answers,
@@ -304,7 +304,7 @@ record ClusterStatus(
         return table;
     }
 
-    /// Returns the table of roles, with a row per broker name and a column per node.
+    /// Returns the table of roles, with a row per shard and a column per node.
     private TextTable matrix() {
         var header = new ArrayList<String>(List.of("BROKER NAME", "LEADER"));
         var members = members();

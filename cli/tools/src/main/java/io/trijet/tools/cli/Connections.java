@@ -49,8 +49,8 @@ public final class Connections extends ClusterOptions {
                 Optional.ofNullable(environment.get(NAME_SERVERS_VARIABLE)).filter(text -> !text.isBlank());
     }
 
-    /// Returns the URL of `--cluster` if it has exactly one. That URL is treated like `--url`, so it may be a
-    /// lab's.
+    /// Returns the URL given with `--cluster` if there is exactly one. Like `--url`, it may point to a lab (the
+    /// local test cluster's server).
     private Optional<String> onlyClusterUrl() {
         return clusterUrls().size() == 1 ? Optional.of(clusterUrls().getFirst()) : Optional.empty();
     }

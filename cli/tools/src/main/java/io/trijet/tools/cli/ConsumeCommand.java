@@ -117,7 +117,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
     }
 
-    /// Warns if a broker name has no leader, because it may hold messages that were not delivered.
+    /// Warns if a shard has no leader, because it may hold messages that were not delivered.
     private void warnOfLeaderless(String nameServers) throws Failure {
         var leaderless = Connections.admin(nameServers).leaderless();
         if (!leaderless.isEmpty())

@@ -49,7 +49,7 @@ final class MembershipChange {
     /// The result of a membership change. `changed` is false after a dry run.
     record Outcome(boolean changed, List<String> voters) {}
 
-    /// Sets the replication factor of every broker name except the first. A value of 0 replicates to all nodes.
+    /// Sets the replication factor of every shard except the first. A value of 0 replicates to all nodes.
     int keep(int replicationFactor) throws Failure, InterruptedException {
         if (isCancelled)
             throw new Failure(
@@ -147,8 +147,9 @@ final class MembershipChange {
         }
     }
 
-    /// Returns the replication factor to use if none is specified. A cluster that grows beyond three nodes keeps
-    /// three replicas. One that already has more keeps its setting, since it was meant to tolerate more failures.
+    /// Returns the replication factor to use if none is specified. A cluster that grows beyond three nodes stays at
+    /// three replicas. A cluster that is already larger keeps its setting, since it was meant to tolerate more
+    /// failures.
     private static int defaultReplicationFactor(ClusterVoters before, int voters) {
         boolean outgrows = before.wanted().size() <= DEFAULT_REPLICATION_FACTOR && voters > DEFAULT_REPLICATION_FACTOR;
         return before.copies() == 0 && outgrows ? DEFAULT_REPLICATION_FACTOR : before.copies();

@@ -33,8 +33,7 @@ public final class NodeActions {
     private static final String ANY = "for example mq4 mq5; they may be dead";
     private static final String OWN = "for example n1 (default: this machine's node, if there is only one)";
 
-    /// The result of a drain: the broker names that the node led, each with its new leader (empty if there is none
-    /// yet).
+    /// The result of a drain: the shards that the node led, each with its new leader (empty if there is none yet).
     record Outcome(String node, boolean drained, List<Moved> led) {}
 
     record Moved(@JsonProperty("group") String brokerName, String leader) {}

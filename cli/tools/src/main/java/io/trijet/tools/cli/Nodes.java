@@ -167,8 +167,8 @@ record Nodes(Connections connections) {
                 "trijet status lists them; specify others with --cluster URL,URL");
     }
 
-    /// Opens a client for the first responding node that forwards requests to the leader, which requires a feature
-    /// `level` above 1.
+    /// Opens a client for the first responding node that can forward requests to the leader, that is, whose feature
+    /// `level` is above 1.
     Optional<HttpApi> toLeader(ToIntFunction<ReplicationReport> level) throws Failure, InterruptedException {
         for (var node : all()) {
             var account = replication(node.http());
@@ -178,8 +178,7 @@ record Nodes(Connections connections) {
         return Optional.empty();
     }
 
-    /// Opens a client for the first responding node, which forwards changes of members and broker names to the
-    /// leader.
+    /// Opens a client for the first responding node, which forwards changes of members and shards to the leader.
     HttpApi anyToLeader() throws Failure, InterruptedException {
         return toLeader(_ -> Integer.MAX_VALUE)
                 .orElseThrow(() -> new Failure(

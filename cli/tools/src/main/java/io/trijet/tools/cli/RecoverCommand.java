@@ -178,8 +178,7 @@ public final class RecoverCommand implements Callable<Integer> {
                     "trijet status shows what else may be wrong");
     }
 
-    /// Waits until the recovered broker name has a leader, which may by now be a node that joined after the
-    /// recovery.
+    /// Waits until the recovered shard has a leader, which may by now be a node that joined after the recovery.
     private void awaitServing(RecoveryAnswer.RecoveryRow done) throws Failure, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (Nodes.replication(url(done.founder()))

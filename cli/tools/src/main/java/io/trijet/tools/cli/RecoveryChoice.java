@@ -17,7 +17,8 @@ final class RecoveryChoice {
 
     private RecoveryChoice() {}
 
-    /// Returns the chosen preview for each broker name, preferring the founder's own if it responded.
+    /// Chooses one of the nodes' recovery previews for each shard, preferring the preview from the surviving node
+    /// whose log would be continued.
     static List<RecoveryAnswer.RecoveryRow> of(List<RecoveryAnswer> answers) {
         var chosen = new LinkedHashMap<String, Said>();
         for (var answer : answers)

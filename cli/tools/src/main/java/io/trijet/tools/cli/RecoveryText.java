@@ -15,7 +15,7 @@ final class RecoveryText {
         return row.verdict().equals("done") || row.verdict().equals("needless");
     }
 
-    /// Formats the recovery plan: each replica's log end, and the planned action for each broker name.
+    /// Formats the recovery plan: each replica's log end, and the planned action for each shard.
     static String plan(List<RecoveryAnswer.RecoveryRow> plans) {
         var table = new TextTable("BROKER NAME", "NODE", "STATE", "TERM", "LOG END");
         var lines = new ArrayList<String>();

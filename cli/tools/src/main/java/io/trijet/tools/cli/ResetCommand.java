@@ -112,8 +112,8 @@ final class ResetCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    /// Applies the new offsets in batches. If a batch after the first fails, replaces the node's hint, which does
-    /// not account for the earlier batches.
+    /// Applies the new offsets in batches. If a batch after the first fails, the error's hint is replaced with how
+    /// many queues were already reset.
     private void reset(ConsoleClient console, List<Map<String, Object>> moves) throws Failure, InterruptedException {
         for (int done = 0; done < moves.size(); done += OffsetReset.MAX_QUEUES) {
             var part = moves.subList(done, Math.min(moves.size(), done + OffsetReset.MAX_QUEUES));

@@ -163,8 +163,8 @@ public final class SendCommand implements Callable<Integer> {
                     "use only one of --body, --body-file and --stdin; --stdin cannot be combined with --count");
     }
 
-    /// Returns whether each line of standard input is sent as a message. `--topic` alone sends a numbered message
-    /// instead, because the calling script may need its standard input itself.
+    /// Returns whether each line of standard input is sent as a message. If only `--topic` is given, a generated
+    /// message is sent instead, so as not to consume the calling script's input.
     private boolean readsLines() {
         return isStdin || (topic.isArgument() && body.isEmpty() && bodyFile.isEmpty() && count.isEmpty());
     }

@@ -30,8 +30,7 @@ final class SettingsWarnings {
         return keys.stream().anyMatch(key -> DELETING.contains(key.toLowerCase(Locale.ROOT)));
     }
 
-    /// Requests previews from the nodes until every broker name is covered. `request` is the body of the change
-    /// request.
+    /// Requests previews from the nodes until every shard is covered. `request` is the body of the change request.
     static List<DeletionPreview> previews(Nodes nodes, Map<String, ?> request) throws Failure, InterruptedException {
         var previews = new ArrayList<DeletionPreview>();
         for (var node : nodes.all()) {

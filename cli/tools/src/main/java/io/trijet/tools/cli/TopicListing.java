@@ -19,8 +19,8 @@ final class TopicListing {
 
     private TopicListing() {}
 
-    /// The settings that a topic has on the listed broker names. `retention` and `retentionSize` are empty unless
-    /// the topic sets them.
+    /// The settings that a topic has on the listed shards. `retention` and `retentionSize` are empty unless the
+    /// topic sets them.
     record Variant(
             int readQueues,
             int writeQueues,
@@ -41,8 +41,7 @@ final class TopicListing {
         }
     }
 
-    /// One topic, with the settings of its first broker name. `variants` has a single entry if all its broker names
-    /// agree.
+    /// One topic, with the settings of its first shard. `variants` has a single entry if all its shards agree.
     record Row(
             String topic,
             int readQueues,

@@ -28,8 +28,8 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
             SHORTEST_PERIOD_MILLIS = 10_000,
             LONGEST_PERIOD_MILLIS = 60_000;
 
-    /// Closes the broker to producers. Throws if a topic not listed in `unused` has no other writable broker, or is
-    /// ordered and has not moved yet.
+    /// Closes the broker to producers. Throws if a topic would be left without a writable broker, or if an ordered
+    /// topic has not been migrated yet. Topics in `unused` are exempt.
     public void close(InventoryReader reader, Set<String> unused) throws Failure {
         var topics = topics(reader);
         topics.removeAll(unused);
@@ -44,8 +44,9 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
         wipe();
     }
 
-    /// Returns how long after a topic change the broker may still reopen itself. This is two registration periods:
-    /// one to learn of a changed order configuration, and one to notify the name servers.
+    /// Returns how long after a topic change the broker may still make itself writable again by re-registering.
+    /// This is two registration periods: one to learn of a changed `orderTopicConf`, and one to notify the name
+    /// servers.
     Duration mayOpenWithin(InventoryReader reader) throws Failure {
         var period = cluster.settings(address(reader)).getOrDefault("registerNameServerPeriod", "");
         long millis = period.matches("[0-9]{1,9}") ? Long.parseLong(period) : USUAL_PERIOD_MILLIS;

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 /// during a rollback. `routesLast` is how long producers may use an old route.
 public record BrokerWatch(
         BrokerGate gate, InventoryReader reader, boolean isOwn, Set<String> ignored, Duration routesLast) {
-    /// The maximum number of topics whose routes are sampled per check. A sample suffices, because a reopening
-    /// either affects all topics or lasts a long time.
+    /// The maximum number of topics whose routes are sampled per check. A sample suffices: when a broker becomes
+    /// writable again, it does so either for all topics or for a long time.
     private static final int MAX = 200;
 
     private static final Duration LOOK = Duration.ofSeconds(5);
@@ -45,11 +45,11 @@ public record BrokerWatch(
                 reader.read(), gate.broker(), ignored, gate.open(topics.subList(0, Math.min(max, topics.size()))));
     }
 
-    /// Waits until the broker has been drained and idle for `routesLast`, and earlier changes can no longer reopen
-    /// it. Closes an old broker again whenever it reopens.
+    /// Waits until the broker has been drained and idle for `routesLast`, and earlier topic changes can no longer
+    /// make it writable again. Whenever a broker of the old cluster becomes writable, closes it to producers again.
     ///
-    /// Throws if the broker is open at the start, unless it is an old broker that an operator closed (`wasClosed`):
-    /// only `BrokerGate.close` checks that closing is safe.
+    /// Throws if the broker is writable at the start, unless it is an old broker that an operator closed
+    /// (`wasClosed`): only `BrokerGate.close` checks that closing is safe.
     public Remainder untilEmpty(boolean wasClosed, Consumer<Remainder> progress, Consumer<Failure> trouble)
             throws Failure, InterruptedException {
         var open = look().openTopics();

@@ -139,7 +139,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         return each;
     }
 
-    /// Returns a reader that treats one broker name of the Trijet cluster, `own`, as an old broker.
+    /// Returns a reader that treats one shard of the Trijet cluster, `own`, as the broker being migrated from.
     static InventoryReader ofOwn(RemoteCluster own, String broker) throws Failure {
         var others = new HashSet<>(own.leaders().keySet());
         others.remove(broker);

@@ -134,7 +134,7 @@ public final class MetadataCopy {
     }
 
     /// Returns the patch that gives a topic or group the old cluster's settings. An existing topic keeps its
-    /// permission, which records the progress of its move.
+    /// read/write permission, which reflects how far its migration has progressed.
     private static <C extends NamedConfig<C>> ConfigPatch patch(C wanted, Map<String, C> known) {
         var all = ConfigPatch.allOf(wanted);
         var fields = new TreeMap<>(all.fields());
@@ -219,8 +219,8 @@ public final class MetadataCopy {
                         .toList());
     }
 
-    /// Returns the topic with the permission that it gets in this cluster: none if it is ordered. An existing topic
-    /// keeps its permission, because it may have moved already.
+    /// Returns the topic with its initial permission in this cluster; an ordered topic is neither readable nor
+    /// writable. An existing topic keeps its permission, because it may have been migrated already.
     private static TopicConfig permitted(TopicConfig topic, boolean isOrdered, Map<String, TopicConfig> known) {
         var here = known.get(topic.name());
         int permission = isOrdered ? 0 : topic.permission() & Permission.READ_WRITE;

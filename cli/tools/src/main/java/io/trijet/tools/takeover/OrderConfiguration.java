@@ -28,14 +28,14 @@ record OrderConfiguration(RemoteCluster cluster, Address nameServer) {
     /// The key in the `NOTES` namespace that records that this tool enabled `orderMessageEnable`. It cannot collide
     /// with a topic name.
     private static final String SWITCHED_ON = SWITCH + "=true";
-    /// The values recorded per topic in `NOTES`: whether its order configuration was in use before the move, and so
-    /// must be kept afterwards.
+    /// The marker, stored in the `NOTES` namespace, for a topic that used an `orderTopicConf` before its migration
+    /// and so must keep one. Other topics are marked `UNUSED`.
     private static final String USED = "used";
 
     private static final String UNUSED = "unused";
 
-    /// Directs producers to the given number of queues on each broker name, from their next route refresh. The
-    /// queues are sorted by broker name, as in a normal route.
+    /// Directs producers to the given number of queues on each shard, from their next route refresh. The queues are
+    /// sorted by broker name, as in a normal route.
     void put(String topic, SortedMap<String, Integer> queues) throws Failure {
         var notes = values(NOTES);
         if (!notes.containsKey(topic)) {

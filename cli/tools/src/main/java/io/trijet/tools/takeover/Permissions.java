@@ -21,7 +21,7 @@ final class Permissions {
                 topic.attributes());
     }
 
-    /// Returns the edit that sets the permission on all broker names.
+    /// Returns the edit that sets the permission on all shards.
     static Edit.PutTopic edit(int permission, TopicConfig topic, Edit.Mode mode) {
         return new Edit.PutTopic(topic, ConfigPatch.NONE.with("perm", permission), mode, BrokerSelection.ALL);
     }

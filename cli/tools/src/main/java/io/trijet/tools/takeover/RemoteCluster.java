@@ -47,7 +47,7 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
         this(nameServers, caller, Fields.NONE);
     }
 
-    /// Returns an admin client for operations on all of the cluster's broker names.
+    /// Returns an admin client for operations on all of the cluster's shards.
     ClusterAdmin admin() {
         return new ClusterAdmin(nameServers, caller);
     }
@@ -65,7 +65,7 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
                 nameServers.stream().filter(server -> !absent.contains(server)).toList(), caller, always);
     }
 
-    /// Registers a topic's queues on several broker names with a name server at once. Version 4 name servers never
+    /// Registers a topic's queues on several shards with a name server at once. Version 4 name servers never
     /// respond.
     void register(Address nameServer, String topic, List<QueueCounts> counts) throws Failure {
         var route = new TopicRoute(List.of(), counts, Optional.empty());
@@ -156,7 +156,7 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
         return settings(broker, RequestCode.GET_BROKER_CONFIG);
     }
 
-    /// Returns the broker configuration of a Trijet cluster, which all its broker names share.
+    /// Returns the broker configuration of a Trijet cluster, which all its shards share.
     Map<String, String> ownSettings() throws Failure {
         return settings(admin().leaders().firstEntry().getValue());
     }

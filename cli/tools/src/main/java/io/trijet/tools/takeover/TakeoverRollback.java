@@ -33,7 +33,7 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
     }
 
     /// Marks this cluster's queues of the topics as read-only on the old name servers. Version 4 name servers can
-    /// only close a whole broker name, so this returns false without a change if that would close other topics too.
+    /// only close a whole shard, so this returns false without a change if that would close other topics too.
     private boolean closeRoutes(List<TopicConfig> topics) throws Failure {
         var nameServers = old.cluster().present().nameServers();
         var early = new ArrayList<Address>();

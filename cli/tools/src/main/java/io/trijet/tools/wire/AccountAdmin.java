@@ -21,8 +21,8 @@ import java.util.TreeMap;
 
 /// Reads the accounts (owed and dropped messages) of many consumer groups, over one connection per broker name.
 public record AccountAdmin(ClusterAdmin cluster, SortedMap<String, Address> leaders) {
-    /// Returns the accounts by group and broker name. Omits broadcasting groups, and groups that the user may not
-    /// read.
+    /// Returns the counts of outstanding and dropped messages, by group and broker name. Omits broadcasting groups,
+    /// and groups that the user may not read.
     public Map<String, Map<String, Accounts>> ofGroups(List<String> groups) throws Failure {
         var found = new TreeMap<String, Map<String, Accounts>>();
         for (var group : groups) found.put(group, new TreeMap<>());

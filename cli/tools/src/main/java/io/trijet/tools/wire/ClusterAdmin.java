@@ -60,8 +60,8 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         this(nameServers, OwnCredentials.identity());
     }
 
-    /// Returns the leader's address (broker id 0) for each broker name. Waits for elections, and throws if a broker
-    /// name still has no leader.
+    /// Returns the leader's address (broker id 0) for each shard. Waits for elections, and throws if a shard still
+    /// has no leader.
     public SortedMap<String, Address> leaders() throws Failure {
         var leaders = new TreeMap<String, Address>();
         for (var broker : awaitLeaders(_ -> true)) leaders.put(broker.brokerName(), leaderOf(broker));
@@ -69,7 +69,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return leaders;
     }
 
-    /// Waits for elections like `leaders`, but omits a broker name that still has no leader.
+    /// Waits for elections like `leaders`, but omits a shard that still has no leader.
     public SortedMap<String, Address> availableLeaders() throws Failure {
         var leaders = new TreeMap<String, Address>();
         for (var broker : awaitLeaders(_ -> true))
@@ -101,7 +101,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
                 .toList();
     }
 
-    /// Returns the selected broker names once all of them have a leader, or an election has timed out.
+    /// Returns the selected shards once all of them have a leader, or an election has timed out.
     private List<BrokerAddresses> awaitLeaders(Predicate<String> isSelected) throws Failure {
         long began = System.nanoTime();
         while (true) {
@@ -130,7 +130,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return Address.parse(address);
     }
 
-    /// Returns the leader of one broker name, and waits if it is being elected.
+    /// Returns the leader of one shard, and waits if it is being elected.
     Address leaderOf(String broker) throws Failure {
         var found = awaitLeaders(broker::equals);
         if (found.isEmpty()) throw new Failure(ExitCode.TRY_AGAIN, "no leader for " + broker, "try again in a moment");
@@ -141,8 +141,8 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return ask(nameServers, RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", topic), TopicRoute::fromJson);
     }
 
-    /// Returns all topics, sorted by name and fetched in pages. Each config comes from the first broker name that
-    /// has the topic.
+    /// Returns all topics, sorted by name and fetched in pages. Each config comes from the first shard that has the
+    /// topic.
     public List<TopicConfig> topics() throws Failure {
         return merged(topicsByBroker());
     }
@@ -162,7 +162,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return Set.copyOf(names.names());
     }
 
-    /// Creates the topic on all broker names, or sets its queues and permission.
+    /// Creates the topic on all shards, or sets its queues and permission.
     public void createTopic(String topic, int queues, int permission) throws Failure {
         var patch = ConfigPatch.NONE
                 .with("readQueueNums", queues)
@@ -172,7 +172,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
                 TopicConfig.of(topic, queues, permission), patch, Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL));
     }
 
-    /// Creates the topic on the broker names that lack it.
+    /// Creates the topic on the shards that lack it.
     public void createMissingTopic(String topic, int queues, int permission) throws Failure {
         createMissingTopic(TopicConfig.of(topic, queues, permission));
     }
@@ -181,8 +181,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         editor().apply(new Edit.PutTopic(topic, ConfigPatch.NONE, Edit.Mode.CREATE_IF_MISSING, BrokerSelection.ALL));
     }
 
-    /// Returns the offset range of each queue of the topic, across all broker names. Throws if the topic does not
-    /// exist.
+    /// Returns the offset range of each queue of the topic, across all shards. Throws if the topic does not exist.
     public SortedMap<MessageQueue, TopicStats.QueueRange> topicStats(String topic) throws Failure {
         var admin = TopicAdmin.of(this);
         var queues = new TreeMap<MessageQueue, TopicStats.QueueRange>();
@@ -197,8 +196,8 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return queues;
     }
 
-    /// Returns all consumer groups, sorted by name and fetched in pages. Each config comes from the first broker
-    /// name that has the group.
+    /// Returns all consumer groups, sorted by name and fetched in pages. Each config comes from the first shard
+    /// that has the group.
     public List<GroupConfig> groups() throws Failure {
         return merged(groupsByBroker());
     }
@@ -208,7 +207,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return allPages(CatalogPages.Table.GROUPS, GroupConfig::fromJson);
     }
 
-    /// Creates the group on all broker names. An existing group gets only the settings that are not the defaults.
+    /// Creates the group on all shards. If it already exists, applies only the non-default settings of `group`.
     public void createGroup(GroupConfig group) throws Failure {
         var patch = ConfigPatch.between(group.defaults(), group);
         editor().apply(new Edit.PutGroup(group, patch, Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL));
@@ -219,7 +218,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         broadcast(RequestCode.SET_MESSAGE_REQUEST_MODE, Fields.NONE, setting.encode());
     }
 
-    /// Returns the group's progress in each queue, across all broker names.
+    /// Returns the group's progress in each queue, across all shards.
     public SortedMap<MessageQueue, ConsumeStats.Progress> consumeStats(String group) throws Failure {
         var fields = Fields.of("consumerGroup", group);
         var queues = new TreeMap<MessageQueue, ConsumeStats.Progress>();
@@ -296,7 +295,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return all;
     }
 
-    /// Sends the request to each broker name's leader, which applies it to that broker name.
+    /// Sends the request to each shard's leader, which applies it to that shard.
     private void broadcast(int code, Fields fields, MemorySegment body) throws Failure {
         for (var leader : leaders().entrySet()) {
             var named = of(leader.getKey()).addAll(fields).build();
@@ -304,7 +303,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         }
     }
 
-    /// Sets whether this broker name is advertised to producers. Consumers keep reading from it in any case.
+    /// Sets whether this shard is advertised to producers. Consumers keep reading from it in any case.
     public void offerToProducers(String broker, boolean isOffered) throws Failure {
         int code = isOffered ? RequestCode.ADD_WRITE_PERM_OF_BROKER : RequestCode.WIPE_WRITE_PERM_OF_BROKER;
         var fields = Fields.of("brokerName", broker);

@@ -26,10 +26,10 @@ import java.util.stream.Gatherers;
 /// The path by which commands change topics, consumer groups, users, policies and quotas: an `EditClient` that
 /// blocks, and throws a `Failure` for anything but success.
 public record ClusterEditor(ClusterAdmin cluster) {
-    /// The size of a batch. It leaves room in the response for configs that differ between broker names.
+    /// The size of a batch. It leaves room in the response for configs that differ between shards.
     private static final int MAX_BATCH = 100;
 
-    /// The size of a batch with deletions, each of which runs on every broker name.
+    /// The size of a batch with deletions, each of which runs on every shard.
     private static final int MAX_DELETIONS = 8;
 
     private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
@@ -41,7 +41,7 @@ public record ClusterEditor(ClusterAdmin cluster) {
         return (Preview) require(new EditRequest.PreviewEdits(edits), client.preview(edits));
     }
 
-    /// Applies an edit to whatever state its resource has.
+    /// Applies an edit unconditionally, without checking for concurrent changes.
     public void apply(Edit edit) throws Failure {
         apply(List.of(edit), ExpectedState.ANY);
     }
@@ -64,8 +64,9 @@ public record ClusterEditor(ClusterAdmin cluster) {
         }
     }
 
-    /// Repeats the deletion of a topic that is not in the catalog, because an interrupted one leaves its messages on
-    /// some broker names. Ignores a rejection. Skips the topics of consumer groups, which brokers create on demand.
+    /// Deletes a topic again although it is no longer in the catalog, because an interrupted deletion leaves
+    /// messages on some shards. Ignores a rejection. Skips retry and dead-letter topics, which brokers create on
+    /// demand.
     public void completeDeletion(Edit.DeleteTopic edit, ExpectedState missing) throws Failure {
         var transport = BlockingTransport.to(cluster);
         if (transport.dialect() != AdminDialect.EDITS
@@ -90,7 +91,8 @@ public record ClusterEditor(ClusterAdmin cluster) {
         }
     }
 
-    /// Applies an edit to one broker of any version, whichever other brokers its name servers know.
+    /// Applies an edit to the given broker only, which may run any version. Other registered brokers are not
+    /// affected.
     public void applyOn(String broker, Address address, Edit edit) throws Failure {
         var transport =
                 new BlockingTransport(cluster, AdminDialect.VERSION_4, List.of(broker), Map.of(broker, address));

@@ -31,7 +31,7 @@ public record TopicAdmin(ClusterAdmin cluster, SortedMap<String, Address> leader
         return new TopicAdmin(cluster, cluster.leaders());
     }
 
-    /// Returns the topic's config on each broker name that has it.
+    /// Returns the topic's config on each shard that has it.
     public static SortedMap<String, TopicConfig> onEach(
             String topic, SortedMap<String, SortedMap<String, TopicConfig>> topicsByBroker) {
         var onEach = new TreeMap<String, TopicConfig>();
@@ -42,20 +42,19 @@ public record TopicAdmin(ClusterAdmin cluster, SortedMap<String, Address> leader
         return onEach;
     }
 
-    /// Returns the offset ranges of the topic's queues on one broker name.
+    /// Returns the offset ranges of the topic's queues on one shard.
     public TopicStats stats(String broker, String topic) throws Failure {
         var answer = ask(broker, RequestCode.GET_TOPIC_STATS_INFO, about(topic));
         return TopicStats.fromJson(Json.read(answer.body()));
     }
 
-    /// Returns how many of the topic's messages on one broker name are still owed to each consumer group.
+    /// Returns how many of the topic's messages on one shard each consumer group has yet to consume.
     public Accounts accounts(String broker, String topic) throws Failure {
         return Accounts.fromJson(
                 Json.read(ask(broker, RequestCode.GET_ACCOUNTS, about(topic)).body()));
     }
 
-    /// Returns the estimated size of the topic's messages on one broker name; empty if the node runs an earlier
-    /// version.
+    /// Returns the estimated size of the topic's messages on one shard; empty if the node runs an earlier version.
     public OptionalLong estimatedBytes(String broker, String topic) throws Failure {
         var request = about(topic).add(TopicStats.ESTIMATED_BYTES_FIELD, true);
         return number(ask(broker, RequestCode.GET_TOPIC_STATS_INFO, request), TopicStats.ESTIMATED_BYTES_FIELD);

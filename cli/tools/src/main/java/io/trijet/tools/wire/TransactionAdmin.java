@@ -47,8 +47,8 @@ public final class TransactionAdmin {
         this.leader = List.of(leader);
     }
 
-    /// Lists the wanted transactions of every broker name. The stages are read in their order, so a transaction that
-    /// moves on meanwhile is not missed, and its latest entry counts.
+    /// Lists the matching transactions of every shard. Reads undecided transactions, then given-up ones, then
+    /// decisions, so a transaction that changes state meanwhile is not missed; its latest entry wins.
     public static List<TransactionAdmin> list(ClusterAdmin cluster, Optional<String> topic, Predicate<Entry> isWanted)
             throws Failure, InterruptedException {
         var all = new ArrayList<TransactionAdmin>();

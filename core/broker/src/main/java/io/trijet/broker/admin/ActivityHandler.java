@@ -127,8 +127,8 @@ public final class ActivityHandler implements Feature {
                 heldMillis > 0 && heldMillis >= standsMillis);
     }
 
-    /// Returns true if a consumer is still processing the message's first attempt. Later attempts do not count,
-    /// because a message that fails repeatedly also remains the oldest.
+    /// Returns true if a consumer is still processing the message's first delivery attempt. Retries do not count,
+    /// so that a message that keeps failing is not mistaken for one that a consumer is holding.
     private boolean isHeld(String group, QueueKey queue, long queueOffset) {
         var delivery = replica.machine.state().deliveries(group, queue).of(queueOffset);
         return delivery != null && delivery.attempt() == 1 && replica.waits.isInProgress(group, delivery);

@@ -46,7 +46,7 @@ public final class MessageSearch implements Feature {
     private static final int SMALL_ANSWER_BYTES = 1 << 20;
     /// The number of copies of a response that are in memory at once: the messages, the body and the frame.
     private static final int COPIES = 3;
-    /// The maximum number of concurrent key searches that extend into kept messages.
+    /// The maximum number of concurrent key searches that extend to messages retained beyond the commit log.
     private static final int MAX_LONG_SEARCHES = 32;
     private static final String BY_TAG = "T";
 
@@ -86,7 +86,8 @@ public final class MessageSearch implements Feature {
         return Math.clamp(request.maxMessages(), 1, MAX_HITS);
     }
 
-    /// Searches by key. This takes one step, unless the topic is retained longer than the log.
+    /// Searches by key. The search completes without yielding, unless the topic is retained longer than the commit
+    /// log.
     private void byKey(AdminRequest.QueryMessage request, Exchange exchange) {
         var search = indexes.keys()
                 .search(

@@ -109,9 +109,9 @@ public final class AdmissionControl {
         return new AdmissionRule.Facts(health.size(), alive(health), others(health), keepsUp ? "" : own.reason());
     }
 
-    /// Returns the health of the voters of the first shard found to have a live majority, or else of a voter set
-    /// that lacks one. During a membership change, shards may have different voters, and a shard may need a
-    /// majority of both the old and the new set.
+    /// Returns the health of each voter of the first shard that has a live majority. If no shard has one, uses a
+    /// voter set that lacks a majority. During a membership change, shards may have different voters, and may need
+    /// a majority of both the old and the new set.
     private SequencedMap<NodeId, MemberHealth> ofVoters() {
         SequencedMap<NodeId, MemberHealth> missed = new TreeMap<>();
         for (var shard : voters.get()) {

@@ -27,8 +27,9 @@ public final class AdmissionRule {
         }
     }
 
-    /// The admission state. Clients are accepted while `shutBecause` is empty. `hasMet` is true once a majority has
-    /// been reachable. `contraryNanos` is how long the facts have contradicted this state.
+    /// Whether the node accepts clients, which it does while `shutBecause` is empty. `hasMet` is true once a
+    /// majority has been reachable. `contraryNanos` is how long the health checks have called for the opposite
+    /// decision.
     record State(boolean hasMet, String shutBecause, long contraryNanos) {
         static final State AT_START = new State(false, "", 0);
 

@@ -67,8 +67,9 @@ final class BackupDirectory {
         return new BackupDirectory(root, cluster);
     }
 
-    /// Adds the list of kept files to a manifest that an earlier version wrote. Such a manifest implicitly includes
-    /// every kept file in the directory, so this must happen before more are copied.
+    /// Adds the list of kept files (messages retained beyond the commit log) to a manifest that an earlier version
+    /// wrote. Such a manifest implicitly includes every kept file in the directory, so call this before copying
+    /// more.
     private static void nameKeptFiles(Disk root) throws IOException {
         var found = readable(root);
         if (found.isEmpty() || found.get().shards().getFirst().kept().isPresent()) return;
@@ -125,7 +126,7 @@ final class BackupDirectory {
         }
     }
 
-    /// Opens the backup of a shard's kept messages.
+    /// Opens the backup of the messages that a shard retains beyond its commit log.
     KeptBackup kept(int number) throws BackupRejectedException, IOException {
         var named = readable(root)
                 .filter(manifest -> number < manifest.shards().size())

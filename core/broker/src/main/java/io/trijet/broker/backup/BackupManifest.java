@@ -25,8 +25,8 @@ public record BackupManifest(String cluster, String clusterId, String takenAt, L
     private static final String NAME = "backup.json";
 
     /// The backup of one shard: the log from `start` to `end`, whose last record has `term`. `state` is the
-    /// position of the saved broker state, if the state cannot be rebuilt from the log alone. `kept` lists the
-    /// numbers of the kept files, and is absent in manifests of earlier versions.
+    /// position of the saved broker state, if the state cannot be rebuilt from the log alone. `kept` lists the file
+    /// numbers of messages retained beyond the log, and is absent in manifests of earlier versions.
     public record Shard(String name, long start, long end, long term, OptionalLong state, Optional<List<Long>> kept) {
         Shard withKept(List<Long> numbers) {
             return new Shard(name, start, end, term, state, Optional.of(numbers));

@@ -10,7 +10,7 @@ public interface BackupProgress {
 
     default void at(long position) {}
 
-    /// Called after a file of kept messages has been copied, with its size.
+    /// Called after copying a file of messages retained beyond the commit log. `bytes` is the file's size.
     default void kept(String shard, long bytes) {}
 
     /// Reports a remark about the result to the operator.

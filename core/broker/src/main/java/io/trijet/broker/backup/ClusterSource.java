@@ -46,7 +46,8 @@ public interface ClusterSource {
     /// retention has deleted them.
     Optional<MemorySegment> records(String shard, long from) throws IOException;
 
-    /// Fetches the next chunk of the shard's kept messages, waiting for a node that can serve the request.
+    /// Fetches the next chunk of the messages that the shard retains beyond its commit log, waiting for a node that
+    /// can serve the request.
     KeptFetchResponse kept(String shard, KeptFetchRequest ask) throws IOException;
 
     /// Returns the latest checkpoint, waiting for a node that has one.

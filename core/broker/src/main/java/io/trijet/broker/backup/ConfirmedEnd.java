@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /// The position up to which a shard's log must be copied to include every message acknowledged so far. A replica's own
 /// safe end is not enough: the replica may lag or be partitioned.
 public sealed interface ConfirmedEnd {
-    /// The leader's safe end, read after it has confirmed its leadership.
+    /// The leader's safe end (high watermark), read after it has confirmed its leadership.
     record At(long position) implements ConfirmedEnd {}
 
     /// No leader has responded, or the leader does not yet know which records were acknowledged before its term.

@@ -51,9 +51,10 @@ public final class LogThread implements AutoCloseable {
         return new StorageContext(shard, lane, clock, meter, tuning);
     }
 
-    /// Discards a shard's indexes from a position on; the next start rebuilds them from the log.
+    /// Truncates a shard's indexes at log position `from`; the next start rebuilds the rest from the log.
     ///
-    /// Offsets do not change: messages contain theirs, and the ends of queues below the position are kept.
+    /// Queue offsets do not change, because each message stores its offset, and queues that end before `from` keep
+    /// their end offsets.
     public void truncateIndexes(Disk shard, long from) throws IOException {
         call(() -> {
             try (var indexes = ShardIndexes.openOffline(context(shard), LogThread::fail)) {

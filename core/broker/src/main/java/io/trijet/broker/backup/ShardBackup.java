@@ -26,8 +26,9 @@ import java.util.TreeMap;
 /// acknowledged before the backup began, and is at least as recent as every other part: no kept file extends beyond it,
 /// and it names the object of each file that the cluster has archived meanwhile.
 final class ShardBackup {
-    /// The maximum number of copy rounds. Retention may overtake a first backup while its kept files are being
-    /// copied; each further round has fewer files to copy.
+    /// The maximum number of copy rounds. While a first backup copies the kept files (messages retained beyond the
+    /// log), retention may delete more of the log, which requires another round. Each round has fewer files to
+    /// copy.
     private static final int MAX_ROUNDS = 10;
 
     private static final int READ_BYTES = 1 << 20;
@@ -78,8 +79,9 @@ final class ShardBackup {
                 + ": list all nodes in --url, and check their /health/ready for damage");
     }
 
-    /// Drops the kept files that a restored cluster would not serve. Returns false if files must be copied again:
-    /// after a lossy failover, the former leader can have the index of an object that the log no longer names.
+    /// Drops the kept files (messages retained beyond the log) that a restored cluster would not serve. Returns
+    /// false if files must be copied again: after a lossy failover, a file from the former leader may refer to an
+    /// archive object that the log no longer lists.
     private boolean reconcileKept(State state) throws IOException {
         if (kept.numbers().isEmpty()) return true;
         var snapshot = StateSnapshot.restore(state.bytes());
@@ -125,8 +127,8 @@ final class ShardBackup {
         return new BackupManifest.Shard(shard, start, last.position(), last.term(), state, Optional.of(keptFiles));
     }
 
-    /// Copies the log up to its current end, and at least up to `min`. Returns the position below which the
-    /// cluster or the backup does not have the log.
+    /// Copies the log up to its current end, and at least up to `min`. Returns the higher of the cluster's and the
+    /// backup's log start positions.
     private long continueLog(long min) throws BackupRejectedException, IOException {
         var confirmed = source.confirmedEnd(shard);
         isConfirmed = confirmed.isPresent();

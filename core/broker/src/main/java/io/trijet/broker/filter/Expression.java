@@ -54,7 +54,7 @@ sealed interface Expression {
         }
     }
 
-    /// A property used as a condition: false, whatever its value.
+    /// A property used by itself as a condition. Evaluates to false if the property exists, and to null otherwise.
     record Bare(Property property) implements Condition {
         @Override
         public Value evaluate(Map<String, String> properties) {
@@ -70,8 +70,8 @@ sealed interface Expression {
         }
     }
 
-    /// A chain of `AND`s or `OR`s. `decisive` (false or true) decides the result; otherwise a null makes it
-    /// null.
+    /// A chain of `AND`s or `OR`s. `decisive` is the short-circuit value: false for `AND`, true for `OR`. If no
+    /// operand has that value, a null operand makes the result null.
     record Row(List<Expression> conditions, Truth decisive) implements Condition {
         public Row {
             conditions = List.copyOf(conditions);

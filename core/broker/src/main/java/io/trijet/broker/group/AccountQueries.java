@@ -43,10 +43,11 @@ import java.util.function.Predicate;
 public final class AccountQueries implements Feature {
     private static final Tunable STEP_ACCOUNTS = new Tunable("AccountQueries.STEP_ACCOUNTS", 16, 1);
 
-    /// The estimated heap size of an account, a drop or a reset with two copies of its JSON, excluding names.
+    /// The estimated heap size of one response row, including two copies of its JSON and excluding names.
     private static final int ROW_BYTES = 1024;
 
-    /// The handler's dependencies. `accounts` combines a broker state with the current indexes.
+    /// The handler's dependencies. `accounts` computes the groups' outstanding messages from a broker state and the
+    /// current indexes.
     public record Parts(
             Replication replication,
             ShardLeadership leadership,
@@ -96,7 +97,7 @@ public final class AccountQueries implements Feature {
     }
 
     /// Returns the topics that the group subscribes to, or none for a broadcasting group. Broadcasting consumers
-    /// store their own offsets, so the broker cannot know which messages they are owed.
+    /// store their own offsets, so the broker cannot know their backlog.
     private Set<String> subscribedTopics(String group) {
         boolean isShared = !parts.memberships.isBroadcasting(group);
         return isShared ? parts.memberships.subscriptions(group).keySet() : Set.of();
@@ -156,8 +157,7 @@ public final class AccountQueries implements Feature {
             return groups;
         }
 
-        /// Adds the drop totals that match the request. A group's own totals may refer to topics that have been
-        /// deleted.
+        /// Adds the dropped-message totals that match the request. A group's totals may include deleted topics.
         private void addTotals(Set<String> topics) {
             for (var drop : source.state().drops()) {
                 boolean isOfGroup = request.group().map(drop.group()::equals).orElse(true);
@@ -190,15 +190,16 @@ public final class AccountQueries implements Feature {
             exchange.answer(Response.ok(body.encode()));
         }
 
-        /// Adds the subject's pending resets. Returns false if the query was rejected for lack of memory.
+        /// Adds the pending offset resets of one group and topic. Returns false if the query was rejected for lack
+        /// of memory.
         private boolean addResets(Subject subject, ProgressMemory.Reservation reservation) {
             var pending = parts.resets.pending(subject.group, subject.topic);
             resets.addAll(pending);
             return pending.isEmpty() || reservation.growOrReject(pending.size() * rowBytes("", subject.topic));
         }
 
-        /// Adds the account of one group and topic. As with consumer lag, a topic that the group no longer
-        /// subscribes to is omitted unless it has pending retries.
+        /// Adds one group's counts of outstanding messages in one topic. As with consumer lag, a topic that the
+        /// group no longer subscribes to is omitted unless it has pending retries.
         private void add(Subject subject) {
             var account = source.of(subject.group, subject.topic);
             boolean isAbandoned =

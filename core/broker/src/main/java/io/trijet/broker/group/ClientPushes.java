@@ -29,9 +29,10 @@ import java.util.function.Consumer;
 public final class ClientPushes {
     /// The maximum number of requests that await a response.
     static final Tunable MAX_WAITING = new Tunable("ClientPushes.MAX_WAITING", 10_000, 1);
-    /// The estimated heap size of the request that causes a push, excluding the bytes that the push repeats.
+    /// The estimated heap size of a request that is relayed to a client, excluding the relayed bytes.
     private static final int REQUEST_BYTES = 1000;
-    /// The memory that pending pushes may use even if producers have exhausted the memory share.
+    /// The memory that pending requests to clients may use even if producers have exhausted the shared memory
+    /// budget.
     private static final int ASSURED_BYTES = 1 << 20;
 
     static final Response BUSY = Response.reject(

@@ -108,8 +108,9 @@ public final class ClientRelay implements Feature {
                         Math.floorMod(context.environment().randomness().nextLong(), candidates.size()));
     }
 
-    /// Returns true if the push is a reply to a client id that several users claim. Such a reply is not delivered,
-    /// because clients choose their own ids and receiving a reply needs no permission.
+    /// Returns true if the push is a request/reply response for a client id that several users have registered. It
+    /// is then not delivered, since it could reach the wrong user: clients choose their own ids, and receiving a
+    /// reply needs no permission.
     private static boolean isAmbiguousReply(PushToClient call, List<ClientLocation> candidates) {
         var users = candidates.stream().flatMap(each -> each.client().signer().map(Signer::user).stream());
         return call.push().code() == RequestCode.PUSH_REPLY_MESSAGE_TO_CLIENT

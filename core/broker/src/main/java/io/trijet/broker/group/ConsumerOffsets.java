@@ -104,9 +104,9 @@ public final class ConsumerOffsets {
         return fresh == null ? machine.offset(group, queue) : OptionalLong.of(fresh);
     }
 
-    /// Passes the result of `look` to `report` once it can no longer be reverted: this node has confirmed that it
-    /// was the leader at the time of the request, and the offsets that it read are below the safe end. If no
-    /// replica is available to commit records, the current state is used as it is.
+    /// Reads offsets with `look`, and passes the result to `report` once a failover cannot revert it: this node has
+    /// confirmed that it was the leader at the time of the request, and the offsets' log records are committed. If
+    /// no replica is available to commit records, reports the current state without waiting.
     public <T> void whenLasting(Exchange exchange, Supplier<T> look, Consumer<T> report) {
         replication.confirmLead(() -> exchange.guard(() -> whenSafe(exchange, look, report)), whenDeposed(exchange));
     }
@@ -140,7 +140,7 @@ public final class ConsumerOffsets {
                 && following.leader().isEmpty();
     }
 
-    /// Caps the remembered offsets at the ends of their queues. Offsets that were committed without a leader may
+    /// Caps the offsets that consumers committed while there was no leader at the ends of their queues. They may
     /// count messages that only the previous leader had.
     void limitRemembered(ToLongFunction<QueueKey> ends) {
         forwarder.end().forEach(remembered::putIfAbsent);
@@ -172,8 +172,8 @@ public final class ConsumerOffsets {
         forgetAll();
     }
 
-    /// Commits a remembered offset if it exceeds the logged one. The log may be ahead, because its tail was not
-    /// known to be committed when consumers queried this node.
+    /// Commits an offset received while there was no leader, if it exceeds the one in the log. The logged offset
+    /// may be higher, because the log's tail was not known to be committed when consumers queried this node.
     private void takeOver(OffsetKey key, long queueOffset) {
         var logged = machine.offset(key.group(), key.queue());
         if (logged.isEmpty() || queueOffset > logged.getAsLong())

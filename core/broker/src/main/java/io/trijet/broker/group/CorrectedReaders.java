@@ -10,8 +10,8 @@ import java.util.LinkedHashMap;
 /// A lite pull consumer that is rewound keeps committing its old offset until its application polls again. Because it
 /// prefetches, the old offset soon lies within the range that it has pulled, although it has consumed none of it.
 final class CorrectedReaders {
-    /// The time to wait for a corrected consumer to replace its old offset. A polling consumer needs two commit
-    /// intervals of 5 s.
+    /// The time allowed for a consumer that the broker has rewound to stop committing its old offset. A polling
+    /// consumer needs two commit intervals of 5 s.
     private static final long SETTLE_NANOS = Duration.ofSeconds(30).toNanos();
 
     private record Correction(long movedTo, long nanos, long oldOffset, boolean hasCommitted) {}
@@ -19,14 +19,15 @@ final class CorrectedReaders {
     private static final long REPLACED = -1;
 
     private final Clock clock;
-    /// The last correction of each reader, oldest first.
+    /// The latest offset correction (a rewind by the broker) of each consumer, oldest first.
     private final LinkedHashMap<StaleOffsets.Reader, Correction> corrections = new LinkedHashMap<>();
 
     CorrectedReaders(Clock clock) {
         this.clock = clock;
     }
 
-    /// Records a correction, and evicts the oldest one if there are more than `maxCount`.
+    /// Records that a consumer was rewound from offset `untrusted` to `movedTo`. Evicts the oldest entry if there
+    /// are more than `maxCount`.
     void add(StaleOffsets.Reader reader, long untrusted, long movedTo, int maxCount) {
         corrections.putLast(reader, new Correction(movedTo, clock.nanos(), untrusted, false));
         if (count() > maxCount) corrections.pollFirstEntry();
@@ -36,9 +37,10 @@ final class CorrectedReaders {
         corrections.remove(reader);
     }
 
-    /// Records a commit, and returns true if it may repeat the offset from before the reader's correction. The old
-    /// offset remains suspect while the reader has fetched beyond it, because polling would have replaced it.
-    /// Returns false for the corrected offset itself, which a push consumer commits and then queries.
+    /// Records an offset commit, and returns true if it may be a stale offset from before the broker rewound the
+    /// consumer. Even after the grace period, an unchanged offset below `fetchedTo` counts as stale, because a
+    /// polling consumer would have advanced it. Returns false for the rewind target, which a push consumer commits
+    /// and then queries.
     boolean isSettling(StaleOffsets.Reader reader, long committed, long fetchedTo) {
         var last = corrections.get(reader);
         if (last == null) return false;

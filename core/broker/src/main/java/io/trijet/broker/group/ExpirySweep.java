@@ -34,11 +34,11 @@ import java.util.function.Supplier;
 /// Owned by the shard's lane. The leader visits a bounded number of queues each second. A late visit loses nothing:
 /// `DropRecorder` counts the same messages when the group's offset passes them.
 public final class ExpirySweep implements Feature {
-    /// How long a drop total is retained after its last drop.
+    /// How long a count of dropped messages is retained after it last increased.
     private static final Duration TOTALS_KEPT = Duration.ofDays(30);
 
-    /// How long a group that does not use its stored offsets may be without members before the sweep considers
-    /// those offsets again.
+    /// How long the sweep keeps ignoring a group's unused offsets, such as those of a broadcasting group, after the
+    /// group's last member has left.
     private static final long RESTART_NANOS = Duration.ofMinutes(10).toNanos();
 
     private static final int SECONDS_BETWEEN_ROUNDS = 5;
@@ -60,7 +60,8 @@ public final class ExpirySweep implements Feature {
     private final DropRecorder drops;
     private final UnfinishedDeliveries unfinished;
 
-    /// When each group last ran without using its offsets of a topic, because it broadcasts or has left the topic.
+    /// The last time at which each group was online but not using its stored offsets for a topic, because it
+    /// broadcasts or has unsubscribed.
     private final Map<String, Long> unusedNanos = new TreeMap<>();
 
     private Iterator<GroupConfig> groups = Collections.emptyIterator();

@@ -42,8 +42,8 @@ public final class GenerationLog implements Feature {
                 .ifPresent(this::begin);
     }
 
-    /// Logs the start of a generation, with a loss of unknown size: only the lost log could show how many messages
-    /// are missing, if any.
+    /// Appends a record that starts a new generation (the log history after a lossy recovery or restore). The
+    /// number of lost messages is recorded as unknown, because only the lost log could show it.
     private void begin(Fork fork) {
         long term = replication.leadership().term();
         var entry = new Lineage.Entry(

@@ -48,9 +48,8 @@ public record GroupCreator(
         router.askOwnShard(context, request, _ -> whenDone.run());
     }
 
-    /// Returns the settings for a version 5 client's groups. The subscriptions determine whether a new group is
-    /// ordered, so it is skipped until there are some: a simple consumer may not name them before its first
-    /// receive.
+    /// Returns the settings for a RocketMQ 5 client's groups. Skips a new group without subscriptions, because they
+    /// determine whether it is ordered; a simple consumer might not report them until its first receive.
     private List<GroupConfig> ofVersion5(Client client) {
         boolean mayOrder = level.current() >= FeatureLevel.SESSIONS;
         return client.memberships().values().stream()

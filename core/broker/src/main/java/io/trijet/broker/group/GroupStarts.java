@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// queue count on every shard. The earliest record applies, whichever shard has it. A group that has offsets but no
 /// such record is taken to have started before every queue in which it has no offset.
 public final class GroupStarts {
-    /// The extension field of `QUERY_CONSUMER_OFFSET` with which a shard requests its queue count at the time the
-    /// group started. Its value is the requesting shard's number.
+    /// The `QUERY_CONSUMER_OFFSET` extension field with which one shard asks another how many queues the requester
+    /// had when the group began consuming the topic. Its value is the requester's shard number.
     static final String QUEUES_OF_SHARD = "trijetQueuesOfShard";
 
     private static final int NONE_ADDED = Integer.MAX_VALUE;
@@ -54,13 +54,15 @@ public final class GroupStarts {
         this.level = level;
     }
 
-    /// Returns true if the feature level allows recording group starts. Until then, no queue is treated as added.
+    /// Returns true if the feature level allows recording which queues existed when a group began consuming.
+    /// Otherwise no queue is treated as newer than the group.
     public boolean isEnabled() {
         return level.current() >= FeatureLevel.OWNERSHIP;
     }
 
-    /// Records the group's start in the topic, unless this shard already has a start or offsets for it. Call this
-    /// before the group gets its first offset. A missing record can only make the group receive more messages.
+    /// Records the topic's queue counts as the group begins consuming it, unless this shard already has such a
+    /// record or offsets for the group. Call this before the group gets its first offset. A missing record can only
+    /// make the group receive more messages.
     public void record(String group, String topic) {
         boolean hasRoom =
                 machine.state().startCount() < context.config().limits().count(Limit.MAX_CONSUMER_OFFSETS)
@@ -82,9 +84,9 @@ public final class GroupStarts {
         return !fromTopicOn.isEmpty() && fromTopicOn.firstKey().topic().equals(topic);
     }
 
-    /// Finds the lowest id among this shard's queues that were added after the group started; all queues with
-    /// higher ids were added later, too. Reports empty if a shard that may know the group did not respond. Other
-    /// shards are queried only while the result is above `lowestId`, the lowest queue id that the caller needs.
+    /// Finds the id of this shard's first queue that was added after the group began consuming; all higher ids are
+    /// newer too. Reports empty if a shard that may know the group did not respond. Stops querying other shards
+    /// once the result is at most `lowestId`, the lowest queue id that the caller needs.
     public void findFirstAdded(String group, String topic, int lowestId, Consumer<OptionalInt> whenKnown) {
         if (!isEnabled()) {
             whenKnown.accept(OptionalInt.of(NONE_ADDED));

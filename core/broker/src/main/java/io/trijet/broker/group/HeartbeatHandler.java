@@ -60,7 +60,7 @@ public final class HeartbeatHandler implements Feature {
     private final Set<Connection> watched = new HashSet<>();
     private final Set<String> changed = new TreeSet<>();
 
-    /// Connections that joined one of the `changed` groups in this pass.
+    /// The connections that joined one of the `changed` groups in this event loop iteration.
     private final Set<Connection> newcomers = new HashSet<>();
 
     private Lane.@Nullable Timer scan;

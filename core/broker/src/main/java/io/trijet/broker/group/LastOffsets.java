@@ -29,8 +29,8 @@ final class LastOffsets {
         if (byHost.size() > maxCount) byHost.pollFirstEntry();
     }
 
-    /// Returns true if this is the last offset returned to the reader's host, and the host has paused since.
-    /// Without the pause, another process on the host could just be passing the reader's stale offset.
+    /// Returns true if this is the last offset returned to the consumer's host, and the host has been idle since.
+    /// Without the idle period, a stale offset could match by chance as another process on the host reads past it.
     boolean stoppedAt(StaleOffsets.Reader reader, long queueOffset) {
         var last = byHost.get(withoutPort(reader));
         return last != null

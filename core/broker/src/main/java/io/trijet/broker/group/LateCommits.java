@@ -22,7 +22,8 @@ public final class LateCommits {
 
     private int next;
 
-    /// Adds this replica's offset to a commit that is forwarded for the first time.
+    /// Attaches the group's offset as known to this replica to an offset commit that is first being forwarded, so
+    /// that the leader can detect reordered commits.
     public static ArrivedRequest withKnownOffset(ArrivedRequest request, BrokerState state) {
         if (!(request.content() instanceof UpdateConsumerOffset commit)
                 || request.fields().get(KNOWN_OFFSET) != null) return request;
@@ -34,7 +35,8 @@ public final class LateCommits {
                 .build());
     }
 
-    /// Returns true, and remembers the commit, if it may replace the leader's `current` offset.
+    /// Returns true if the offset commit may overwrite the leader's `current` offset, and false if it may have
+    /// arrived out of order. Remembers the forwarded commits that it accepts.
     boolean admit(UpdateConsumerOffset commit, ArrivedRequest request, long current) {
         var known = request.fields().get(KNOWN_OFFSET);
         if (known == null) return true;

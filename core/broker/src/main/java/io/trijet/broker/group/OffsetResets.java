@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
 /// (or advanced without a commit), or a pop has visited the queue. Meanwhile the leader checks the queue's pulls and
 /// commits with a `ResetGuard`. The guards are not replicated: a new leader starts again from the pending resets.
 public final class OffsetResets implements Feature {
-    /// The maximum number of guards that are checked for expiry each second.
+    /// The maximum number of `ResetGuard` instances that are checked for expiry each second.
     private static final Tunable MAX_SWEPT = new Tunable("OffsetResets.MAX_SWEPT", 2000, 1);
-    /// The memory that guards may use even if the memory share is exhausted.
+    /// The memory that `ResetGuard` instances may use even if the shared memory budget is exhausted.
     private static final long ASSURED_BYTES = 1 << 20;
-    /// The part of the memory share that is left free for client registrations.
+    /// The part of the shared memory budget that is left free for client registrations.
     private static final long HEADROOM_BYTES = 4 << 20;
 
     private static final PullCheck UNAFFECTED = new PullCheck.Unaffected();
@@ -89,8 +89,8 @@ public final class OffsetResets implements Feature {
         listeners.add(listener);
     }
 
-    /// Called after a reset was proposed. Discards the guard of any earlier reset, whose observations no longer
-    /// apply, and notifies the listeners.
+    /// Called after an offset reset was proposed. Discards the pulls and commits tracked for any earlier reset of
+    /// the queue, and notifies the listeners.
     void proposed(String group, QueueKey queue) {
         forget(new OffsetKey(group, queue));
         for (var listener : listeners) listener.accept(group, queue);
@@ -200,8 +200,8 @@ public final class OffsetResets implements Feature {
         return Math.max(machine.offset(group, queue).orElseThrow(), queues.minOffset(queue));
     }
 
-    /// Returns the guard of a queue that was reset, creating it if needed. Returns null on a follower, or if there
-    /// is no memory for it.
+    /// Returns the guard that screens the queue's pulls and commits after an offset reset, creating it if needed.
+    /// Returns null on a follower, or if there is no memory for it.
     private @Nullable ResetGuard guard(String group, QueueKey queue) {
         if (!leadership.isHere()) return null;
         return guards.computeIfAbsent(new OffsetKey(group, queue), key -> {
@@ -234,8 +234,8 @@ public final class OffsetResets implements Feature {
         }
     }
 
-    /// Removes an expired guard, and ends the reset if a consumer has followed it. Otherwise that consumer would be
-    /// rewound again when it returns with its own offset.
+    /// Removes an expired guard, and completes the reset if a consumer has moved to the new offset. If the reset
+    /// stayed pending, that consumer would be rewound again when it reconnects.
     private void expire(OffsetKey key, ResetGuard guard) {
         forget(key);
         if (guard.isFollowed()

@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 /// Below `FeatureLevel.ACCOUNTS`, other nodes accept only `CONSUME_MESSAGE_DIRECTLY`, `GET_CONSUMER_RUNNING_INFO`, and
 /// transaction checks that name no recipient.
 public record PeerPushes(ShardContext context, Forwarder forwarder, FeatureLevel level) {
-    /// The network channel for the half messages of transaction checks that name no recipient. No shard can have
-    /// this name.
+    /// The name of the inter-node channel for transaction checks that are not addressed to a specific producer. It
+    /// cannot collide with a shard name.
     static final String CHECKS_CHANNEL = "transaction checks";
 
     /// See `ClientRelay.send`.

@@ -11,10 +11,11 @@ import io.trijet.shard.request.RequestMemory;
 /// Counts the queries for consumer progress in the share `REQUESTS`. One can take tens of megabytes, which it keeps
 /// while it yields the lane or waits for offsets to be committed. Owned by the shard's lane.
 final class ProgressMemory {
-    /// The heap size divided by this value is available to the queries of all shards even if the memory share is
-    /// full, because an offset reset starts with such a query.
+    /// Progress queries of all shards together may use `heap size / ASSURED_DIVISOR` even if the request memory
+    /// budget is exhausted, because an offset reset starts with such a query.
     private static final int ASSURED_DIVISOR = 16;
-    /// A query must leave its size divided by this value free in the memory share, for sends and smaller queries.
+    /// A query must leave `query size / SPARE_DIVISOR` of the request memory budget free, for sends and smaller
+    /// queries.
     private static final int SPARE_DIVISOR = 4;
 
     private final ShardContext context;
@@ -37,7 +38,7 @@ final class ProgressMemory {
                 / context.config().shards().size();
     }
 
-    /// The memory of one query, until its exchange ends.
+    /// The memory reserved for one query, which is released when the request completes.
     final class Reservation {
         private final Exchange exchange;
         private long heldBytes;

@@ -122,9 +122,9 @@ final class ProgressReader {
         return shown.equals(ShownRetries.NONE) || sources.groups().config(group).orderly() ? ShownRetries.NONE : shown;
     }
 
-    /// Returns the number of retried messages in the queue if the group has finished a message after the oldest
-    /// unacknowledged one. Otherwise returns 0: the group's offset is then exact, and a queue in which every
-    /// message fails still shows its lag.
+    /// Returns the number of the queue's messages that are being retried, but only if the group has acknowledged
+    /// out of order. Otherwise returns 0: the group's offset is then exact, and a queue in which every message
+    /// fails still shows its lag.
     private long overtaken(String group, QueueKey queue) {
         var popped = sources.machine().state().deliveries(group, queue);
         if (popped.retriedCount() == 0 || Names.isRetryTopic(queue.topic())) return 0;

@@ -74,9 +74,9 @@ public final class PushPermissions {
         return client.signer().isEmpty() && access.isEnforcing();
     }
 
-    /// Returns the registrations that have the needed permissions. If there are none, returns those whose nodes do
-    /// not report users, except for clients that are denied elsewhere. During an upgrade the only producer may be
-    /// on such a node, which then makes the decision.
+    /// Returns the client registrations that have the needed permissions. If there are none, falls back to clients
+    /// on older nodes that do not report users, excluding client ids that were denied. During an upgrade the only
+    /// producer may be on such a node, which then decides itself.
     <T> List<T> candidates(List<T> registrations, Function<T, Client> clientOf, List<RequiredAccess> needed) {
         var permitted = new ArrayList<T>();
         var deniedIds = new HashSet<String>();

@@ -18,11 +18,11 @@ public final class ResetGuard {
     static final int READER_BYTES = 160;
     /// The estimated heap size of a guard with its readers, key and map entry, excluding names.
     static final int BYTES = 416 + READER_BYTES * MAX_READERS;
-    /// How long a reader must pull before it counts as settled. A lite pull consumer that polls replaces its old
-    /// offset within two commit intervals of 5 s.
+    /// How long a consumer must pull after an offset reset before its commits are trusted. A lite pull consumer
+    /// that polls replaces its old offset within two commit intervals of 5 s.
     private static final long SETTLE_NANOS = Duration.ofSeconds(30).toNanos();
-    /// The grace period for old commits after a consumer was moved. Go clients and older Java clients keep
-    /// committing their old offset for 10 s.
+    /// How long commits of the old offset are expected after a consumer is notified of a reset. Go clients and
+    /// older Java clients keep sending them for 10 s.
     private static final long MOVE_NANOS = Duration.ofSeconds(15).toNanos();
     /// The time within which a queue's previous owner releases it; clients rebalance every 20 s.
     private static final long LINGER_NANOS = Duration.ofMinutes(1).toNanos();
@@ -44,8 +44,8 @@ public final class ResetGuard {
         private boolean isCurrent;
 
         private long ignoredOffset = NONE;
-        /// Whether the reader's last ignored commit would undo a rewind, so that a lack of further commits does not
-        /// indicate progress.
+        /// Whether the consumer is stuck at its pre-reset offset, judging by its last ignored commit. If so, the
+        /// absence of further commits must not be taken as progress.
         private boolean hasStalled;
 
         private Reader(Address client) {
@@ -72,9 +72,10 @@ public final class ResetGuard {
             return isSettled && offset == ignoredOffset && offset < to;
         }
 
-        /// Returns true if committing `offset` proves consumption since the reset. Having pulled the offset is not
-        /// enough, because after a rewind the old offset is soon pulled again. But an old offset never decreases,
-        /// and never enters the pulled range from below.
+        /// Returns true if committing `offset` proves that the consumer has consumed since the reset. Having pulled
+        /// the offset is not enough, because after a rewind prefetching soon reaches the pre-reset offset again.
+        /// The consumer must also be known to have dropped that offset, for example because its last ignored commit
+        /// was above `offset` or below the pulled range.
         private boolean provesProgress(long offset) {
             boolean hasJumped = ignoredOffset != NONE && (ignoredOffset < from || offset < ignoredOffset);
             return hasRead(offset) && (isCurrent || hasJumped);
@@ -100,7 +101,8 @@ public final class ResetGuard {
     /// Whether a consumer committed an old offset well after it was last notified of the reset.
     private boolean isDisregarded;
 
-    /// The time of the first accepted pull, or of a later commit of an offset that no reader has pulled.
+    /// The time since which no commit has contradicted the offset reset. Set by the first accepted pull, and again
+    /// by each commit of an offset that no consumer has pulled.
     private long unopposedSinceNanos;
 
     private boolean isConfirmed;
@@ -130,9 +132,9 @@ public final class ResetGuard {
         reader.isCurrent = true;
     }
 
-    /// Returns false if the reader must be moved to `start`, the group's current offset. The first pull is moved
-    /// even if it requests that offset, so that the client drops its cached messages. A reader that has followed
-    /// the reset may seek.
+    /// Returns true if the pull may be served, and false if the consumer must be redirected to `start`, the group's
+    /// current offset. The first pull after a reset is redirected even if it requests `start`, so that the client
+    /// drops its cached messages. After that the consumer may seek freely.
     boolean admitsPull(Reader reader, long offset, long start, long nowNanos) {
         if (!reader.hasPulled()) {
             boolean isAtStart = offset == start || (target <= offset && offset < start);
@@ -153,8 +155,8 @@ public final class ResetGuard {
         return true;
     }
 
-    /// Returns true if the committed offset results from consuming since the reset. Once a reader has settled, its
-    /// commits may arrive on any connection.
+    /// Returns true if the committed offset results from consuming since the reset. Once a consumer has pulled for
+    /// `SETTLE_NANOS`, the offsets that it pulled may be committed on any connection.
     boolean admitsCommit(Reader reader, long offset, long start, long nowNanos) {
         if (offset == start) {
             reader.isCurrent = true;
@@ -189,8 +191,8 @@ public final class ResetGuard {
         return givenFrom <= offset && offset <= givenTo;
     }
 
-    /// Returns true if the group is advancing although no commit proves it, because it stores its offsets elsewhere
-    /// or its connections are too short-lived to settle.
+    /// Returns true if the group's pulls have been advancing since the reset, although no commit confirms it. This
+    /// happens if the group stores its offsets elsewhere, or its connections are too short-lived to become trusted.
     boolean advancesUnopposed(Reader reader, long nowNanos) {
         return givenTo > givenFrom
                 && readers.stream().noneMatch(each -> each.hasStalled)
@@ -237,8 +239,8 @@ public final class ResetGuard {
         return readers.stream().anyMatch(Reader::hasPulled);
     }
 
-    /// Returns true if pull responses have failed to move the consumer, so that the reset must be pushed. With
-    /// `countsSilence`, the absence of pulls suffices, even without a commit of an old offset.
+    /// Returns true if the broker must push the reset to the consumer, because the consumer keeps committing its
+    /// old offset. If `countsSilence` is set, also returns true if no consumer has pulled since the reset.
     boolean needsPush(boolean countsSilence) {
         return (countsSilence && !isAnnounced) || isDisregarded;
     }

@@ -29,8 +29,8 @@ import java.util.TreeMap;
 public final class ResetPushes implements Feature {
     /// The interval between checks, within which any consumer that can pull will have done so.
     private static final int CHECK_SECONDS = 10;
-    /// The delay before a push is first repeated. It allows for a client that handles the pushes of several broker
-    /// names sequentially.
+    /// The delay before a push is first repeated. It allows for a client that handles the pushes of several shards
+    /// sequentially.
     private static final int FIRST_REPEAT_SECONDS = 40;
 
     private static final int MAX_REPEAT_SECONDS = 640;

@@ -45,7 +45,7 @@ public final class StaleOffsets implements Feature {
 
     private static final long READER_BYTES = 128;
 
-    /// The part of the memory share that is left free for client registrations.
+    /// The part of the shared memory budget that is left free for client registrations.
     private static final long HEADROOM_BYTES = 4 << 20;
 
     /// The number of offsets that a push consumer may have cached. By default it stops pulling when its cache spans
@@ -88,7 +88,8 @@ public final class StaleOffsets implements Feature {
         memory = context.memory().open(MemoryShare.CLIENTS);
     }
 
-    /// Forgets all readers, because any leadership change may start a new generation.
+    /// Discards all tracked consumers, because any leadership change may start a new log history with different
+    /// offsets.
     @Override
     public void leadership(Leadership leadership) {
         forgetAll();
@@ -105,7 +106,8 @@ public final class StaleOffsets implements Feature {
         validated.everySecond();
     }
 
-    /// Returns true while offsets are validated, which is for a limited time after a generation starts.
+    /// Returns true while consumers' offsets are validated, which is for a limited time after a lossy recovery or
+    /// restore.
     public boolean areSought() {
         return forks.lowest().isPresent();
     }
@@ -186,8 +188,8 @@ public final class StaleOffsets implements Feature {
         return false;
     }
 
-    /// Returns true if the reader's periodic commits may still repeat an offset that was corrected
-    /// (`CorrectedReaders`).
+    /// Returns true if the consumer's periodic commits may still carry its offset from before the broker rewound
+    /// it; see `CorrectedReaders`.
     boolean isSettling(Reader reader, long committed) {
         return corrected.isSettling(reader, committed, given.getOrDefault(reader, 0L));
     }
@@ -223,9 +225,9 @@ public final class StaleOffsets implements Feature {
         if (areSought()) remember(new Reader(client, MINIMUM, queue), 0);
     }
 
-    /// Records the maximum offset as a trusted start, unless the client requested the minimum first. Such a client
-    /// is checking its own offset, which may equal the maximum by chance (RocketMQ:
-    /// `DefaultLitePullConsumerImpl.seek`).
+    /// Records that the client looked up the queue's maximum offset, so that it may start there. Does not apply if
+    /// it looked up the minimum first: it is then only range-checking its own offset, which may equal the maximum
+    /// by chance (RocketMQ: `DefaultLitePullConsumerImpl.seek`).
     void reportedMaximum(Address client, QueueKey queue, long queueOffset) {
         if (given.remove(new Reader(client, MINIMUM, queue)) == null) lookedUp(client, queue, queueOffset);
     }

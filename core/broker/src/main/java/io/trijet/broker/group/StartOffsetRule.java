@@ -17,13 +17,13 @@ sealed interface StartOffsetRule {
     /// The start offset cannot be determined without a leader.
     record Unknown() implements StartOffsetRule {}
 
-    /// Decides where the group starts. `from` is the group's own policy; `isStrict` means that the client wants
-    /// "not found" if there is no committed offset.
+    /// Decides where a group without a committed offset starts. `from` is the group's policy; `isStrict` means that
+    /// the client wants "not found" in that case.
     ///
-    /// A queue that still has its first message is consumed from there, as in RocketMQ. For an empty queue the
-    /// client gets no choice: a message that arrived before it had chosen would be skipped. Without a leader, the
-    /// group may have progress that this replica has not received, so it is not sent to the end, where nothing
-    /// arrives in the meantime.
+    /// A queue that still has its first message is consumed from the start, as in RocketMQ. So is an empty queue,
+    /// because a message that arrived while the client was choosing would be skipped. Without a leader the group is
+    /// never sent to the queue's end: it may have an offset that this replica lacks, and no new messages can arrive
+    /// anyway.
     static StartOffsetRule judge(Range queue, boolean isStrict, boolean hasLeader, ConsumeFrom from) {
         if (!isStrict && (queue.isWhole || queue.min == queue.max)) return new At(queue.min);
         if (hasLeader) return new ClientDecides();

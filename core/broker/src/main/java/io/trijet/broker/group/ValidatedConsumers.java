@@ -34,8 +34,8 @@ final class ValidatedConsumers {
     private final int maxConsumers;
     private final int changesPerSecond;
 
-    /// The current pulling period of each consumer, keyed by `RecentForks.consumerKey`, least recently served
-    /// first.
+    /// The period for which each consumer has pulled continuously, keyed by `RecentForks.consumerKey`, least
+    /// recently served first.
     private final LinkedHashMap<String, Pulling> pulling = new LinkedHashMap<>();
 
     private int changeCount;
@@ -58,8 +58,8 @@ final class ValidatedConsumers {
         if (pulling.size() > maxConsumers) pulling.pollFirstEntry();
     }
 
-    /// Restarts the pulling period of a consumer that still holds an old offset, perhaps for a queue that it does
-    /// not pull.
+    /// Restarts the period for which a consumer must pull before its offsets are trusted. Called when it still
+    /// holds a stale offset, perhaps for a queue that it does not pull.
     void startOver(StaleOffsets.Reader reader) {
         pulling.remove(key(reader));
     }
@@ -76,7 +76,8 @@ final class ValidatedConsumers {
         return machine.propose(change, AppendListener.NOBODY);
     }
 
-    /// Resets the rate limit. On the leader, also deletes the recorded consumers once no fork requires validation.
+    /// Resets the rate limit. On the leader, also deletes the records of validated consumers once no recent lossy
+    /// recovery or restore requires offset validation.
     void everySecond() {
         changeCount = 0;
         var recorded = machine.state().keyValues(RecentForks.VALIDATED);

@@ -22,14 +22,14 @@ import java.util.function.Consumer;
 /// committed (`from` is `safeEnd`), retention has deleted it (`from` is below `start`), or it is corrupt on this
 /// replica. `termBefore` is the term of the record that ends at `from`, if the log has that record.
 public record BackupPiece(LogPoint start, long safeEnd, long from, long termBefore, MemorySegment records) {
-    /// The approximate size of a piece, which holds at least one record.
+    /// The approximate size of one chunk of the log, which holds at least one record.
     private static final Tunable PIECE_BYTES = new Tunable("BackupPiece.PIECE_BYTES", 1 << 20, 4096);
 
     /// The number of bytes to read before yielding the lane.
     private static final Tunable STEP_BYTES = new Tunable("BackupPiece.STEP_BYTES", 1 << 17, 64);
 
-    /// Reads a piece starting at the record boundary `from`. Runs on the shard's lane in small steps, which `later`
-    /// schedules after the lane's other work.
+    /// Reads a chunk of the log starting at the record boundary `from`. Runs on the shard's lane in small steps,
+    /// which the executor `later` schedules after the lane's other work.
     public static void read(
             Log log, Executor later, Tuning tuning, long safeEnd, long from, Consumer<BackupPiece> whenRead) {
         new Reader(log, later, tuning, safeEnd, from, whenRead).step();

@@ -17,8 +17,8 @@ public record QueuePlace(QueueKey queue, long queueOffset) {
 
     private static final long STEP_NANOS = 500_000;
 
-    /// Returns the record positions for a prefix of `places`: at least one, and as many as the index resolves in
-    /// one short step on the shard's lane. Reads no messages.
+    /// Looks up the log positions of the given queue offsets in the index, without reading messages. Runs on the
+    /// shard's lane and stops after a short time, so it may resolve only the first few, but at least one.
     public static List<Long> positions(List<QueuePlace> places, ConsumeQueues queues, Clock clock) {
         long begunNanos = clock.nanos();
         var found = new ArrayList<Long>();

@@ -22,8 +22,8 @@ import java.lang.foreign.ValueLayout;
 public record UnservedMessages(long safeEnd, long from, long to, long end, MemorySegment messages) {
     private static final Tunable STEP_BYTES = new Tunable("UnservedMessages.STEP_BYTES", 1 << 20, 64);
 
-    /// Reads the next unserved messages, on the shard's lane. `from` must be at or below the safe end, or the end
-    /// of an earlier result.
+    /// Reads the next messages above the high watermark of a leaderless replica, on the shard's lane. `from` must
+    /// be at most the high watermark, or else the position at which an earlier call stopped.
     public static UnservedMessages read(Log log, Replication replication, long from, Tuning tuning) {
         long safeEnd = replication.safeEnd();
         long end = log.writtenEnd();

@@ -89,8 +89,9 @@ final class DerivedState {
         parts.checkpointer().pause();
     }
 
-    /// Reads another member's checkpoint after `clear`. It works in steps, because reading can take seconds and the
-    /// lane's event loop may lead other shards. Returns true once `restore` has little or nothing left to read.
+    /// Parses another member's checkpoint after `clear`. Works incrementally, because parsing can take seconds and
+    /// other shards' leaders may run on the same event loop. Returns true once `restore` has little or nothing left
+    /// to parse.
     boolean load(MemorySegment state) {
         if (state.byteSize() <= parts.services().context().tuned(SMALL_BYTES)) return true;
         var reader = loading;

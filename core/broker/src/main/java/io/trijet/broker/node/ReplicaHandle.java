@@ -47,7 +47,7 @@ import java.util.function.ObjLongConsumer;
 /// A thread-safe handle to one shard's replica for the rest of the node: passes each call to the shard's lane. Outcomes
 /// are delivered on that lane.
 public final class ReplicaHandle implements ShardEndpoint {
-    /// The size limit for the kept messages in one response.
+    /// The size limit of one response with kept messages (those retained beyond the commit log).
     private static final Tunable KEPT_BYTES = new Tunable("ReplicaHandle.KEPT_BYTES", 1 << 20, 4096);
 
     private final ShardParts parts;

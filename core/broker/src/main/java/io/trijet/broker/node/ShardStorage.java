@@ -31,7 +31,8 @@ record ShardStorage(
         MessageArrivals arrivals,
         Housekeeping housekeeping,
         KeptExchange kept) {
-    /// Returns the accounts computed from `state` and the current indexes.
+    /// Returns the consumer groups' counts of outstanding and dropped messages, computed from `state` and the
+    /// current indexes.
     ShardAccounts accounts(BrokerState state) {
         return new ShardAccounts(state, queues.ranges(), timers.tally().snapshot(), transactions.undecidedByTopic());
     }

@@ -46,14 +46,14 @@ final class DeadDeliveries {
     private static final long WARNING_INTERVAL_NANOS = 60_000_000_000L;
     /// The backoff while too many appends are unacknowledged.
     private static final long BUSY_PAUSE_NANOS = 5_000_000L;
-    /// The maximum number of messages that wait to be copied.
+    /// The maximum number of messages that wait to be copied to a retry or dead-letter topic.
     private static final Tunable MAX_QUEUED = new Tunable("DeadDeliveries.MAX_QUEUED", 4096, 1);
     /// The maximum number of message copies that are not committed yet.
     private static final Tunable MAX_IN_FLIGHT = new Tunable("DeadDeliveries.MAX_IN_FLIGHT", 16, 1);
-    /// The maximum number of due deliveries that one pull examines per queue.
+    /// The maximum number of expired POP deliveries that one pull examines per queue.
     private static final Tunable MAX_DUE = new Tunable("DeadDeliveries.MAX_DUE", 16, 1);
 
-    /// A message to copy, with the time in its receipt handle.
+    /// A message to copy to a retry or dead-letter topic, with the pop time from its receipt handle.
     private record Copy(GroupOffset message, long poppedMillis, int delayLevel) {}
 
     private final ShardContext context;
@@ -61,7 +61,7 @@ final class DeadDeliveries {
     private final SubscriptionGroups groups;
     private final UnfinishedDeliveries unfinished;
     private final Consumer<GroupOffset> whenEnded;
-    /// The messages whose copies are queued or in flight.
+    /// The messages whose copies to a retry or dead-letter topic are queued or in flight.
     private final Set<GroupOffset> sentBack = new HashSet<>();
 
     private final ArrayDeque<Copy> queued = new ArrayDeque<>();
@@ -87,8 +87,8 @@ final class DeadDeliveries {
         sendBack(group, queue, delivery, NEVER_AGAIN);
     }
 
-    /// Moves the queue's expired deliveries to the group's retry topic, from which pulling consumers get failed
-    /// messages. This includes deliveries that wait under a retry queue alias in the same topic.
+    /// Moves the queue's popped messages whose invisible time has expired to the group's retry topic, where pull
+    /// consumers receive them. Also covers the topic's aliases (virtual queues that expose retry queues to pops).
     void retryDue(String group, QueueKey queue) {
         var all = parts.machine().state().deliveriesOf(group);
         if (all.isEmpty()) return;

@@ -74,8 +74,8 @@ final class PopBatch {
         next.add(new GroupOffset(pop.group(), queue, queueOffset));
     }
 
-    /// Returns the state change that records this batch, with nearby messages merged into as few deliveries as
-    /// possible.
+    /// Returns the state change that records this batch as popped. Messages with nearby offsets share one
+    /// `Delivery` entry where possible.
     StateChange change() {
         var deliveries = new ArrayList<GroupDelivery>();
         var alike = messages.stream()

@@ -308,8 +308,8 @@ public final class PopHandler implements Feature {
         else waiting.pause(search).ifPresent(why -> tooMany(search.pop(), why));
     }
 
-    /// Parks a pop whose search found nothing. A stale search may have missed messages, so the longest-waiting pop
-    /// then searches again.
+    /// Parks a pop whose search found nothing. `isStale` means that messages may have arrived during the search;
+    /// the longest-waiting pop then searches again.
     private void await(PendingPop pop, boolean isStale) {
         if (pop.deadlineNanos() - context.clock().nanos() <= 0) nothing(pop);
         else if (isDraining) pop.exchange().askAgain();
@@ -331,8 +331,8 @@ public final class PopHandler implements Feature {
         });
     }
 
-    /// Runs `answer` once the group's start offsets are committed, even if another request proposed them. A group
-    /// that has received a response is owed all later messages, so the next leader must not start it at later
+    /// Runs `answer` once the group's start offsets are committed, even if another request proposed them. After its
+    /// first response a group must receive all later messages, so the next leader must not choose later start
     /// offsets.
     private void whenStarted(PendingPop pop, Runnable answer) {
         if (!offsets.isStarting(pop.request())) {

@@ -22,9 +22,9 @@ final class PopMemory {
     /// The maximum size of the message copies that one shard holds. It is large enough for an efficient group
     /// commit.
     static final Tunable MAX_BYTES = new Tunable("PopMemory.MAX_BYTES", 8 << 20, 1);
-    /// The usage below which a shard may overdraw the memory share.
+    /// The memory usage below which a shard may exceed the node's shared memory budget.
     static final long ASSURED_BYTES = 1 << 20;
-    /// The maximum overdraft of the memory share, for all shards together.
+    /// The maximum number of bytes by which all shards together may exceed the shared memory budget.
     static final long OVERDRAFT_BYTES = 16 << 20;
 
     private final Lane lane;

@@ -60,11 +60,11 @@ final class PopOffsets {
         return machine.propose(skipped, AppendListener.NOBODY);
     }
 
-    /// Finds the group's start offsets for those of the pop's queues in which it has no offset. Reports empty if
-    /// they depend on a shard that does not respond.
+    /// Finds start offsets for the requested queues in which the group has no offset yet. Reports empty if they
+    /// depend on a shard that does not respond.
     ///
-    /// The group starts at the oldest message, unless the pop requests the end, retention has deleted messages of
-    /// the queue, and the queue is older than the group.
+    /// The group starts at the oldest message, unless all of these hold: the pop requests the end, retention has
+    /// deleted messages of the queue, and the queue is older than the group.
     void findStarts(Request.Pop pop, Consumer<Optional<List<GroupOffset>>> whenKnown) {
         starts.record(pop.group(), pop.topic());
         var lowest =

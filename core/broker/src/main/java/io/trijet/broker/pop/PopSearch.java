@@ -30,7 +30,8 @@ final class PopSearch {
     private final boolean isByPriority;
     private int position;
     private int idleQueues;
-    /// The wake-up count of the group and topic when the search first yielded; negative before that.
+    /// The number of new-message notifications for the group and topic when this search first yielded; negative
+    /// before that. Used to detect messages that the search may have missed.
     private long wakeUps = -1;
 
     PopSearch(PendingPop pop, int position, boolean isByPriority) {

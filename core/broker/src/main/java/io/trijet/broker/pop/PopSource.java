@@ -89,9 +89,9 @@ final class PopSource {
         return step.foundOr(search.isExhausted(count) ? new Outcome.Exhausted() : new Outcome.Unfinished());
     }
 
-    /// Returns the queue at `index` in the search order: the topic's queues, then the aliases of the retry queues.
-    /// A search by priority visits the topic's queues in descending order for new messages only, and once more at
-    /// the end for redeliveries.
+    /// Returns the queue at `index` in the search order: first the topic's queues, then the group's retry queues
+    /// (as virtual queues of the topic). A search by priority visits the topic's queues in descending order for new
+    /// messages only, and once more at the end for redeliveries.
     private static QueueKey queueAt(PopSearch search, int index, int own, int aliases) {
         var request = search.pop().request();
         if (index >= own + aliases) return ownQueue(request, 2 * own + aliases - 1 - index);

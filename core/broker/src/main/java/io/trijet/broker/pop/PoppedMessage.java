@@ -16,8 +16,8 @@ record PoppedMessage(QueueKey queue, long queueOffset, int attempt, MemorySegmen
         return new PoppedMessage(queue, queueOffset, attempt, copy);
     }
 
-    /// Returns a copy of the message with the alias's topic and queue id, from which clients build the receipt
-    /// handle.
+    /// Returns a copy of a retry message with the topic and queue id of `alias`, the virtual queue through which it
+    /// is popped. Clients build the receipt handle from these fields.
     private static MemorySegment underAlias(QueueKey alias, MemorySegment stored) {
         var message = MessageCodec.decode(stored, 0);
         return message.encodeAs(message.toDraft().movedTo(alias.topic(), alias.queueId(), message.properties()));

@@ -23,7 +23,8 @@ import java.util.stream.LongStream;
 /// matches are skipped, as new ones are. Those under an alias of a retry queue are not filtered, because they may
 /// have been redriven on purpose. Owned by the shard's lane.
 final class Redeliveries {
-    /// The maximum number of deliveries that one step examines per queue.
+    /// The maximum number of `Delivery` entries (sets of popped, unacknowledged messages) that one search step
+    /// examines per queue.
     private static final Tunable MAX_DELIVERIES = new Tunable("Redeliveries.MAX_DELIVERIES", 64, 1);
 
     private final ShardContext context;
@@ -53,9 +54,10 @@ final class Redeliveries {
         }
     }
 
-    /// Rewinds an ordered group to its first unacknowledged message once all its deliveries in the queue have
-    /// expired. Later messages become new again, even if acknowledged, so none overtakes the first, and only the
-    /// first uses up attempts. Returns false if a delivery has not expired or the change cannot be proposed.
+    /// Rewinds an ordered group to its first unacknowledged message once the invisible time of all its popped
+    /// messages in the queue has expired. Later messages count as never popped, even if acknowledged, so order is
+    /// preserved and only the first uses up retries. Returns false if a message is still invisible or the change
+    /// cannot be proposed.
     boolean rewind(Step step, QueueKey queue) {
         var group = step.pop().request().group();
         var machine = parts.machine();
@@ -90,7 +92,8 @@ final class Redeliveries {
                 : List.of();
     }
 
-    /// Redelivers or dead-letters the messages of one delivery. Returns false if some are left for a later pop.
+    /// Redelivers or dead-letters a set of messages that were popped together. Returns false if some are left for a
+    /// later pop.
     private boolean take(Step step, QueueKey queue, Delivery delivery) {
         var group = step.pop().request().group();
         boolean isOver = PopRules.isOver(delivery, step.nowMillis());
@@ -109,7 +112,8 @@ final class Redeliveries {
         return end >= delivery.end();
     }
 
-    /// Ends the delivery of the messages that retention has deleted, and returns the offset of the first other one.
+    /// Stops tracking the popped messages in `delivery` that retention has deleted, and returns the offset of the
+    /// first remaining one.
     private long firstKept(String group, QueueKey queue, Delivery delivery, long minOffset) {
         var gone = new ArrayList<GroupOffset>();
         long at = delivery.firstOffset();

@@ -43,16 +43,17 @@ final class RetryIntake {
         this.whenAvailable = whenAvailable;
     }
 
-    /// Returns the number of retry queues whose aliases the pop visits.
+    /// Returns the number of the group's retry queues that the pop searches in addition to its topic's queues.
     int queueCount(Request.Pop pop) {
         var name = Names.retryTopic(pop.group());
         var topic = parts.topics().find(name);
         return topic == null || name.equals(pop.topic()) ? 0 : topic.readQueues();
     }
 
-    /// Returns true if `takeIn` has messages to schedule or a reset to end. There is no work for a remoting push
-    /// consumer, which pulls the retry topic even if it pops other topics. Nor is there any until an upgrade is
-    /// finished, because an older leader would not deliver the messages.
+    /// Returns true if the retry queue has messages to make available to pops, or a pending offset reset to
+    /// complete. Returns false for a remoting push consumer, which pulls the retry topic itself even if it pops
+    /// other topics. Also returns false until an upgrade is finished, because an older leader would not deliver the
+    /// messages.
     boolean hasWork(Step step, QueueKey alias) {
         var group = step.pop().request().group();
         var queue = RetryQueues.stored(group, alias);
@@ -63,8 +64,8 @@ final class RetryIntake {
                 && parts.machine().fault(group, List.of(queue)).isEmpty();
     }
 
-    /// Turns the next messages of the retry queue that `alias` stands for into due deliveries, unless some are due
-    /// already.
+    /// Marks the next messages of a retry queue as due for redelivery by pops, unless some are due already. `alias`
+    /// is the virtual queue that represents the retry queue in the popped topic.
     Visit takeIn(Step step, QueueKey alias) {
         if (!hasWork(step, alias)) return Visit.IDLE;
         var group = step.pop().request().group();
@@ -106,8 +107,8 @@ final class RetryIntake {
             return true;
         }
 
-        /// Assigns the message to an alias in its original topic. If that topic does not exist, the message stays
-        /// pending in the retry queue itself, where it counts as lag.
+        /// Assigns a retry message to the virtual queue through which pops of its original topic receive it. If
+        /// that topic does not exist, the message stays pending in the retry queue itself, where it counts as lag.
         @Override
         public void accept(long queueOffset, MemorySegment message) {
             var target = MessageCodec.properties(message, 0)

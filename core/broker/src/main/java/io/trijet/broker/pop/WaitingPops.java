@@ -33,11 +33,11 @@ import java.util.Set;
 final class WaitingPops {
     /// The delay before rechecking messages that are due but could not be delivered.
     private static final long SHORTEST_PAUSE_MILLIS = 20;
-    /// The maximum number of woken pops that start a search in one turn of the lane.
+    /// The maximum number of woken pops that start a search in one event loop iteration.
     private static final Tunable MAX_WOKEN = new Tunable("WaitingPops.MAX_WOKEN", 8, 1);
 
     private static final Tunable MAX_EXPIRED = new Tunable("WaitingPops.MAX_EXPIRED", 100, 1);
-    /// The maximum number of pops that are rerouted to another leader in one turn of the lane.
+    /// The maximum number of pops that are rerouted to another leader in one event loop iteration.
     static final Tunable MAX_SENT_ON = new Tunable("WaitingPops.MAX_SENT_ON", 200, 1);
     /// The estimated heap size of a `Place` with its timer and its two entries in `byTopic`.
     private static final int PLACE_BYTES = 640;
@@ -74,19 +74,19 @@ final class WaitingPops {
     private final WaitingPulls<PendingPop.Key, PendingPop> waiting;
     private final WaitingPulls<PendingPop.Key, PopSearch> searching;
     private final DueAlarm deadlines;
-    /// Accounts for the entries of `places`, and for pops that wait to be rerouted.
+    /// Tracks the memory used by the entries of `places`, and by pops that wait to be rerouted.
     private final MemoryAccount memory;
 
     private final Map<PendingPop.Key, Place> places = new HashMap<>();
-    /// The keys to wake when a message arrives in a topic. Each is listed under its own topic and its group's retry
-    /// topic.
+    /// The group-topic pairs whose pops are woken when a message arrives, by topic. Each pair is listed under its
+    /// own topic and its group's retry topic.
     private final Map<String, Set<PendingPop.Key>> byTopic = new HashMap<>();
     private final Set<Connection> watched = new HashSet<>();
     private final Set<String> arrivedIn = new LinkedHashSet<>();
-    /// The keys whose pops must be served again, each with a `WaitingPulls.mark`. Only pops parked before the mark
-    /// are woken.
+    /// The group-topic pairs whose waiting pops must be retried, each with a sequence number from
+    /// `WaitingPulls.mark`. Only pops parked before that number was taken are woken.
     private final SequencedMap<PendingPop.Key, Long> woken = new LinkedHashMap<>();
-    /// The keys that have paused searches, in the order of their next steps.
+    /// The group-topic pairs that have paused searches, in the order in which they will be resumed.
     private final SequencedSet<PendingPop.Key> turns = new LinkedHashSet<>();
     private boolean isLookDue;
     private boolean isStepDue;
@@ -238,7 +238,7 @@ final class WaitingPops {
 
     // ---- Waking
 
-    /// Called for each new message. Records its topic, whose pops are woken at the end of the pass.
+    /// Called for each new message. Records its topic, whose pops are woken at the end of the event loop iteration.
     void arrived(QueueKey queue) {
         if (!byTopic.containsKey(queue.topic())) return;
         arrivedIn.add(queue.topic());

@@ -35,8 +35,8 @@ final class LongPolls {
     private final WaitingPulls<QueueKey, PendingPull> waiting;
     private final int stepBytes;
     private final int maxAtOnce;
-    /// The queues whose pulls must be served again, each with a `WaitingPulls.mark`. Only pulls parked before the
-    /// mark are woken.
+    /// The queues whose waiting pulls must be retried, each with a sequence number from `WaitingPulls.mark`. Only
+    /// pulls parked before that number was taken are woken.
     private final SequencedMap<QueueKey, Long> woken = new LinkedHashMap<>();
 
     private boolean isLookDue;
@@ -86,7 +86,8 @@ final class LongPolls {
         setAlarm();
     }
 
-    /// Called for each new message. Records its queue, whose pulls are served at the end of the pass.
+    /// Called for each new message. Records its queue, whose pulls are served at the end of the event loop
+    /// iteration.
     void wake(QueueKey queue) {
         if (!waiting.anyAt(queue)) return;
         woken.put(queue, waiting.mark());

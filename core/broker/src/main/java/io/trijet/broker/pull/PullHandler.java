@@ -281,8 +281,8 @@ public final class PullHandler implements Feature {
         }
     }
 
-    /// Moves the consumer to `offset`. Skipped messages count as drops only for a group with registered members,
-    /// because tools pull at arbitrary offsets without registering.
+    /// Redirects the consumer to `offset`. Skipped messages are counted as dropped only if the group has registered
+    /// members, because tools pull at arbitrary offsets without registering.
     private void move(PendingPull pulling, long offset) {
         var group = pulling.pull.group();
         if (groups.exists(group) && memberships.of(group) != null)

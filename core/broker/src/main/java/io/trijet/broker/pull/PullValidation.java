@@ -48,8 +48,8 @@ record PullValidation(StaleOffsets stale, ConsumerOffsets offsets, PullableQueue
         return stale.areSought() && stale.isChecked(pulling.reader()) && !pulling.isVerified();
     }
 
-    /// Returns true if an unverified long poll on the leader requests an offset beyond the queue's end. Other pulls
-    /// are exempt, because they may only be probing for the end.
+    /// Returns true if a long poll on the leader requests an offset beyond the queue's end, and the client has not
+    /// marked that offset as verified. Other pulls are exempt, because they may only be probing for the end.
     private boolean isBeyondEnd(PendingPull pulling) {
         return isLongPoll(pulling)
                 && pulling.pull.queueOffset() > queues.range(pulling.queue).next()

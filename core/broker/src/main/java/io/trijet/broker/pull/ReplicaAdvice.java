@@ -94,8 +94,8 @@ final class ReplicaAdvice {
                 .orElse(ownId());
     }
 
-    /// Returns the broker id that leads the consumer back to this node, the leader. A consumer with stale routes
-    /// may have reached it by its own id instead of the leader's.
+    /// Returns the broker id that keeps the consumer on this node, the leader. That is normally 0, but a consumer
+    /// with stale routes may know this node only by its follower id.
     private long here(PendingPull pulling) {
         boolean mayBeOld = formerLeader.isPresent()
                 && !pulling.hasRouteToLeader()

@@ -46,14 +46,16 @@ public final class ReplicaOffsets {
                 && !pull.group().equals(Names.TOOLS_GROUP);
     }
 
-    /// Returns true if the request could move a consumer past kept messages that are not in the index yet.
+    /// Returns true if the request could make a consumer skip messages that are retained beyond the commit log but
+    /// not indexed yet.
     boolean maySkipKept(ArrivedRequest request) {
         return request.isPoll()
                 && !queues.knowsLogStart()
                 && (!(request.content() instanceof Request.Pull pull) || isExpired(pull));
     }
 
-    /// Adds this replica's offset to a commit that is being forwarded; see `LateCommits`.
+    /// Attaches the group's offset as known to this replica to a forwarded offset commit, so that the leader can
+    /// detect reordering; see `LateCommits`.
     ArrivedRequest withKnownOffset(ArrivedRequest request) {
         return LateCommits.withKnownOffset(request, state.get());
     }

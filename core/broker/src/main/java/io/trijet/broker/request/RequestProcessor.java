@@ -44,8 +44,8 @@ public final class RequestProcessor {
     public static final Tunable MAX_HANDED_OVER_BYTES =
             new Tunable("RequestProcessor.MAX_HANDED_OVER_BYTES", 32 << 20, 65_536);
 
-    /// The size up to which queued requests are limited only by their number, so that large sends do not crowd out
-    /// commits.
+    /// The size up to which a request is exempt from the queue's byte limit, so that large sends do not crowd out
+    /// offset commits. The count limit still applies.
     private static final int SMALL_REQUEST_BYTES = 1 << 10;
 
     private static final Tunable POLLS_PER_STEP = new Tunable("RequestProcessor.POLLS_PER_STEP", 100, 1);
@@ -301,8 +301,8 @@ public final class RequestProcessor {
         else turnAway(request);
     }
 
-    /// Returns true if a node that is shutting down keeps the request for the next leader. It does so for the
-    /// one-way requests that it has adopted, if the cluster has another node.
+    /// Returns true if this node holds the request for the next leader even while shutting down. This applies to
+    /// one-way requests that it is responsible for delivering, if the cluster has another node.
     private boolean awaitsSuccessor(ArrivedRequest request) {
         return OneWayRequests.isAdopted(request) && context.config().members().size() > 1;
     }
@@ -316,9 +316,9 @@ public final class RequestProcessor {
         else serveElsewhere(own);
     }
 
-    /// Called when the node `by` returns a forwarded request because it is not the leader. If this node did not
-    /// know that, the request waits until it learns of the change. In modes without elections that may take an
-    /// operator's intervention, so the client is sent elsewhere.
+    /// Called when the node `by` returns a forwarded request because it is not the leader. If this node still
+    /// considers `by` the leader, the request waits for a leader change. In modes without elections that may
+    /// require an operator, so the client's connection is closed instead.
     public void givenBack(ArrivedRequest own, NodeId by) {
         boolean isBehind = leadership.leader().equals(Optional.of(by));
         if (isBehind && !context.config().electsLeaders())
@@ -362,7 +362,7 @@ public final class RequestProcessor {
         if (leadership.leader().equals(Optional.of(member))) serveParked();
     }
 
-    /// Called when the safe end has advanced. Resumes the requests that waited for the term's first record to
+    /// Called when the high watermark has advanced. Resumes the requests that waited for the term's first record to
     /// commit.
     public void progressed() {
         leadership.completeChecks();

@@ -27,8 +27,8 @@ import java.util.Optional;
 /// Owned by the shard's lane. Copies are found by their unique key; those appended in this term are tracked in memory
 /// until they are indexed.
 public final class RedriveGuard {
-    /// The header field of a redrive that holds the position up to which its sender has seen the messages with the
-    /// dead letter's key.
+    /// The header field of a redrive request that holds the log position up to which the sender has checked for
+    /// earlier redrives of the same dead letter.
     public static final String KNOWN_UNTIL = "trijetRedriveAfter";
 
     private static final int MAX_HITS = 64;
@@ -74,7 +74,8 @@ public final class RedriveGuard {
                 : Optional.empty();
     }
 
-    /// Records a redrive. Must be called while its copy or its mark is the log's last record.
+    /// Records that a dead letter was redriven. Must be called while the redriven copy, or the marker that follows
+    /// it, is the log's last record.
     void appended(Request.Send redrive) {
         forgetIndexed();
         unindexed.put(letter(redrive), new Appended(leadership.term(), log.end()));

@@ -22,8 +22,8 @@ public final class RedriveMark {
 
     private RedriveMark() {}
 
-    /// Returns the key of a dead letter's marks. It includes the group, so that a sender can mark only its own dead
-    /// letters, and omits the id's store host, which a lookup ignores.
+    /// Returns the message key of the markers that record a dead letter's redrives. It includes the group, so that
+    /// a sender cannot affect other groups' dead letters, and omits the id's store host, which lookups ignore.
     public static String key(String group, String letterId) {
         return group
                 + '@'
@@ -45,8 +45,8 @@ public final class RedriveMark {
                 QUEUE.topic(), QUEUE.queueId(), 0, 0, copy.bornTimestamp(), copy.bornHost(), 0, 0, properties, nothing);
     }
 
-    /// Returns the physical offset of the copy that a mark refers to, or empty if the message is not a valid mark.
-    /// Earlier versions did not reserve the topic, so it may contain any message.
+    /// Returns the physical offset of the redriven copy that a marker message refers to, or empty if it is not a
+    /// valid marker. Earlier versions did not reserve the marker topic, so it may contain any message.
     public static Optional<Long> copyOffset(StoredMessage mark) {
         return mark.properties()
                 .get(COPY)

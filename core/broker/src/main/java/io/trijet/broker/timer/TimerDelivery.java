@@ -51,8 +51,8 @@ public final class TimerDelivery implements Feature {
     private final TrafficCounters traffic;
     private Lane.@Nullable Timer alarm;
     private boolean isLeading;
-    /// An epoch that is incremented whenever all taken timers are returned to the index, to invalidate older
-    /// callbacks.
+    /// An epoch that invalidates older callbacks. It is incremented whenever all deliveries in flight are abandoned
+    /// and their timers returned to the index.
     private long leadership;
     private boolean isWoken;
     private boolean isWorking;
@@ -71,8 +71,8 @@ public final class TimerDelivery implements Feature {
         roller = new TimerRoller(context, log, timers.index(), writer);
     }
 
-    /// Returns true if no pending delayed message is stored below `position`. Otherwise starts copying them
-    /// forward, so that a later call returns true.
+    /// Returns true if no pending delayed message is stored below `position`. Otherwise starts copying those
+    /// messages to the end of the log, so that a later call returns true.
     public boolean isClearBelow(long position) {
         return roller.isClearBelow(position);
     }
@@ -103,7 +103,8 @@ public final class TimerDelivery implements Feature {
         patienceMillis = SHORTEST_WAIT_MILLIS;
     }
 
-    /// Schedules delivery for the end of the pass, when the indexes include every record committed in it.
+    /// Schedules delivery for the end of the current event loop iteration, when all newly committed records are
+    /// indexed.
     private void wake() {
         if (isWoken || isWorking) return;
         isWoken = true;
