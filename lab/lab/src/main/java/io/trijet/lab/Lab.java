@@ -84,8 +84,8 @@ public final class Lab implements AutoCloseable {
             Care care,
             Optional<OneAddress> oneAddress) {}
 
-    /// The settings of a new cluster, other than its mode. `shardCount` defaults to the mode's number of broker
-    /// names.
+    /// The settings of a new cluster, other than its replication mode. `shardCount` defaults to the mode's usual
+    /// number of shards.
     public record Forming(ClusterPlan.Flush flush, Optional<Integer> shardCount, ClusterSecurity.Options security) {
         ClusterShape shape(ClusterMode mode) {
             return new ClusterShape(mode, mode.defaultNodes(), shardCount.orElse(mode.defaultShards()), flush);
@@ -99,7 +99,7 @@ public final class Lab implements AutoCloseable {
     /// Parts of the lab that serve callers, or that observe the cluster on threads of their own.
     private record Front(
             LabServer server, Watch watch, EventStream events, ToolRunner errands, Optional<Watchdog> watchdog) {
-        /// Stops these parts, so that no new work starts.
+        /// Stops the lab's server and background threads, so that no new work starts.
         void close() {
             watchdog.ifPresent(Watchdog::close);
             watch.close();

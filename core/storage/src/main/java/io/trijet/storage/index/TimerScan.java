@@ -27,8 +27,8 @@ public final class TimerScan {
         return isOver;
     }
 
-    /// Examines the next `maxEntries` entries, and returns the matching timers that are pending and not taken. The
-    /// first call also examines all in-memory timers.
+    /// Examines the next `maxEntries` index entries, and returns the pending, unclaimed timers whose messages lie
+    /// below the log position `limit`. The first call also examines all in-memory timers.
     public List<TimerKey> next(int maxEntries) throws IOException {
         var found = new ArrayList<TimerKey>();
         if (!hasLookedAtYoung) found.addAll(index.youngBelow(limit));
@@ -49,12 +49,13 @@ public final class TimerScan {
         return found;
     }
 
-    /// Takes a timer that `next` returned. Returns false if it has since been completed or taken.
+    /// Claims a timer that `next` returned. Returns false if the timer has since been completed or claimed.
     public boolean take(TimerKey found) throws IOException {
         return runs.equals(index.runs()) ? index.take(found, true) : index.take(found);
     }
 
-    /// Returns the reader of the runs, recreating it if the runs have changed since the last step.
+    /// Returns the merging reader of the index runs (sorted index files), recreating it if they have changed since
+    /// the last call.
     private TimerMerge reader() throws IOException {
         var known = merge;
         if (known != null && runs.equals(index.runs())) return known;

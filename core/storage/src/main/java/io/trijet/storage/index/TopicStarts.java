@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /// Every member learns a start from the same record of the log. Stored like empty queues, see `DeletedQueues`: under
 /// `(" topic", 0)`, as the position + 1.
 public final class TopicStarts {
-    /// The value for a topic that has no start of its own, and so starts where the log does.
+    /// The start position that stands for "the start of the log", used for topics without their own retention.
     public static final long OF_THE_LOG = -1;
 
     private static final String PREFIX = " ";
@@ -35,7 +35,8 @@ public final class TopicStarts {
         else all.remember(key(topic), start + 1);
     }
 
-    /// Extracts the topic starts from a checkpoint's queue end offsets.
+    /// Extracts each topic's start position from a checkpoint, which stores them as special entries among the queue
+    /// end offsets.
     public static SortedMap<String, Long> in(SortedMap<QueueKey, Long> maxOffsets) {
         var found = new TreeMap<String, Long>();
         maxOffsets
@@ -44,21 +45,23 @@ public final class TopicStarts {
         return found;
     }
 
-    /// Moves a deleted topic's own start to the deletion record, so that its kept messages are not served to a new
-    /// topic of the same name.
+    /// If a deleted topic has its own start position, advances it to the deletion record at `at`, so that a new
+    /// topic of the same name does not serve the old messages.
     void topicDeleted(String topic, long at) {
         if (of(topic) != OF_THE_LOG) put(topic, at);
     }
 
-    /// Removes the starts at or above `end`, where the log is truncated. A topic whose deletion was truncated
-    /// (`undeleted`) had a start before, and gets `logStart` instead, because the deletion may be indexed again.
+    /// Removes the topic start positions at or above `end`, where the log is truncated.
+    ///
+    /// The topics in `undeleted`, whose deletion records were truncated, are reset to `logStart` instead. They had
+    /// a start position before the deletion, and need one in case the deletion is indexed again.
     void truncateAfter(long logStart, long end, Set<String> undeleted) {
         all().forEach((topic, start) -> {
             if (start >= end) put(topic, undeleted.contains(topic) ? logStart : OF_THE_LOG);
         });
     }
 
-    /// Returns true if the topic has its own start, and that lies below `position`.
+    /// Returns true if the topic has its own retention and its start position is below `position`.
     boolean beginsBelow(String topic, long position) {
         long start = of(topic);
         return start != OF_THE_LOG && start < position;

@@ -30,7 +30,7 @@ final class ArchivedIndex {
     private final KeptMessages kept;
     private final ArchivedFile archived;
     private final Outcome outcome;
-    /// An upper bound on the end of the log record that lists the archived file.
+    /// The log's end when the download began. The log record that registers the archived file lies below it.
     private final long listedEnd;
 
     private final CRC32C checksum = new CRC32C();
@@ -146,8 +146,9 @@ final class ArchivedIndex {
                         this::diskFailed));
     }
 
-    /// Gives the file its final name once the log record that lists the object is durable. The index replaces the
-    /// local records, after which only the log identifies the object that holds them.
+    /// Renames the downloaded index to its final name once the log record that registers the archive object is
+    /// durable. The index replaces the local messages, so that log record becomes the only reference to the object
+    /// that holds them.
     private void nameOnceLogIsFsynced() {
         if (isOver) return;
         try {

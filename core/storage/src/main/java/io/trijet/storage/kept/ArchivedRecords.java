@@ -29,14 +29,15 @@ interface ArchivedRecords {
     /// The location of a record: its log position, its offset within its file's record data, and its size.
     record Place(long record, long offset, long bytes) {}
 
-    /// Returns the whole record, verified. Never waits for the archive, but throws `ArchivedRecordException`
-    /// instead.
+    /// Reads and verifies an archived record without blocking. Throws `ArchivedRecordException` if it has not been
+    /// fetched yet or cannot be read.
     MemorySegment record(KeptFile file, Place place) throws CorruptRecordException;
 
-    /// Returns true if the file may still be listed as archived. Its index must then be retained, even if none of
-    /// its messages is served, until the leader removes it from the list.
+    /// Returns true if the file may still be in the shard's replicated list of archived files. Until the leader
+    /// removes it from that list, its local index must be retained, even if all its messages have expired.
     boolean isListed(KeptFile file);
 
-    /// Returns the checksum of the file's index, as it was logged with its object; empty if no object is known.
+    /// Returns the index checksum that was recorded in the log when the file was archived; empty if no archive
+    /// object is known for the file.
     OptionalInt indexChecksum(KeptFile file);
 }

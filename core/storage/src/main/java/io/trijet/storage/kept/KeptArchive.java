@@ -46,7 +46,7 @@ public final class KeptArchive implements ArchivedRecords {
     private final Optional<ArchiveBlockCache> blocks;
     /// The archived files, keyed by their end position.
     private SortedMap<Long, ArchivedFile> files = Collections.emptySortedMap();
-    /// The files for which a reader is waiting for a fetch, keyed by object name.
+    /// The files whose readers are waiting for a download from the archive, keyed by object name.
     private final Map<String, KeptFile> awaited = new HashMap<>();
     /// True once `files` has been set from the broker's state.
     private boolean isKnown;
@@ -57,10 +57,12 @@ public final class KeptArchive implements ArchivedRecords {
 
     /// Callbacks that notify the shard of archive events.
     public interface Listener {
-        /// Called when messages of the given topics have moved to another kept file.
+        /// Called when a local file with messages of the given topics has been replaced by the index of its
+        /// archived copy.
         void moved(Set<String> topics);
 
-        /// Called when a fetch that a reader of the queue may be waiting for has completed or failed.
+        /// Called when a download from the archive has completed or failed, so that waiting readers of the queue
+        /// can retry.
         void readable(QueueKey queue);
 
         /// Called when the disk has failed. The node must stop.
@@ -103,8 +105,8 @@ public final class KeptArchive implements ArchivedRecords {
         for (var file : List.copyOf(kept.files())) if (file.isArchived()) report(file);
     }
 
-    /// Marks as damaged each archived file that still has served messages but no known object, so that it is
-    /// repaired from other replicas. This can happen after the promotion of a node that lacked part of the log.
+    /// Marks an archived file as damaged if it has unexpired messages but its archive object is unknown, so that it
+    /// is repaired from other replicas. This can happen after the promotion of a node that lacked part of the log.
     public void reportLost(SortedMap<String, Long> starts) {
         for (var file : kept.files())
             if (file.isArchived() && !isListed(file) && KeptMessages.isServed(file, starts))
@@ -205,9 +207,10 @@ public final class KeptArchive implements ArchivedRecords {
 
     // ---- archiving
 
-    /// Returns the next upload: the oldest file with local records, if such files total more than `maxBytes`. Never
-    /// returns the last file, which may still be extended, or a file up to `archivedEnd`, which is already archived
-    /// and about to be replaced.
+    /// Returns the oldest unarchived file for upload, if the unarchived files total more than `maxBytes`.
+    ///
+    /// Never returns the last file, which may still be extended. Nor does it return a file that ends at or below
+    /// `archivedEnd`: such a file is already uploaded, and about to be replaced by its index.
     public Optional<Upload> next(long maxBytes, long archivedEnd) {
         var whole = kept.files().stream()
                 .filter(file -> !file.isArchived() && file.dataBytes() > 0)
@@ -224,8 +227,8 @@ public final class KeptArchive implements ArchivedRecords {
         return isReady ? upload(oldest) : Optional.empty();
     }
 
-    /// Prepares the file's upload, or returns empty if the file is corrupt. Reads the last record itself, because
-    /// the file's record locations have no checksum.
+    /// Prepares the file's upload, or returns empty if the file is corrupt. Takes the last record's position from
+    /// the record's header, because the positions in the file's index have no checksum.
     private Optional<Upload> upload(KeptFile file) {
         assert !file.isArchived() && !file.isCut() : "upload of the archived or trimmed " + file.path();
         var shape = file.shape();
@@ -248,7 +251,8 @@ public final class KeptArchive implements ArchivedRecords {
                 kept.damage().found(file, fault.get());
     }
 
-    /// Returns the end positions of the archived files that no longer contain any served message.
+    /// Returns the end positions of the archived files whose messages have all expired, given each topic's start
+    /// position in `starts`.
     public List<Long> unserved(SortedMap<String, Long> starts) {
         return kept.files().stream()
                 .filter(file -> isListed(file) && !KeptMessages.isServed(file, starts))
@@ -256,8 +260,8 @@ public final class KeptArchive implements ArchivedRecords {
                 .toList();
     }
 
-    /// Replaces local copies with the index of the next archived file that still has local records, or whose
-    /// index is damaged. Call periodically.
+    /// Starts downloading the index of the next archived file whose records are still stored locally, or whose
+    /// local index is damaged. The downloaded index replaces the local data. Call periodically.
     public void replaceNext() {
         if (kept.isIncomplete()) return;
         if (copying != null || archive.isEmpty() || context.clock().nanos() - restUntilNanos < 0) return;

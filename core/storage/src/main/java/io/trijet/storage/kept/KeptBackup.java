@@ -31,12 +31,12 @@ public final class KeptBackup {
     /// The maximum number of attempts to fetch an intact copy of a file. Each may be served by a different node.
     private static final int MAX_ATTEMPTS = 3;
 
-    /// A running cluster from which kept files are fetched.
+    /// A running cluster that supplies the kept files (messages retained beyond the commit log) to back up.
     public interface Source {
         KeptFetchResponse ask(KeptFetchRequest ask) throws IOException;
     }
 
-    /// Thrown if a kept file of a backup is missing or corrupt.
+    /// Thrown if one of a backup's files in `kept/` is missing or corrupt.
     public static final class DamagedFileException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -70,7 +70,7 @@ public final class KeptBackup {
         return backup;
     }
 
-    /// Returns the numbers of all kept files in a shard's directory, without modifying it.
+    /// Returns the sequence numbers of the files in a shard's `kept/` directory, without modifying the directory.
     public static List<Long> numbersIn(Disk shard) throws IOException {
         if (!shard.hasDirectory(DIRECTORY)) return List.of();
         return shard.directory(DIRECTORY).names().stream()
@@ -90,7 +90,7 @@ public final class KeptBackup {
                 .orElseThrow(() -> new DamagedFileException(name, "is damaged"));
     }
 
-    /// Returns the numbers of the files that belong to the next complete backup.
+    /// Returns the sequence numbers of the files that belong to the backup in progress.
     public List<Long> numbers() {
         return files.stream().map(KeptFile::sequence).toList();
     }
@@ -108,7 +108,8 @@ public final class KeptBackup {
                 .sum();
     }
 
-    /// Copies the kept records below `until` that the backup lacks. `copied` receives the size of each new file.
+    /// Downloads the kept files (messages retained beyond the commit log) that the backup lacks, up to log position
+    /// `until`. `copied` receives the size of each new file.
     ///
     /// Starts with the range of the backup's last file, because the cluster may have rewritten that file with more
     /// messages.
@@ -140,8 +141,8 @@ public final class KeptBackup {
         }
     }
 
-    /// Returns the point from which to resume. It includes the backup's last record, so that the cluster can verify
-    /// that it has the same history.
+    /// Returns the log position at which the download resumes, with the position and checksum of the backup's last
+    /// record. The cluster uses these to verify that the backup has the same log history.
     private KeptPoint resumePoint() throws IOException {
         if (files.isEmpty()) return KeptPoint.NOTHING;
         var last = files.getLast();
@@ -195,8 +196,8 @@ public final class KeptBackup {
         return next.file() == first.file() && next.total() == first.total() && next.offset() == offset;
     }
 
-    /// Reads the whole file and returns true if it is intact. For an index-only file, only the frames can be
-    /// verified here; nodes verify the rest.
+    /// Reads the whole file and returns true if it is intact. If the file holds only the index of archived
+    /// messages, just its header and trailer can be verified here; nodes verify the rest.
     static boolean isSound(Disk disk, KeptFile file) throws IOException {
         var check = new KeptCheck(file.bytes());
         var piece = MemorySegment.ofArray(new byte[(int) Math.min(file.bytes(), 1 << 20)]);
@@ -230,16 +231,17 @@ public final class KeptBackup {
         disk.fsyncNames();
     }
 
-    /// Excludes the files that contain no served message according to the topic `starts`. Considers only files
-    /// below `logStart`, because the starts determine the kept topics only up to there.
+    /// Excludes from the backup the files whose messages have all expired, given each topic's start position in
+    /// `starts`. Considers only files below `logStart`, because it is not yet known which topics will be retained
+    /// above it.
     public void dropUnserved(SortedMap<String, Long> starts, long logStart) throws IOException {
         for (var file : List.copyOf(files))
             if (file.to() <= logStart && !KeptMessages.isServed(file, starts)) remove(file);
     }
 
-    /// Finds the first file that is only an index and whose range is in none of the `listed` objects, which are
-    /// keyed by their end. Excludes it and all later files, so that `copy` fetches them again. Returns false if
-    /// there is no such file.
+    /// Finds the first index-only file whose messages are in none of the `listed` archive objects (keyed by end
+    /// position). Excludes that file and all later ones from the backup, so that `copy` fetches them again. Returns
+    /// false if there is no such file.
     public boolean dropFromFirstUnlisted(NavigableMap<Long, ArchivedFile> listed) throws IOException {
         for (int i = 0; i < files.size(); i++) {
             var file = files.get(i);
@@ -251,7 +253,8 @@ public final class KeptBackup {
         return false;
     }
 
-    /// Deletes the kept files in a shard's directory other than `numbers`, the files of a complete backup.
+    /// Deletes the files in a shard's `kept/` directory, except those of a complete backup, whose sequence numbers
+    /// are `numbers`.
     public static void deleteAllBut(Disk shard, Collection<Long> numbers) throws IOException {
         var named = Set.copyOf(numbers);
         for (long number : numbersIn(shard))

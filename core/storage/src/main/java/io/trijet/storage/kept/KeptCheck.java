@@ -16,8 +16,8 @@ final class KeptCheck {
     private final MemorySegment tail = MemorySegment.ofArray(new byte[KeptShape.BYTES]);
     /// The checksum of the bytes between the header and trailer frames.
     private final CRC32C between = new CRC32C();
-    /// The checksum of all bytes after the first frame. For a file whose records are archived, this is the index
-    /// checksum.
+    /// The checksum of all bytes after the file header. If the records are archived, the file holds only their
+    /// index, and this is the index checksum.
     private final CRC32C afterHead = new CRC32C();
 
     private long position;
@@ -57,9 +57,10 @@ final class KeptCheck {
         return bytes.asSlice(begin, end - begin);
     }
 
-    /// Returns a description of the file's corruption, or empty if it is intact. All bytes must have been added. An
-    /// archived file's frame has no checksum of the index alone, so without `indexChecksum` only its frames are
-    /// verified.
+    /// Returns a description of the file's corruption, or empty if it is intact. All bytes must have been added.
+    ///
+    /// A file that holds only the index of archived records does not contain that index's checksum. Unless
+    /// `indexChecksum` supplies it, only the header and trailer are verified.
     Optional<String> fault(KeptShape shape, OptionalInt indexChecksum) {
         assert isDone() : "only " + position + " of " + fileBytes + " bytes were checked";
         var frame = shape.encode();

@@ -16,11 +16,11 @@ final class KeptCompactionRule {
     /// A file's usage: the size of its records and of its messages that are still served. `isInOrder` is false if
     /// the file must be rewritten because it has no key index or is partly superseded by another file.
     record Load(long dataBytes, long servedBytes, long entries, int keys, boolean isInOrder) {
-        /// The value for a damaged or archived file, which is never compacted.
+        /// The placeholder usage for a damaged or archived file, which ensures that the file is never compacted.
         static final Load UNTOUCHED = new Load(Long.MAX_VALUE, Long.MAX_VALUE, 0, 0, true);
 
-        /// Returns true if `count` files of this size fit into one. Otherwise a merge would split them again, and
-        /// compaction would never end.
+        /// Returns true if `count` files of this size fit into one file. Merging larger files would produce several
+        /// files again, so compaction would never end.
         private boolean fits(int count, KeptCopy.Sizes full) {
             return dataBytes < full.maxBytes() / count
                     && entries <= full.maxEntries() / count

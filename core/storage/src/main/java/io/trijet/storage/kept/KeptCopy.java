@@ -49,7 +49,8 @@ final class KeptCopy {
     private final Sizes sizes;
     private final long to;
     private final PriorityQueue<QueueCursor> cursors = new PriorityQueue<>();
-    /// The end offset of each queue in the files being rewritten. Later entries may be corrupt and are not read.
+    /// The end offset of each queue in the files being rewritten. Index entries beyond these offsets may be corrupt
+    /// and are not read.
     private final Map<QueueKey, Long> ends = new HashMap<>();
 
     private long from;
@@ -79,8 +80,8 @@ final class KeptCopy {
         return copy;
     }
 
-    /// Creates a job that rewrites the messages still served from the given consecutive files. The new files cover
-    /// the same range.
+    /// Creates a job that copies the unexpired messages of the given consecutive files to new files, which cover
+    /// the same log range.
     static KeptCopy ofFiles(Sources sources, List<KeptFile> files) throws IOException {
         var copy =
                 new KeptCopy(sources, files.getFirst().from(), files.getLast().to());
@@ -177,7 +178,7 @@ final class KeptCopy {
         add(cursor);
     }
 
-    /// Writes keys until the deadline. Returns false once all are written.
+    /// Writes the file's key index until the deadline. Returns false once the index is complete.
     private static boolean writeKeys(KeptDraft out, Clock clock, long untilNanos) throws IOException {
         do if (!out.writeKeys()) return false;
         while (clock.nanos() < untilNanos);

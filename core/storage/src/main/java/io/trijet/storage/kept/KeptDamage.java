@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 final class KeptDamage {
     private static final Logger LOG = LoggerFactory.getLogger(KeptDamage.class);
     private static final String MARKER = "damaged-";
-    /// The interval after which a stalled repair is retried even without new copies, because the unreadable message
-    /// may have expired.
+    /// The interval after which a stalled repair is retried even without new data from other replicas, because the
+    /// unreadable message may have expired.
     private static final long RETRY_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final StorageContext context;
@@ -47,7 +47,7 @@ final class KeptDamage {
         }
     }
 
-    /// Creates a tracker for `files`, the live list of kept files.
+    /// Creates a tracker of damage in `files`, a list that the caller keeps up to date.
     KeptDamage(StorageContext context, Disk disk, List<KeptFile> files) {
         this.context = context;
         this.disk = disk;
@@ -59,7 +59,7 @@ final class KeptDamage {
         whenFound = listener;
     }
 
-    /// Reads the markers, once all files are open.
+    /// Loads the on-disk markers that record which files are damaged. Called at startup, once all files are open.
     void recover() throws IOException {
         for (var name : disk.names()) {
             if (!name.startsWith(MARKER)) continue;
@@ -123,7 +123,8 @@ final class KeptDamage {
         mark(file).stalledNanos = context.clock().nanos();
     }
 
-    /// Resumes the stalled repairs that overlap `[from, to)`, after copies of that range have arrived.
+    /// Resumes the stalled repairs that overlap the log range `[from, to)`, after another replica's files for that
+    /// range have arrived.
     void resume(long from, long to) {
         for (var file : damaged()) if (file.from() < to && from < file.to()) mark(file).isStalled = false;
     }

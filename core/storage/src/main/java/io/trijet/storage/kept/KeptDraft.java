@@ -125,8 +125,8 @@ final class KeptDraft {
         filled = 0;
     }
 
-    /// Writes the next batch of keys, after all records were added. Returns false if none remain, and `end` may be
-    /// called.
+    /// Writes the next part of the key index. All records must have been added. Returns false once the key index is
+    /// complete and `end` may be called.
     boolean writeKeys() throws IOException {
         var next = keys.next();
         write(next);

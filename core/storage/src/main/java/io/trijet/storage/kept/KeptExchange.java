@@ -37,29 +37,29 @@ public final class KeptExchange {
 
     private long takenTo;
 
-    /// The shard that owns the kept messages.
+    /// Callbacks to the shard whose files are being sent or received.
     public interface Shard {
-        /// Called when kept messages of the given topics were received from another replica, or deleted in order to
-        /// be refetched.
+        /// Called when files with messages of the given topics were received from another replica, or deleted in
+        /// order to be refetched.
         void taken(Set<String> topics);
 
-        /// Returns true if all messages below `position` that must be kept are in kept files, even if they are also
-        /// still in the log. Otherwise starts copying them if possible, and the caller should retry later.
-        /// `isCurrent` is true if this replica is the leader and its log is complete.
+        /// Returns true if all messages below `position` that must outlive the commit log have been copied to
+        /// `kept/`, even if they are also still in the log. Otherwise starts copying them if possible, and the
+        /// caller should retry later. `isCurrent` is true if this replica is the leader and its log is complete.
         boolean isSharedBelow(long position, boolean isCurrent) throws IOException;
 
-        /// Returns the position of a log record that must be kept but cannot be read, if any. Other replicas may
-        /// have already copied it to a kept file and deleted it from their logs.
+        /// Returns the position of a log record that must be copied to `kept/` for longer retention but cannot be
+        /// read, if any. Other replicas may have already copied it and deleted it from their logs.
         Optional<Long> unreadable();
     }
 
-    /// The result of receiving one piece of a file.
+    /// The result of receiving one chunk of a file.
     public enum Taken {
-        /// The next piece can be requested.
+        /// The file is still incomplete, and the next chunk can be requested.
         PIECE,
-        /// The piece completed the file, which is now durable.
+        /// The last chunk has arrived, and the file is durable.
         FILE,
-        /// The piece completed the file, but the file is corrupt.
+        /// The last chunk has arrived, but the file is corrupt.
         DAMAGED,
         /// The disk has no room for the file.
         NO_ROOM
@@ -67,7 +67,8 @@ public final class KeptExchange {
 
     /// The purpose for which a file is received.
     private sealed interface Purpose {
-        /// The received file replaces all local kept messages between `from` and the file's end.
+        /// The received file replaces the local files' contents from log position `from` to the received file's
+        /// end.
         record Replace(long from, boolean isLastChance) implements Purpose {}
 
         /// The received file is used to repair the damaged files in `range`.
@@ -117,8 +118,9 @@ public final class KeptExchange {
         return next(ask, maxBytes, isCurrent);
     }
 
-    /// Handles a fetch request like `after`, for a follower that replicates this log and knows no later term. Only
-    /// for such a requester does a record beyond this log's end prove a diverged history.
+    /// Handles a fetch request from a follower that replicates this log and knows no later term. If the follower's
+    /// last record lies beyond this log's end, its history has diverged. `after`, which serves other requesters,
+    /// cannot conclude that.
     public KeptFetchResponse forFollower(KeptFetchRequest ask, int maxBytes) throws IOException {
         return ask.until() <= log.writtenEnd() ? next(ask, maxBytes, true) : after(ask, maxBytes, true);
     }
@@ -146,8 +148,8 @@ public final class KeptExchange {
         return !file.isArchived() && file.extents().stream().allMatch(extent -> extent.end() <= extent.firstOffset());
     }
 
-    /// Returns true if this replica has the point's record with the same checksum. Through the record chain, this
-    /// proves that all earlier records match too.
+    /// Returns true if this replica has the record that `point` identifies, with the same checksum. Each record
+    /// includes its predecessor's checksum, so all earlier records then match too.
     private boolean isKnown(KeptPoint point) {
         if (point.record() < 0) return true;
         if (!log.holds(point.record())) return false;
@@ -158,14 +160,15 @@ public final class KeptExchange {
         }
     }
 
-    /// Returns true if `position` is in a damaged kept file, so that this replica cannot identify its record there.
+    /// Returns true if `position` is in a damaged file, so that the local record there cannot be compared with the
+    /// requester's.
     private boolean isDamagedAt(long position) {
         return kept.fileAt(position).filter(kept.damage()::has).isPresent();
     }
 
     // ---- Repairing
 
-    /// Returns the ranges of the kept files that are damaged, oldest first.
+    /// Returns the log ranges of the damaged files, oldest first.
     public List<Damaged> damagedFiles() {
         return kept.damage().damaged().stream()
                 .map(file -> new Damaged(file.from(), file.to()))
@@ -179,13 +182,13 @@ public final class KeptExchange {
                         && kept.damage().isStalled(file));
     }
 
-    /// Receives a piece of another replica's file for the repair of `range`. The file is accepted even if it is
+    /// Receives a chunk of another replica's file for the repair of `range`. The file is accepted even if it is
     /// damaged, because it may hold the records that are unreadable locally.
     public void takeCopy(KeptFetchResponse.Piece piece, Damaged range, Consumer<Taken> outcome) throws IOException {
         take(piece, new Purpose.Repair(range), outcome);
     }
 
-    /// Retries the repair of `range` after all copies from one replica have arrived.
+    /// Retries the repair of `range` after another replica has sent all its files for that range.
     public void copiesTaken(Damaged range) {
         kept.damage().resume(range.from, range.to);
     }
@@ -195,8 +198,9 @@ public final class KeptExchange {
         kept.peerCopies().clear();
     }
 
-    /// Returns a point based on the log's first record. It is an alternative proof of a shared history, for a peer
-    /// whose copy of the last kept record is damaged or deleted.
+    /// Returns a resume point at `end` that identifies this log by its first record. Normally the last record in
+    /// `kept/` proves that two replicas have the same history; this is the fallback if the peer's copy of that
+    /// record is damaged or deleted.
     public Optional<KeptPoint> pointOfLog(long end) {
         long first = log.startPosition();
         if (first >= log.writtenEnd()) return Optional.empty();
@@ -209,7 +213,8 @@ public final class KeptExchange {
 
     // ---- Receiving
 
-    /// Returns the point up to which this replica has all kept messages.
+    /// Returns the point at which fetching resumes: this replica has all kept messages (those retained beyond the
+    /// commit log) below it.
     public KeptPoint point() {
         return kept.point();
     }
@@ -221,16 +226,16 @@ public final class KeptExchange {
         return last.isArchived() ? Optional.empty() : Optional.of(last.from());
     }
 
-    /// Returns the range from the end of the kept files through an unreadable log record that must be kept, if
-    /// there is one. Another replica's files for this range must be fetched in order, because everything before the
-    /// last file's end counts as kept.
+    /// Returns the log range to fetch from another replica if an unreadable record blocks the copying of messages
+    /// to `kept/`. The range runs from the end of the local files through that record. It must be fetched in order,
+    /// because everything before the last file's end is assumed to be present.
     public Optional<Damaged> damaged() {
         long keptTo = Math.max(
                 log.startPosition(), kept.isEmpty() ? 0 : kept.files().getLast().to());
         return shard.unreadable().map(record -> new Damaged(Math.min(keptTo, record), record + 1));
     }
 
-    /// A log range `[from, to)` whose kept messages need repair.
+    /// A log range `[from, to)` whose kept messages (those retained beyond the commit log) need repair.
     public record Damaged(long from, long to) {
         public boolean overlaps(Damaged other) {
             return from < other.to && other.from < to;
@@ -242,7 +247,7 @@ public final class KeptExchange {
         return takenTo;
     }
 
-    /// Builds the request for the data after `point`: the next piece of the file being received, or the start of a
+    /// Builds the request for the data after `point`: the next chunk of the file being received, or the start of a
     /// new file.
     public KeptFetchRequest ask(KeptPoint point, long until) {
         var now = taking;
@@ -251,25 +256,25 @@ public final class KeptExchange {
                 : new KeptFetchRequest(point, until, now.first.file(), now.check.position());
     }
 
-    /// Returns true if kept messages may be missing, because the log's start skipped a range that was never copied
-    /// locally.
+    /// Returns true if messages that must outlive the commit log may be missing, because the log's start advanced
+    /// past records that this replica never copied to `kept/`.
     public boolean isIncomplete() {
         return kept.isIncomplete();
     }
 
-    /// Marks the kept files as incomplete, before the log's start moves past records that were not copied locally.
-    /// Durable on return.
+    /// Durably marks the `kept/` directory as incomplete. Called before the log's start advances past records that
+    /// this replica has not copied there.
     public void passedOver() throws IOException {
         kept.markIncomplete(true);
     }
 
-    /// Marks the kept files as complete: they hold all messages below the log's start that must be kept. Durable on
-    /// return.
+    /// Durably marks the `kept/` directory as complete: it holds all messages below the log's start that must still
+    /// be retained.
     public void complete() throws IOException {
         kept.markIncomplete(false);
     }
 
-    /// Deletes all local kept files, because they belong to a different log.
+    /// Deletes all local message files in `kept/`. Called when they turn out to belong to a different log history.
     public void clear() throws IOException {
         forget();
         var topics = new TreeSet<String>();
@@ -278,9 +283,11 @@ public final class KeptExchange {
         if (!topics.isEmpty()) shard.taken(topics);
     }
 
-    /// Receives a piece of the file that follows the position `from`. A damaged file is accepted only if
-    /// `isLastChance`: most of it can be read, and it is recorded as damaged. Reports the outcome immediately, or
-    /// when a whole file is durable.
+    /// Receives a chunk of the next file after log position `from`. Reports the outcome immediately or, for the
+    /// last chunk, once the file is durable.
+    ///
+    /// A damaged file is rejected unless `isLastChance` is set. It is then stored and marked as damaged, since most
+    /// of it is still readable.
     public void take(KeptFetchResponse.Piece piece, long from, boolean isLastChance, Consumer<Taken> outcome)
             throws IOException {
         take(piece, new Purpose.Replace(from, isLastChance), outcome);

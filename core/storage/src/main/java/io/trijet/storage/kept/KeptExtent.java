@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 
 /// Consecutive messages of one queue in one kept file. Owned by that file.
 final class KeptExtent {
-    /// The maximum number of corrupt entries that a search skips to find an intact one. It covers a disk page.
+    /// The maximum number of corrupt entries that a search skips to find an intact one; enough to skip a whole disk
+    /// page.
     private static final int MAX_SKIPPED = 256;
 
     private final KeptFile file;
@@ -35,8 +36,8 @@ final class KeptExtent {
         return copy;
     }
 
-    /// Estimates the size of the messages from `queueOffset` on. In kept files, a table line's checksum field holds
-    /// the total size of its messages.
+    /// Estimates the size of the messages from `queueOffset` on. This file format reuses the field
+    /// `line.checksum()` for the total size of the extent's messages.
     long bytesFrom(long queueOffset) {
         long left = Math.clamp(end - queueOffset, 0, end - firstOffset);
         return left == 0 ? 0 : line.checksum() * left / line.count();
@@ -157,8 +158,8 @@ final class KeptExtent {
         firstOffset = boundary(position, damaged).low;
     }
 
-    /// Trims this extent so that it lies entirely before or after `other`, an extent from a different range of the
-    /// log.
+    /// Trims this extent so that its queue offsets do not overlap those of `other`, which comes from a different
+    /// range of the log.
     void yieldTo(KeptExtent other) {
         if (other.file.from() < file.from()) firstOffset = Math.clamp(other.end, firstOffset, end);
         else end = Math.clamp(other.firstOffset, firstOffset, end);

@@ -88,14 +88,16 @@ final class KeptFile {
         for (var line : lines) extents.add(new KeptExtent(this, line));
     }
 
-    /// Reads only the frame, for a file that `open` rejects. Returns empty if both copies of the frame are corrupt.
+    /// Reads only the header or its copy in the trailer, for a file that `open` rejects. Returns empty if both are
+    /// corrupt.
     static Optional<KeptShape> frame(Disk disk, String name) throws IOException {
         try (var file = disk.open(name)) {
             return frame(file, 0).or(() -> lastFrame(file));
         }
     }
 
-    /// Opens a file. Returns empty if both frames or both tables are damaged.
+    /// Opens a file. Its header and its queue table are each stored twice; returns empty if both copies of either
+    /// are damaged.
     static Optional<KeptFile> open(Disk disk, String name, Tuning tuning) throws IOException {
         try (var file = disk.open(name)) {
             long size = file.size();
@@ -262,8 +264,8 @@ final class KeptFile {
         file().read(offset, target);
     }
 
-    /// Throws if the file is missing or its size does not match its frames, so that the next startup could not open
-    /// it.
+    /// Throws if the file is missing or its size differs from the size in its header, in which case the next
+    /// startup could not open it.
     void checkSize() throws IOException {
         if (!disk.exists(name)) throw new IOException("it does not exist");
         long size = file().size();
@@ -306,9 +308,10 @@ final class KeptFile {
         throw new CorruptRecordException(position, "it is not among the kept records");
     }
 
-    /// Returns false if no record of this file contains `position`. Record locations have no checksum, so a miss is
-    /// trusted only if the headers of both neighbouring records confirm their locations, or the records are
-    /// archived. If in doubt, returns true, and the subsequent read fails.
+    /// Returns false if it is certain that no record of this file contains `position`.
+    ///
+    /// The index of record locations has no checksum, so a miss is checked against the headers of both neighbouring
+    /// records, unless the records are archived. If that check fails, returns true, and the subsequent read fails.
     boolean mayHold(long position) {
         try {
             long place = placeOf(position);

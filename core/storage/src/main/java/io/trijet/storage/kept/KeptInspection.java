@@ -17,8 +17,8 @@ public final class KeptInspection {
         }
     }
 
-    /// Reads every byte of the files with these numbers in a shard's directory. For a file whose records are
-    /// archived, only the frames and tables are checked.
+    /// Verifies the shard's files with the given sequence numbers by reading every byte. For a file whose records
+    /// are archived, only the header, trailer and queue tables are checked.
     public static Report verify(Disk shard, List<Long> numbers) throws IOException {
         var damage = new ArrayList<String>();
         for (long number : numbers) {

@@ -21,12 +21,12 @@ final class KeptKeysDraft {
     private final long[][] buckets = new long[BUCKETS][0];
     private final int[] counts = new int[BUCKETS];
     private int count;
-    /// The number of buckets that have been emitted.
+    /// The number of hash buckets whose keys `next` has already sorted and returned.
     private int left;
 
     private final GrowingBytes rows = new GrowingBytes();
     private final CRC32C checksum = new CRC32C();
-    /// The directory row of the current block. Its checksum is set when the block is complete.
+    /// The block directory's entry for the current block of keys. Its checksum is set when the block is complete.
     private MemorySegment row = NOTHING;
 
     private int inBlock;

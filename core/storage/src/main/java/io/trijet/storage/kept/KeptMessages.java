@@ -32,7 +32,8 @@ import java.util.function.ToLongFunction;
 public final class KeptMessages implements OlderRecords, AutoCloseable {
     static final String DIRECTORY = "kept";
     private static final String FILE_NAME = "[0-9]{20}";
-    /// The name of the marker file that indicates that kept messages are missing.
+    /// The name of the marker file that exists while messages are missing locally and must be fetched from another
+    /// replica.
     private static final String INCOMPLETE = "incomplete";
     /// The maximum number of open files. Other files are reopened when they are read.
     private static final Tunable MAX_OPEN = new Tunable("KeptMessages.MAX_OPEN", 16, 1);
@@ -63,12 +64,14 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         isIncomplete = disk.exists(INCOMPLETE);
     }
 
-    /// Opens the kept files without a key reader, which is sufficient for sending and receiving them.
+    /// Opens the shard's `kept/` directory without the ability to index message keys, which is sufficient for
+    /// sending and receiving files.
     public static KeptMessages open(StorageContext context) throws IOException {
         return open(context, KeyReader.NONE);
     }
 
-    /// Opens the kept files. `keyReader` extracts the keys by which messages can be searched.
+    /// Opens the shard's kept files (messages retained beyond the commit log). `keyReader` extracts the keys by
+    /// which messages can be searched.
     public static KeptMessages open(StorageContext context, KeyReader keyReader) throws IOException {
         var kept = new KeptMessages(context, keyReader);
         kept.openAll();
@@ -98,8 +101,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
                 || name.startsWith(PeerCopies.PREFIX);
     }
 
-    /// Deletes a file that cannot be opened if newer files cover its range, and otherwise throws. A damaged file
-    /// can reappear after a power failure right after its repair.
+    /// Handles a file that cannot be opened: deletes it if newer files cover its range, and otherwise throws. A
+    /// power failure right after a repair can undo the deletion of the damaged original.
     private void deleteIfReplaced(String name) throws IOException {
         var shape = KeptFile.frame(disk, name);
         if (shape.isEmpty() || !isCoveredByYounger(shape.get(), name))
@@ -119,8 +122,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return true;
     }
 
-    /// Sets the source of archived records. `isOpen` is true if more files will be archived; only untrimmed files
-    /// can be.
+    /// Sets the source of archived records. `isOpen` is true if archiving is enabled. Partly superseded files are
+    /// then rewritten, because they cannot be archived as they are.
     void continueInto(ArchivedRecords records, boolean isOpen) {
         archive = records;
         areCutFilesWritten = isOpen;
@@ -132,7 +135,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return isIncomplete;
     }
 
-    /// Creates or deletes the marker for missing kept messages. Durable on return.
+    /// Durably creates or deletes the marker file that says that messages must still be fetched from another
+    /// replica.
     void markIncomplete(boolean now) throws IOException {
         if (now == isIncomplete) return;
         if (now) {
@@ -236,8 +240,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         queues.add(file);
     }
 
-    /// Removes a file, and deletes it unless another part of it is still listed. If it reappears after a power
-    /// failure, it is deleted again. `isReplaced` is true if a newer file holds its messages.
+    /// Removes a file from the list and deletes it, unless it was split and its other part is still in use. If a
+    /// power failure undoes the deletion, it is repeated. `isReplaced` is true if a newer file holds the messages.
     private void remove(KeptFile file, boolean isReplaced) throws IOException {
         files.remove(file);
         open.remove(file);
@@ -249,7 +253,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         damage.deleted(file, isReplaced);
     }
 
-    /// Deletes the files that contain no served message according to the topic `starts`, and returns their number.
+    /// Deletes the files whose messages have all expired, given each topic's start position in `starts`. Returns
+    /// the number of files deleted.
     public int deleteBelow(SortedMap<String, Long> starts) throws IOException {
         var gone = files.stream()
                 .filter(file -> !isServed(file, starts) && !(file.isArchived() && archive.isListed(file)))
@@ -258,8 +263,9 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return gone.size();
     }
 
-    /// Returns true if the file may contain a served message according to the topic `starts`. For an archived file
-    /// the untrimmed range counts, because its object is deleted as a whole.
+    /// Returns true if the file may contain an unexpired message, given each topic's start position in `starts`.
+    /// For an archived file, even parts superseded by newer files count, because its archive object can only be
+    /// deleted as a whole.
     static boolean isServed(KeptFile file, SortedMap<String, Long> starts) {
         long end = file.isArchived() ? file.shape().to() : file.to();
         return file.extents().stream().anyMatch(extent -> {
@@ -274,8 +280,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         if (!gone.isEmpty()) measure();
     }
 
-    /// Returns the point up to which this replica has kept messages, or `KeptPoint.NOTHING` if the last record
-    /// turns out to be corrupt.
+    /// Returns the log position at which this replica's files end, with the position and checksum of their last
+    /// record. Returns `KeptPoint.NOTHING` if that record turns out to be corrupt.
     KeptPoint point() {
         if (files.isEmpty()) return KeptPoint.NOTHING;
         long end = files.getLast().to();
@@ -325,8 +331,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return damage.has(file) && indexChecksum(file).isPresent() ? Optional.empty() : Optional.of(piece);
     }
 
-    /// Deletes all files, newest first, because a fetch after a crash continues from the last file. Durable on
-    /// return.
+    /// Durably deletes all files. Deletes the newest first so that a crash leaves no gap, because fetching from
+    /// other replicas resumes after the last file.
     void clear() throws IOException {
         while (!files.isEmpty()) {
             delete(List.of(files.getLast()));

@@ -13,7 +13,7 @@ import java.util.Map;
 /// Finds kept messages by queue and offset, across files. Owned by the shard's lane.
 final class KeptQueues implements OlderMessages {
     private final KeptMessages kept;
-    /// The extents of each queue, ordered by first offset.
+    /// The extents (consecutive messages within one file) of each queue, ordered by first offset.
     private final Map<QueueKey, ArrayList<KeptExtent>> extents = new HashMap<>();
 
     KeptQueues(KeptMessages kept) {
@@ -30,8 +30,9 @@ final class KeptQueues implements OlderMessages {
         }
     }
 
-    /// Trims the extents that overlap `exact`, because lookups need disjoint extents. Overlaps arise when a file is
-    /// trimmed among corrupt entries, all of which it retains.
+    /// Trims the extents (offset ranges) that overlap `exact`, because lookups need disjoint ranges. Overlaps arise
+    /// when a file is trimmed where its index entries are corrupt: the exact boundary is unknown, so the file
+    /// retains all of those entries.
     private void resolveOverlaps(List<KeptExtent> all, KeptExtent exact) {
         for (var other : all) if (other.file().isCut() && kept.damage().has(other.file())) other.yieldTo(exact);
     }
@@ -49,8 +50,8 @@ final class KeptQueues implements OlderMessages {
         return kept.isEmpty();
     }
 
-    /// Returns the queue's first offset at or above the position `start`. If the entries around `start` are
-    /// corrupt, they are included.
+    /// Returns the offset of the queue's first message at or above the log position `start`. Corrupt index entries
+    /// at the boundary count as being above it.
     @Override
     public long firstOffset(QueueKey queue, long start) {
         for (var extent : extents.getOrDefault(queue, new ArrayList<>())) {

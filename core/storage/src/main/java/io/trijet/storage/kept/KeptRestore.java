@@ -24,7 +24,7 @@ public final class KeptRestore {
     private final Tuning tuning;
     private boolean needsArchive;
 
-    /// A message of a kept file.
+    /// A message's queue, offset and index entry, as read from a backup file.
     private record Message(QueueKey queue, long queueOffset, QueueEntry entry) {}
 
     /// Prepares a restore from `backup` into `shard`. Both are shard directories, and `backup` is only read.
@@ -40,8 +40,9 @@ public final class KeptRestore {
         return needsArchive;
     }
 
-    /// Replaces the shard's kept files with those of the numbered backup files that a log spanning `[start, end)`
-    /// needs. Durable on return. Throws `DamagedFileException` if a file is missing or corrupt.
+    /// Durably replaces the shard's kept files (messages retained beyond the commit log) with files from the
+    /// backup. `numbers` lists the backup's files; only those needed for a restored log spanning `[start, end)` are
+    /// copied. Throws `DamagedFileException` if a file is missing or corrupt.
     public void write(List<Long> numbers, long start, long end) throws IOException {
         for (var name : target.names()) target.delete(name);
         for (long number : numbers) {

@@ -48,7 +48,7 @@ final class KeptScrub implements ScrubbedFiles {
         whenSuspected = listener;
     }
 
-    /// Schedules an urgent check of the file after a failed read that it may have caused.
+    /// Schedules an urgent check of the file after a read failure that suggests it may be corrupt.
     void suspect(KeptFile file) {
         var last = suspectedNanos.get(file.name());
         if (last != null && clock.nanos() - last < SUSPECT_EVERY_NANOS) return;

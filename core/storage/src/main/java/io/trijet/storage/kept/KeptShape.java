@@ -87,17 +87,19 @@ record KeptShape(
         return frame;
     }
 
-    /// Returns true if a file of this shape, whole or without its records, has this size.
+    /// Returns true if `bytes` is a valid file size for this layout, either with the records or, after archiving,
+    /// without them.
     boolean fits(long bytes) {
         return fileBytes() == bytes || indexFileBytes() == bytes;
     }
 
-    /// Decodes a frame. Returns empty if it is corrupt or does not describe a file of `fileBytes`.
+    /// Decodes a file header or trailer. Returns empty if it is corrupt or does not match the file size
+    /// `fileBytes`.
     static Optional<KeptShape> decode(MemorySegment frame, long fileBytes) {
         return decode(frame).filter(shape -> shape.fits(fileBytes));
     }
 
-    /// Decodes a frame. Returns empty if it is corrupt.
+    /// Decodes a file header or trailer. Returns empty if it is corrupt.
     static Optional<KeptShape> decode(MemorySegment frame) {
         boolean isSound = frame.get(INT, 0) == MAGIC && frame.get(INT, CRC) == KeptFile.checksum(frame.asSlice(FROM));
         if (!isSound) return Optional.empty();

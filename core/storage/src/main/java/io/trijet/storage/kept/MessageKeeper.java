@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MessageKeeper.class);
 
-    /// The duration of one copy step, after which the lane does other work for at least `PAUSE_NANOS`.
+    /// The duration of one copy step, after which the event loop does other work for at least `PAUSE_NANOS`.
     private static final long STEP_NANOS = Duration.ofNanos(500_000).toNanos();
 
     private static final long PAUSE_NANOS = Duration.ofMillis(2).toNanos();
@@ -52,7 +52,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// True while the consume queues are empty because their state is still being fetched from the leader.
     private boolean awaitsState;
 
-    /// The messages that were copied ahead of retention for a new replica.
+    /// The topics and log position up to which messages were copied to `kept/` early, before retention required it,
+    /// so that a new replica can fetch them.
     private Shared shared = new Shared(0, Set.of());
 
     /// The damaged file that `copying` is rewriting; null if no repair is in progress.
@@ -60,8 +61,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     /// The timer of the next repair attempt; null if none is scheduled.
     private @Nullable Timer repairTimer;
-    /// True once `deleteUnserved` has run with the current state. Repairs wait for this, because they also drop the
-    /// messages that are not served.
+    /// True once `deleteUnserved` has run with the current broker state. Repairs wait for this, because rewriting a
+    /// file also drops its expired messages.
     private boolean mayRepair;
 
     private boolean isFullReported;
@@ -72,8 +73,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// A set of topics whose messages have been copied up to the position `to`.
     private record Shared(long to, Set<String> topics) {}
 
-    /// Creates the keeper and connects the kept files to the log and the queues. `failed` is called once if the
-    /// disk fails: the node must then stop.
+    /// Creates the keeper, and lets the log and the consume queues read older messages from `kept`. `failed` is
+    /// called once if the disk fails: the node must then stop.
     public MessageKeeper(
             StorageContext context,
             CommitLog log,
@@ -93,13 +94,13 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         queues.continueInto(kept.queues());
     }
 
-    /// Returns the disk space used by kept messages.
+    /// Returns the disk space used by messages retained beyond the commit log.
     public long keptBytes() {
         return kept.bytes();
     }
 
-    /// Returns true if the log may be deleted below `position`. Otherwise starts copying the messages that must be
-    /// kept, if possible, and runs `whenKept` when that copy succeeds.
+    /// Returns true if the log may be deleted below `position`. Otherwise starts copying the messages with a longer
+    /// retention out of the log, if possible, and runs `whenKept` when that copy succeeds.
     public boolean isKeptBelow(long position, Runnable whenKept) throws IOException {
         if (awaitsState || kept.isIncomplete()) return false;
         return position <= keptTo
@@ -109,7 +110,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 });
     }
 
-    /// Returns the topics whose own start is at or below `position`.
+    /// Returns the topics that have their own retention and whose start position is at or below `position`.
     private Set<String> topicsFrom(long position) {
         return queues.topicStarts().entrySet().stream()
                 .filter(start -> start.getValue() <= position)
@@ -137,13 +138,12 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         return new KeptCopy.Sources(log, queues, kept, sizes);
     }
 
-    /// Returns true if the messages to keep below `position` are in kept files, and otherwise starts copying them
-    /// if possible.
+    /// Returns true if the messages below `position` that must outlive the commit log are in `kept/`, where another
+    /// replica can fetch them. Otherwise starts copying them if possible.
     ///
-    /// A topic with a longer retention starts at or below the log's start; other topics start later or have no
-    /// start of their own. The topics to keep are therefore known once the `LOG_START` record for `position` is
-    /// indexed. If the requester's log starts later because it installed a snapshot, only the replica with the most
-    /// recent log (`isCurrent`) knows them.
+    /// The topics to copy are those whose own start position is at or below the log's start, so they are known once
+    /// the `LOG_START` record for `position` is indexed. If the requester's log starts later because it installed a
+    /// snapshot, only the replica with the most recent log (`isCurrent`) can determine them.
     @Override
     public boolean isSharedBelow(long position, boolean isCurrent) throws IOException {
         if (position <= Math.max(keptTo, log.startPosition())) return true;
@@ -166,15 +166,16 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         return unreadable < log.startPosition() ? Optional.empty() : Optional.of(unreadable);
     }
 
-    /// Suspends copying and deletion until the consume queues know which topics are kept.
+    /// Suspends copying and deletion until the consume queues' state, which says which topics have a longer
+    /// retention, has arrived from the leader.
     public void awaitState() {
         drop();
         awaitsState = true;
         mayRepair = false;
     }
 
-    /// Aborts the copy in progress and ends `awaitState`, after the log or the consume queues were truncated or
-    /// replaced.
+    /// Aborts the copy in progress and lifts the suspension set by `awaitState`. Called after the log or the
+    /// consume queues were truncated or replaced.
     public void forget() {
         awaitsState = false;
         mayRepair = false;
@@ -195,7 +196,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         }
     }
 
-    /// Deletes the files that no longer contain any served message.
+    /// Deletes the files whose messages have all expired.
     public void deleteUnserved() throws IOException {
         if (!knowsTopics()) return;
         mayRepair = true;
@@ -204,8 +205,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         if (count > 0) LOG.info("files of kept messages deleted count={}", count);
     }
 
-    /// Returns true if the topics to keep are known: no state or kept files are being fetched, and the log's start
-    /// is indexed.
+    /// Returns true if it is known which topics must outlive the commit log. This requires that neither state nor
+    /// files are being fetched from another replica, and that the consume queues have indexed the log's current
+    /// start.
     private boolean knowsTopics() {
         return !awaitsState && !kept.isIncomplete() && queues.logStart() >= log.startPosition();
     }

@@ -19,7 +19,7 @@ import java.util.Optional;
 ///
 /// Owned by the shard's lane.
 final class PeerCopies {
-    /// The prefix of the copies' file names.
+    /// The name prefix of the files fetched from other replicas for a repair.
     static final String PREFIX = "peer-";
 
     private final Disk disk;
@@ -29,7 +29,8 @@ final class PeerCopies {
         this.disk = disk;
     }
 
-    /// Renames the given file and adds it as a copy. Deletes it if it cannot be opened.
+    /// Renames a file received from another replica and makes it available for repairs. Deletes it if it cannot be
+    /// opened.
     void add(String name) throws IOException {
         var own = PREFIX + copies.size();
         disk.rename(name, own);
@@ -53,7 +54,8 @@ final class PeerCopies {
         return Optional.empty();
     }
 
-    /// Returns a verified replacement for the entry of `damaged` at the given queue offset, if a copy has one.
+    /// Looks in the files fetched from other replicas for an intact replacement for the index entry of `damaged` at
+    /// the given queue offset.
     Optional<QueueEntry> entry(KeptFile damaged, QueueKey queue, long queueOffset) {
         var shape = damaged.shape();
         for (var copy : copies) {

@@ -16,7 +16,7 @@ public enum RecordKind {
     LOG_START(4),
     /// Fills the rest of a segment.
     PADDING(5),
-    /// The data directories that vote and count toward the quorum (`raft`). The replication module defines the
+    /// The set of voters, identified by their data directories (mode `raft`). The replication module defines the
     /// payload.
     VOTERS(6),
     /// A changed voting configuration (`raft`). The replication module defines the payload.

@@ -40,7 +40,8 @@ public final class RecordReader {
         return new RecordReader(bytes, position, false);
     }
 
-    /// Returns a reader that verifies checksums and the record chain, for bytes from a disk or another member.
+    /// Returns a reader that verifies each record's checksum and its link to the previous record, for bytes from a
+    /// disk or another member.
     public static RecordReader verifying(MemorySegment bytes, long position) {
         return new RecordReader(bytes, position, true);
     }

@@ -110,7 +110,7 @@ public final class BuiltInBalancer implements AutoCloseable {
         }
     }
 
-    /// Returns the backend's ports, except those reserved for broker names that the cluster does not have yet.
+    /// Returns the backend's ports, except those reserved for shards that the cluster does not have yet.
     private Stream<BalancerTargets.Port> used(Backend backend) {
         return backend.ports().stream()
                 .filter(port -> !port.brokerName().isEmpty()

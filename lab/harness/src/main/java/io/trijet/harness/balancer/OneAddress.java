@@ -57,8 +57,9 @@ public record OneAddress(int nameServer, int grpc, List<Integer> brokers) {
         return NodePlan.HOST + ":" + grpc;
     }
 
-    /// Queries a node for its ports, and substitutes the balancer's public name server and gRPC ports. A node
-    /// assumes that these two equal its own ports, which is impossible on a single machine.
+    /// Queries a node for its port mappings, and replaces the public name server and gRPC ports with the
+    /// balancer's. The node assumes that the balancer uses the same two port numbers as the node, which is
+    /// impossible on a single machine.
     BalancerTargets targetsOf(NodePlan node, NodeApiClient http)
             throws IOException, NodeApiClient.Rejected, InterruptedException {
         var reported = AnswerJson.read(http.get(node, "/v1/balancer", Duration.ofSeconds(5)), BalancerTargets.class);

@@ -195,8 +195,8 @@ public abstract class BenchCommand implements Callable<Integer> {
         }
     }
 
-    /// Rejects authentication and TLS for the lean client and background loads, which write pre-encoded requests to
-    /// plain sockets.
+    /// Rejects authentication and TLS if the minimal built-in client or a background load is used, because these
+    /// write pre-encoded requests to plain sockets.
     private void requireProtected() throws Failure {
         boolean isBare = own.client == Client.LEAN || beside.isPresent();
         if (isBare && (OwnCredentials.areKnown() || ClientTls.isOn()))

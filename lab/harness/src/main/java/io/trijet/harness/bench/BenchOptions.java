@@ -124,12 +124,13 @@ final class BenchOptions {
         return earlier.isAsked();
     }
 
-    /// Runs this command with both the earlier and the current build, and returns the exit code.
+    /// Runs this benchmark with the current build and with an earlier build for comparison, and returns the exit
+    /// code.
     int measureBothBuilds() throws Failure, InterruptedException {
         return earlier.run(typed().originalArgs(), output);
     }
 
-    /// Returns whether the options override the mode's default number of nodes or broker names.
+    /// Returns whether the options override the replication mode's default number of nodes or shards.
     boolean isShaped() {
         return nodes.isPresent() || shardCount.isPresent();
     }

@@ -86,7 +86,8 @@ public record BenchReport(
     /// One point of the latency distribution: `percent` percent of the sends that got a response took at most
     /// `millis`.
     public record Quantile(double percent, double millis) {
-        /// Returns the distribution, with steps that halve each time the distance to 100 % halves.
+        /// Returns the latency percentiles, more densely towards the tail: their spacing halves each time the
+        /// distance to 100 % halves.
         static List<Quantile> all(Histogram micros) {
             var quantiles = new ArrayList<Quantile>();
             for (var value : micros.percentiles(STEPS_PER_HALF))
@@ -208,7 +209,7 @@ public record BenchReport(
     /// `switches` counts the leader changes in the second pass, including planned ones; it is empty if unknown.
     record BesideReport(
             String beside, String told, BenchReport alone, BenchReport loaded, OptionalLong switches, Ratios ratios) {
-        /// Ratios of the second pass's figures to those of the first.
+        /// The results with the background load, divided by the results without it.
         record Ratios(double throughput, double p99, double brokerCpu) {
             static Ratios of(BenchReport alone, BenchReport loaded) {
                 return new Ratios(

@@ -49,7 +49,7 @@ record BenchSubject(String name, Product product, ClusterShape shape, Map<String
     }
 
     /// Parses `PRODUCT[:KEY=VALUE,...]`. Trijet defaults to the settings of `trijet up`, RocketMQ to one broker
-    /// that does not wait for fsync, and the floor to one log.
+    /// that does not wait for fsync, and `floor` (the minimal baseline server) to one log.
     static BenchSubject parse(String text) {
         var parts = text.split(":", 2);
         var product = product(parts[0]);

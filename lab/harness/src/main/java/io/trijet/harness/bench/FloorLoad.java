@@ -23,7 +23,7 @@ final class FloorLoad implements Load {
         return new FloorLoad(FloorProcess.start(below, options));
     }
 
-    /// Returns the floor server as a benchmark target. The server stops when this load is closed.
+    /// Returns the minimal baseline server as a benchmark target. The server stops when this load is closed.
     BenchTarget target() {
         return process.target("");
     }

@@ -36,7 +36,7 @@ final class FloorNameServer implements AutoCloseable {
         this.route = Response.ok(route.encode());
     }
 
-    /// Starts a name server that advertises `queues` queues for each log.
+    /// Starts a name server that advertises `queues` queues for each log of the baseline server `floor`.
     static FloorNameServer start(FloorProcess floor, int queues) throws ClusterException {
         try {
             var route = route(floor, queues);

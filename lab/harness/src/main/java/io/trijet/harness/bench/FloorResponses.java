@@ -47,7 +47,8 @@ final class FloorResponses {
                 .toArray(ValueLayout.JAVA_BYTE);
     }
 
-    /// Returns the responses to the requests that `received` completes. The buffer is valid until the next call.
+    /// Consumes the bytes in `received`, and returns a response for each request that is now complete. The buffer
+    /// is valid until the next call.
     ByteBuffer to(ByteBuffer received) {
         responses.clear();
         while (received.hasRemaining()) {

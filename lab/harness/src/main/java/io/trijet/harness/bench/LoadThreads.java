@@ -13,7 +13,7 @@ final class LoadThreads {
         void run(int number) throws InterruptedException;
     }
 
-    /// Sends `count` messages and returns when they have an outcome. Latency counts from `startNanos`.
+    /// Sends `count` messages and blocks until the send completes. Latency is measured from `startNanos`.
     interface Send {
         void send(String topic, int count, long startNanos) throws InterruptedException;
     }

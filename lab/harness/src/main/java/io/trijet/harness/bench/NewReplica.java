@@ -20,7 +20,8 @@ final class NewReplica implements BackgroundLoad {
     private long beganNanos;
     private volatile long tookNanos;
 
-    /// Creates the load. `log` stores the data to replicate, whose size is `mebibytes`.
+    /// Creates the background load. `log` is another load that first writes the `mebibytes` of data that the new
+    /// replica must copy.
     NewReplica(TemporaryCluster cluster, BackgroundLoad log, long mebibytes) {
         this.cluster = cluster;
         this.log = log;

@@ -25,8 +25,8 @@ final class ReadCount {
         return again.get();
     }
 
-    /// Waits until there have been `wanted` first deliveries. Returns false if no new message arrives for
-    /// `patience`.
+    /// Waits until `wanted` messages have been delivered, not counting redeliveries. Returns false if no new
+    /// message arrives within the timeout.
     boolean await(long wanted, Duration patience) throws InterruptedException {
         return Polling.whileMoving(patience, POLL, this::fresh, () -> fresh() >= wanted);
     }

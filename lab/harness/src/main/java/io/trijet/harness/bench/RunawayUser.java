@@ -33,7 +33,7 @@ final class RunawayUser implements BackgroundLoad {
     private volatile boolean isEnding;
     private long beganNanos;
 
-    /// Creates the load. `quota` is the user's limit in messages per second for each broker name, or
+    /// Creates the load. `quota` is the user's limit in messages per second for each shard, or
     /// `QuotaKind.UNLIMITED`.
     RunawayUser(ClusterAdmin admin, int bodyBytes, int inFlight, long quota) {
         this.admin = admin;

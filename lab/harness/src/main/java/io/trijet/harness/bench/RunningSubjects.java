@@ -13,7 +13,7 @@ import java.util.ArrayDeque;
 
 /// Starts the clusters and clients of `bench turns`, and stops all of them when it is closed. Used by one thread.
 final class RunningSubjects implements AutoCloseable {
-    /// The number of queues per broker name, equal to the default of `bench`.
+    /// The number of queues per shard, equal to the default of `bench`.
     private static final int QUEUES = 8;
 
     private final LoadPlan plan;

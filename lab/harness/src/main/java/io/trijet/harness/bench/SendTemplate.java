@@ -90,7 +90,8 @@ public final class SendTemplate {
         return frame.length;
     }
 
-    /// Copies the request to `target`, with this opaque and ids made of `run` and the messages' numbers.
+    /// Copies the request to `target` and fills in its request id (`opaque`). Each message gets an id made of `run`
+    /// and a sequence number, counting from `firstNumber`.
     public void write(byte[] target, int at, int opaque, long run, long firstNumber) {
         System.arraycopy(frame, 0, target, at, frame.length);
         for (int i = 0; i < 4; i++) target[at + OPAQUE + i] = (byte) (opaque >> (24 - 8 * i));

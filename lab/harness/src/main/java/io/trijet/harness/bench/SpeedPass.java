@@ -17,8 +17,8 @@ public final class SpeedPass {
 
     private SpeedPass() {}
 
-    /// The load of one pass: `messages` of `bodyBytes` each, with `inFlight` concurrent sends, from the built-in
-    /// lean client if `isLean`.
+    /// The load of one benchmark run: `messages` messages of `bodyBytes` each, with `inFlight` concurrent sends.
+    /// `isLean` selects the minimal built-in client.
     public record Options(long messages, int bodyBytes, int inFlight, boolean isLean) {}
 
     /// Measures a temporary Trijet cluster or, if `rocketMq` names a jar directory, the equivalent Apache RocketMQ

@@ -26,7 +26,7 @@ final class Tally {
         this(Optional.empty());
     }
 
-    /// Creates a tally that notifies `deliveries` of each acknowledgement.
+    /// Creates a collector of send outcomes that notifies `deliveries` of each acknowledgement.
     Tally(Optional<DeliveryTimes> deliveries) {
         this.deliveries = deliveries;
         for (var outcome : AckStatus.values()) counts.put(outcome, new LongAdder());

@@ -37,7 +37,8 @@ import picocli.CommandLine.Spec;
 public final class TurnsCommand implements Callable<Integer> {
     private static final String HINT = "see ./trijet bench turns --help";
     private static final int MAX_SUBJECTS = 10;
-    /// The maximum number of warm-up messages for the floor server, which has little code to JIT-compile.
+    /// The maximum number of warm-up messages for the minimal baseline server, which has little code to
+    /// JIT-compile.
     private static final long FLOOR_WARMUP = 200_000;
 
     @Mixin
@@ -157,7 +158,7 @@ public final class TurnsCommand implements Callable<Integer> {
         if (missing > 0) output.report(missing + " warm-up messages were not acknowledged: " + tally.firstError());
     }
 
-    /// Measures the clusters in rotation, and returns the list of turns for each cluster.
+    /// Benchmarks the clusters in rotation, one short run at a time, and returns each cluster's results.
     private List<List<Turn>> takeTurns(List<BenchRun> runs) throws Failure, InterruptedException {
         var taken = new ArrayList<List<Turn>>();
         for (var _ : runs) taken.add(new ArrayList<>());

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /// The results of clusters that were measured in turns. Its JSON is the output of `bench turns -o json`. `errors` has
 /// one sentence for each cluster that did not acknowledge everything; there are no ratios then. Immutable.
 record TurnsReport(String command, List<Column> clusters, List<String> errors, BenchReport.Machine machine) {
-    /// The figures of one cluster over its turns, and the first cluster's figures divided by them, turn by turn. A
-    /// figure that one of the turns lacks is absent.
+    /// One cluster's metrics, summarized over its turns (short benchmark runs). `ratios` summarizes the first
+    /// cluster's value divided by this cluster's in each round. A metric is omitted if any turn lacks it.
     record Column(
             String name,
             String target,
@@ -26,13 +26,13 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
             Map<String, MedianRange> figures,
             Map<String, MedianRange> ratios) {}
 
-    /// The result of one turn. `othersPercent` is the CPU usage of the idle clusters, in percent of one core, which
-    /// disturbs the measured cluster.
+    /// The result of one short benchmark run on one cluster. `othersPercent` is the CPU that the idle clusters used
+    /// meanwhile, in percent of one core; it disturbs the measurement.
     record Turn(BenchReport report, double othersPercent) {}
 
     private record Figure(String key, String title, Function<Turn, Optional<Double>> value) {
-        /// Creates a figure that is absent for a turn without acknowledgements, because such a turn has no latency
-        /// and no cost per message.
+        /// Creates a metric that has no value for a benchmark run without acknowledged sends, because such a run
+        /// has no latency and no cost per message.
         static Figure of(String key, String title, ToDoubleFunction<BenchReport> value) {
             return new Figure(
                     key,
@@ -50,7 +50,7 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
                             turn.report.perThousandMessages().get(count.key)));
         }
 
-        /// Returns this figure's value in each turn, or an empty list if any turn lacks it.
+        /// Returns this metric's value in each of the given benchmark runs, or an empty list if any run lacks it.
         List<Double> in(List<Turn> turns) {
             var values =
                     turns.stream().flatMap(turn -> value.apply(turn).stream()).toList();

@@ -21,7 +21,8 @@ public enum Bug {
     public record Lesson(
             String title, String question, String naive, String fixed, String why, String code, String paper) {}
 
-    /// Returns the bug with the given number. Numbers start at 1, as in level 14 of the challenge.
+    /// Returns the bug with the given number. Numbers start at 1, as in level 14 of the lab's replication
+    /// exercises.
     public static Bug of(int number) {
         for (var bug : values()) if (bug.number == number) return bug;
         throw new IllegalArgumentException("the bug number must be 1 to " + values().length + ", was " + number);

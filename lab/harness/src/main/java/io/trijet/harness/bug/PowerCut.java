@@ -78,7 +78,7 @@ record PowerCut(Trial trial, int messages) {
         Polling.until(FSYNCED_WITHIN, POLL, () -> log(node).persistedEnd() != before);
     }
 
-    /// Returns the node's report on its first shard, which includes the log's ends.
+    /// Returns the node's report on its first shard, which includes how far the log is written and fsynced.
     private ShardReport log(NodePlan node) throws IOException, InterruptedException {
         return trial.cluster().replication(node).stream()
                 .flatMap(account -> account.shards().stream())

@@ -49,8 +49,8 @@ record Contents(int topics, int groups, int queues) {
         return "group-" + number;
     }
 
-    /// Returns the node settings that raise the limits enough for these contents, including a retry topic for each
-    /// group.
+    /// Returns the node settings that raise the limits enough for the planned topics and consumer groups, including
+    /// a retry topic for each group.
     Map<String, String> settings() {
         int spare = 1_000;
         return Map.of(
@@ -59,7 +59,7 @@ record Contents(int topics, int groups, int queues) {
                 "max-consumer-offsets", Long.toString((long) groups * queues + spare));
     }
 
-    /// Returns the total number of consumer offsets in a cluster with `brokers` broker names.
+    /// Returns the total number of consumer offsets in a cluster with `brokers` shards.
     long offsets(int brokers) {
         return (long) groups * queues * brokers;
     }
@@ -97,7 +97,7 @@ record Contents(int topics, int groups, int queues) {
         }
     }
 
-    /// Sends one message to the first queue of each topic, using the broker names round-robin.
+    /// Sends one message to the first queue of each topic, using the shards round-robin.
     void send(ClusterAdmin admin) throws Failure, InterruptedException {
         var brokers = admin.leaders().entrySet().stream().toList();
         shared(topics, brokers.getFirst().getValue(), (client, number) -> {
@@ -107,7 +107,7 @@ record Contents(int topics, int groups, int queues) {
         });
     }
 
-    /// Commits an offset for each group in every queue of its topic, on all broker names.
+    /// Commits an offset for each consumer group in every queue of its topic, on all shards.
     void consume(ClusterAdmin admin) throws Failure, InterruptedException {
         for (var broker : admin.leaders().entrySet())
             shared(groups, broker.getValue(), (client, number) -> {

@@ -57,7 +57,8 @@ public record ChaosResult(
     /// Number of sends by outcome.
     public record Sends(long ok, long failed, long unknown) {}
 
-    /// The numbers of acknowledged committed orders, rolled-back orders and delayed reminders.
+    /// The numbers of acknowledged messages by kind: committed transactions, rolled-back transactions, and delayed
+    /// messages (`reminders`).
     public record Deferred(long committed, long rolledBack, long reminders) {
         static Deferred of(OrderHistory orders) {
             return new Deferred(
@@ -77,8 +78,9 @@ public record ChaosResult(
     /// A client error message with its numbers masked, and the count of unacknowledged sends that ended with it.
     public record Rejection(String what, long count) {}
 
-    /// The period during which a fault was active. `bit` is whether it had an effect. `silentMillis` is the longest
-    /// time without an acknowledgement from its injection to the next fault or the end of the run.
+    /// The period during which a fault was active. `bit` is true if the fault had an effect. `silentMillis` is the
+    /// longest time without an acknowledgement between this fault's injection and the next fault or the end of the
+    /// run.
     public record FaultSpan(String what, double from, double to, boolean bit, long silentMillis) {}
 
     /// Acknowledged sends in one second.

@@ -53,7 +53,7 @@ import org.apache.rocketmq.client.consumer.MessageSelector;
 /// reads all messages back from every replica, and checks the guarantees. Single-threaded.
 final class ChaosRun {
     private static final String TOPIC = "chaos";
-    /// The topic for transactional orders and delayed reminders.
+    /// The topic for transactional and delayed messages.
     private static final String ORDERS = "chaos-orders";
     /// The topic for version 5 (gRPC) clients.
     private static final String POPPED = "chaos-popped";
@@ -240,8 +240,8 @@ final class ChaosRun {
                     "check the nodes' logs");
     }
 
-    /// Waits until every replica's log is committed up to its end. Followers learn the safe end slightly later than
-    /// the leader.
+    /// Waits until every replica's log is committed up to its end. Followers learn the high watermark slightly
+    /// later than the leader.
     private static void awaitSafe(TemporaryCluster cluster) throws InterruptedException {
         Polling.until(SAFE_EVERYWHERE_WITHIN, POLL, () -> isSafeEverywhere(cluster));
     }

@@ -39,7 +39,8 @@ final class LoadedFaults {
         if (result.lost() > 0 || result.duplicated() > 0) trial.scene().blame(summary);
     }
 
-    /// Splits the steps before each fault that is injected while no other one is active.
+    /// Splits the steps into episodes. A new episode starts whenever a fault is injected while no other fault is
+    /// active.
     static List<List<Step>> episodes(List<Step> steps) {
         var episodes = new ArrayList<List<Step>>();
         boolean isHealed = true;

@@ -27,7 +27,8 @@ import java.util.Set;
 /// never started, so formatting it again loses nothing.
 public final class ClusterDirectory {
     private static final String IDENTITY = "cluster.properties";
-    /// The name of a cluster whose directory does not record one, as created by Trijet 0.1.
+    /// The cluster name to assume if the directory records none, as is the case for directories created by Trijet
+    /// 0.1.
     private static final String FIRST_NAME = "trijet";
     /// The file in a node's data directory that lists the members once they differ from the initial ones.
     private static final String LATER_NODES = "NODES";
@@ -277,8 +278,8 @@ public final class ClusterDirectory {
         }
     }
 
-    /// Returns whether the node's configuration may list all members. An initial member that has not learned of
-    /// later members does not start if its configuration lists them.
+    /// Returns whether the node's configuration file may list all current members. One of the cluster's original
+    /// nodes fails to start if the file lists added members that it has not yet learned of.
     private static boolean knowsAll(NodePlan node, boolean isInitial) throws IOException {
         return !isInitial || isEmpty(node.data()) || Files.exists(node.data().resolve(LATER_NODES));
     }

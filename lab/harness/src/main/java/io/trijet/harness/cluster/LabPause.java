@@ -41,8 +41,8 @@ public final class LabPause {
         void close();
     }
 
-    /// Stops the nodes of a running lab until the result is closed. If there are any, `reported` receives one line
-    /// about what happens to them.
+    /// Stops the nodes of a running lab until the returned handle is closed. If any nodes are affected, `reported`
+    /// receives a one-line notice for the user.
     public Held hold(Consumer<String> reported) throws Failure, InterruptedException {
         if (isBeside) return NOBODY;
         var api = lab.open();

@@ -13,10 +13,10 @@ import java.util.TreeMap;
 public record Leaders(TemporaryCluster cluster) {
     private static final Duration POLL = Duration.ofMillis(50);
 
-    /// Leader of a broker name, and its term.
+    /// The leader of a shard, and its term.
     public record Leader(NodePlan node, long term) {}
 
-    /// Returns the leader of each broker name. If several nodes claim to lead one, the highest term wins.
+    /// Returns the leader of each shard. If several nodes claim to lead one, the highest term wins.
     public SortedMap<String, Leader> all() throws InterruptedException {
         var found = new TreeMap<String, Leader>();
         for (var node : cluster.plan().nodes())
@@ -40,7 +40,7 @@ public record Leaders(TemporaryCluster cluster) {
                 within, POLL, () -> of(brokerName).filter(leader -> leader.term() > after), Optional::isPresent);
     }
 
-    /// Returns the broker names that the given nodes lead, with their terms.
+    /// Returns the shards that the given nodes lead, with their terms.
     public SortedMap<String, Long> ledBy(List<NodePlan> nodes) throws InterruptedException {
         var led = new TreeMap<String, Long>();
         all().forEach((brokerName, leader) -> {

@@ -54,8 +54,8 @@ public record PortPlan(
                 .toList();
     }
 
-    /// Returns the client port with the given index in a block. Pairs of client ports alternate with the VIP
-    /// channel ports of the next pair.
+    /// Returns the client port with the given index in a port block. Two of every four ports are skipped, because
+    /// RocketMQ's VIP channel uses the client port minus 2.
     private int dense(int number) {
         return firstBroker + number / 2 * 4 + number % 2;
     }

@@ -32,8 +32,8 @@ public final class StartWait {
     private final NodeApiClient http;
     private final Patience patience;
 
-    /// The policy for a wait. `standstill` is the longest time without progress; if it is empty, only a node's exit
-    /// aborts the wait. `told` receives a progress message once a second.
+    /// The policy for waiting until nodes have started. `standstill` is the longest time allowed without progress;
+    /// if it is empty, only a node's exit aborts the wait. `told` receives a progress message once a second.
     public record Patience(Optional<Duration> standstill, Consumer<String> told) {
         /// Returns the policy for unattended commands and tests: the default timeout, and no progress messages.
         public static Patience usual() {

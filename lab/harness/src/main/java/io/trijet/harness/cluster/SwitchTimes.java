@@ -39,7 +39,8 @@ public record SwitchTimes(Map<Step, Long> millis) {
     /// The leader change to time: from the node `from` to the leader of `term`, starting at `sinceMillis` or later.
     public record Switch(String from, long term, long sinceMillis) {}
 
-    /// Merges in the nodes' current reports. Nodes drop old changes, so an earlier reading may have more.
+    /// Returns these times merged with those in the nodes' current reports. Nodes report only recent leadership
+    /// events, so earlier reports may have had events that are now missing.
     public SwitchTimes and(Switch wanted, List<Account> accounts) {
         var times = new TreeMap<>(millis);
         for (var account : accounts) for (var change : account.shard().changes()) note(times, wanted, change);
@@ -59,8 +60,8 @@ public record SwitchTimes(Map<Step, Long> millis) {
         if (change.is("safe", wanted.term())) times.put(Step.SAFE, at);
     }
 
-    /// Records when a node first followed the new leader. A node that loses that leader too, or restarts, follows
-    /// again; that is not part of this change.
+    /// Records the time at which a node first followed the new leader. Ignores later events, such as following
+    /// again after a restart or after losing contact with that leader.
     private static void noteRoute(Map<Step, Long> times, Switch wanted, List<Change> changes) {
         long electedMillis = times.getOrDefault(Step.ELECTED, Long.MAX_VALUE);
         for (var change : changes) {

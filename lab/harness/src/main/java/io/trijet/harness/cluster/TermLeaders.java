@@ -17,8 +17,7 @@ public final class TermLeaders {
 
     private record Term(String brokerName, long term) {}
 
-    /// Records one row of `groups` in a node's `/v1/replication`: its current role, and the earlier ones that it
-    /// reports.
+    /// Records a node's current and earlier roles in one shard, as reported by `/v1/replication`.
     public synchronized void note(String node, ShardReport shard) {
         latest.merge(shard.brokerName(), shard.term(), Math::max);
         wasLeaderAlone |= shard.leads() && shard.acknowledgement().equals("STORED_ONLY");
@@ -36,7 +35,7 @@ public final class TermLeaders {
         return wasLeaderAlone;
     }
 
-    /// Returns the sum of the latest terms of all broker names. Each new leader adds at least one.
+    /// Returns the sum of the latest terms of all shards. Each new leader adds at least one.
     public synchronized long opened() {
         return latest.values().stream().mapToLong(term -> term).sum();
     }

@@ -35,13 +35,13 @@ public record CrashPass(
     /// every 30 s.
     private static final Duration GIVES_UP_WITHOUT_PROGRESS = Duration.ofSeconds(60);
 
-    /// The settings of the pass: the total number of messages to be acknowledged, the pace of the sends, and the
-    /// time before the operator intervenes.
+    /// The settings of the leader crash test: the total number of messages to be acknowledged, the pace of the
+    /// sends, and the time before the simulated operator intervenes.
     public record Options(long messages, SendingApplication.Pace pace, Duration handsOff) {}
 
-    /// The result of the pass. `switchMillis` is the time from the kill until the dead leader's shards accepted
-    /// messages again without intervention, or null if they did not within `handsOffMillis`. In that case,
-    /// `operatorMillis` is the time from the operator's action (`operatorDid`) until they did.
+    /// The result of the leader crash test. `switchMillis` is the time from the kill until the dead leader's shards
+    /// accepted messages again without intervention, or null if they did not within `handsOffMillis`. In that case,
+    /// `operatorMillis` is the recovery time after the operator's action (`operatorDid`).
     public record Result(
             long acknowledged,
             long failed,
@@ -60,14 +60,14 @@ public record CrashPass(
         }
     }
 
-    /// The result, and the acknowledged sends for later passes.
+    /// The result of the leader crash test, and its acknowledged sends for use by later tests.
     public record Outcome(Result result, List<Acknowledged> acknowledged) {
         public Outcome {
             acknowledged = List.copyOf(acknowledged);
         }
     }
 
-    /// The failover of the dead node's broker names, either automatic or by an operator.
+    /// The failover of the dead node's shards, either automatic or by an operator.
     private record Switch(Optional<Long> afterMillis, String operatorDid, Optional<Long> operatorMillis) {}
 
     public Outcome run(Progress progress) throws Failure, IOException, InterruptedException {

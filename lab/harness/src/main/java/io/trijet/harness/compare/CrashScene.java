@@ -28,7 +28,7 @@ public interface CrashScene {
     /// Creates a topic, and waits until every node that could become leader knows it.
     void createTopic(String topic, int queues) throws Failure, InterruptedException;
 
-    /// Sends SIGKILL to the leader of the first broker name.
+    /// Sends SIGKILL to the leader of the first shard.
     Death killLeader() throws ClusterException, IOException, InterruptedException;
 
     /// Intervenes as an operator would when a dead leader is not replaced automatically.
@@ -38,8 +38,8 @@ public interface CrashScene {
     VerificationResult prove(String topic, List<Acknowledged> acknowledged)
             throws Failure, IOException, InterruptedException;
 
-    /// A killed leader: the time of the kill, the broker names that it led, and the addresses of the nodes that may
-    /// take over.
+    /// A killed leader: the time of the kill, the shards that it led, and the addresses of the nodes that may take
+    /// over.
     record Death(long atNanos, Set<String> brokerNames, List<String> others) {}
 
     /// A description of the operator's action, and the addresses that should accept messages afterwards.
@@ -49,7 +49,8 @@ public interface CrashScene {
         }
     }
 
-    /// A Trijet cluster. The operator promotes another node, and verification reads every replica.
+    /// The crash test on a Trijet cluster. The operator promotes another node, and verification reads every
+    /// replica.
     record OwnScene(Trial trial) implements CrashScene {
         @Override
         public String nameServers() {

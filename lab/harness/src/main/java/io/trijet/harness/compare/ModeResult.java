@@ -35,7 +35,7 @@ public record ModeResult(
         runs = List.copyOf(runs);
     }
 
-    /// Combines one or more speed passes with the results of the injected failures.
+    /// Combines one or more benchmark reports with the results of the injected failures.
     static ModeResult of(Contender contender, List<BenchReport> passes, ModeTrial.Mishaps mishaps) {
         var bySpeed = passes.stream()
                 .sorted(Comparator.comparingDouble(BenchReport::messagesPerSecond))

@@ -8,7 +8,7 @@ import java.time.Duration;
 ///
 /// `sent` has no queue offset at which consumers find it. `delay` is the requested delay, or zero if there is none.
 public record DeferredMessage(SentMessage sent, Fate fate, Duration delay) {
-    /// The outcome that the message's sender decided or was notified of.
+    /// Whether the message should reach consumers, as far as its sender knows.
     public enum Fate {
         DELIVERED,
         /// Rolled back, or rejected on every attempt.

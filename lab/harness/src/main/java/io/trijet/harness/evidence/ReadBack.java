@@ -52,7 +52,7 @@ public final class ReadBack implements AutoCloseable {
         }
     }
 
-    /// Reads all queues of a topic that the node's name server lists, and those already known.
+    /// Reads a topic's queues from one replica: those that its name server lists, plus those in `known`.
     public void readTopic(Replica node, String topic, Collection<QueueName> known, Reader reader)
             throws IOException, InterruptedException {
         for (var queue : queues(node, topic, known)) read(node, queue, 0, reader);

@@ -59,8 +59,8 @@ public final class ReplicaTally {
         if (owed >= 0 && id.isPresent() && expectation.indexOf(id.get()) == owed) isUnserved[owed] = true;
     }
 
-    /// Checks that a stream's sequence numbers increase within a queue. They must, because a stream waits for each
-    /// response before its next send.
+    /// Checks that each sender's sequence numbers increase within a queue. They must, because a sender waits for
+    /// each response before its next send.
     private void checkOrder(SentMessageId id, QueueName queue) {
         var last = lastSequences.merge(new StreamInQueue(id.run(), id.stream(), queue), id.sequence(), Math::max);
         if (last > id.sequence()) outOfOrder++;

@@ -20,8 +20,9 @@ public record SentMessage(
         String why) {
     public static final String TAG_A = "TagA";
 
-    /// Returns a send that completes now, for a client that reports neither offsets nor attempts. It is
-    /// acknowledged if `failure` is empty; otherwise any of the client's attempts may have stored it.
+    /// Creates the record of a send that has just completed, for a client that reports neither offsets nor
+    /// attempts. An empty `failure` means that it was acknowledged; otherwise it is unknown whether the message was
+    /// stored.
     public static SentMessage unplaced(SentMessageId id, long beganNanos, String failure) {
         var outcome = failure.isEmpty() ? AckStatus.ACKNOWLEDGED : AckStatus.UNKNOWN;
         return new SentMessage(id, outcome, Optional.empty(), "", 1, beganNanos, System.nanoTime(), failure);
@@ -31,7 +32,7 @@ public record SentMessage(
         return outcome == AckStatus.ACKNOWLEDGED;
     }
 
-    /// Returns the ledger entry for this send, which must have been acknowledged.
+    /// Converts this send, which must have been acknowledged, to the entry used to verify later that it is stored.
     public Acknowledged acknowledged() {
         var at = place.orElseThrow();
         return new Acknowledged(id, at.queue(), at.offset(), brokerId, attempts);

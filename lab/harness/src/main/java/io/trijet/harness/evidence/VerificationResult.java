@@ -38,8 +38,8 @@ public record VerificationResult(
         return of(replicas, topic, acknowledged, areIdentical(plan, http));
     }
 
-    /// Waits until every replica reaches the highest safe end, because an in-sync follower may still be a round
-    /// trip behind. On timeout, the replicas are verified as they are.
+    /// Waits until every replica reaches the highest commit position among them, because an in-sync follower may
+    /// still be a round trip behind. On timeout, the replicas are verified as they are.
     private static void awaitCaughtUp(ClusterPlan plan, NodeApiClient http) throws IOException, InterruptedException {
         var owed = new HashMap<String, Long>();
         for (var row : rows(plan, http)) owed.merge(row.brokerName(), row.safeEnd(), Math::max);

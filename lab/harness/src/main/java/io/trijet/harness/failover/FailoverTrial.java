@@ -32,7 +32,8 @@ import org.apache.rocketmq.client.consumer.MessageSelector;
 final class FailoverTrial {
     private static final String PROBE_TOPIC = "failover-probe";
     private static final int QUEUES = 4;
-    /// The duration of the traffic before the fault; also long enough for a watchdog to trust its nodes.
+    /// The duration of the traffic before the fault; also long enough for the watchdog, which kills hung nodes, to
+    /// become active.
     private static final Duration WARM_UP = Duration.ofSeconds(4);
     private static final Duration BALANCED_WITHIN = Duration.ofSeconds(25);
     private static final Duration AFTER_THE_PAUSE = Duration.ofSeconds(5);

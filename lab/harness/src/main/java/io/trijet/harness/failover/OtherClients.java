@@ -18,8 +18,8 @@ record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clien
         implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
 
-    /// The results of these clients. `longestGapMillis` has, for each kind of client, the longest time without
-    /// progress on any broker name after the fault.
+    /// The results of the additional clients in a failover trial. `longestGapMillis` has, for each kind of client,
+    /// the longest time without progress on any one shard after the fault.
     record Result(Map<String, Long> longestGapMillis, long failedSends) {
         static final Result NONE = new Result(Map.of(), 0);
     }
@@ -41,8 +41,8 @@ record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clien
         return stuck().isEmpty();
     }
 
-    /// Returns the kinds of client without recent progress. Allows one pause per broker name, because a version 5
-    /// producer sends to them round-robin.
+    /// Returns the kinds of client without recent progress. The time allowed includes one pause between sends for
+    /// each shard, because a gRPC producer sends to the shards round-robin.
     private List<String> stuck() {
         var lately = pause.multipliedBy(trial.plan().brokerNames().size()).plusSeconds(1);
         return clients.map(all -> all.stuckSince(System.nanoTime() - lately.toNanos()))

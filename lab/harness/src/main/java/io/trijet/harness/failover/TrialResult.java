@@ -38,7 +38,7 @@ record TrialResult(
         ConsumerResult consumer,
         OtherClients.Result allClients,
         @Nullable Latencies latencies) {
-    /// The result for one broker name. `firstAckMillis` is the time from the fault until a live node acknowledged a
+    /// The result for one shard. `firstAckMillis` is the time from the fault until a live node acknowledged a
     /// message for it, or null if none did during the trial.
     record ShardResult(
             @JsonProperty("group") String brokerName,
@@ -93,7 +93,7 @@ record TrialResult(
             long skipped) {
         static final ConsumerResult NONE = new ConsumerResult(0, 0, true, 0, 0, 0);
 
-        /// The broker names whose delivery gaps are measured, and the period from the fault to the end of the
+        /// The shards whose gaps in message delivery are measured, and the period from the fault to the end of the
         /// trial.
         record Watch(Collection<String> brokerNames, long fromNanos, long toNanos, boolean cameBack) {}
 

@@ -10,9 +10,9 @@ public enum FaultTarget {
     FOLLOWER,
     OTHER_FOLLOWER,
     ALL,
-    /// All but the last node.
+    /// The larger of two simulated zones: all nodes except the last.
     LARGER_ZONE,
-    /// The leader of the broker name with the most acknowledged sends.
+    /// The leader of the shard with the most acknowledged sends.
     BUSIEST;
 
     @Override

@@ -30,8 +30,9 @@ final class NodeDiskFaults {
 
     private NodeDiskFaults() {}
 
-    /// Flips bits on disk. A stopped node reads them at startup; a running node sees them through the shared page
-    /// cache. An old segment exists only if there is a newer one.
+    /// Simulates bit rot by flipping bits in log segments. A stopped node reads them at startup; a running node
+    /// sees them through the shared page cache. Faults that target an old segment skip shards with only one
+    /// segment.
     static Injection rot(FaultScene stage, FaultKind kind, NodePlan node)
             throws ClusterException, IOException, InterruptedException {
         if (kind != FaultKind.ROT_LIVE) stage.process(node).kill();
@@ -47,7 +48,7 @@ final class NodeDiskFaults {
         return startedAgain(stage, node, isFlipped);
     }
 
-    /// Flips one bit for each divisor in `parts`, at the file's used length divided by that divisor.
+    /// Flips one bit for each `n` in `parts`, at 1/n of the file's used length.
     private static void flip(FaultScene stage, NodePlan node, Path file, List<Integer> parts) throws IOException {
         long used = NodeLogFiles.usedBytes(file);
         for (int part : parts) {
@@ -187,8 +188,8 @@ final class NodeDiskFaults {
         });
     }
 
-    /// Transfers a shard back to the node that led it before its restart, so that the freeze affects that shard's
-    /// leader.
+    /// Transfers a shard's leadership back to `node`, which lost it by restarting, so that freezing the node's file
+    /// system affects a leader.
     private static void giveBack(FaultScene stage, NodePlan node, String cgroup)
             throws IOException, InterruptedException {
         if (!stage.cluster().plan().mode().electsLeaders()) return;

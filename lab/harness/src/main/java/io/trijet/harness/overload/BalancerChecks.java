@@ -38,8 +38,8 @@ final class BalancerChecks implements AutoCloseable {
 
     private BalancerChecks() {}
 
-    /// Starts checking all nodes. `leaders` is keyed by broker name; a node that is not the leader passes a leader
-    /// check with any status.
+    /// Starts running a load balancer's health checks against all nodes. `leaders` is keyed by broker name. In a
+    /// shard's leader check, any HTTP status is accepted from nodes that do not lead the shard.
     static BalancerChecks start(List<NodePlan> nodes, Map<String, Leaders.Leader> leaders) {
         var checks = new BalancerChecks();
         for (var node : nodes) {

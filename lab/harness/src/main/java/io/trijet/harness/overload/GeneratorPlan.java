@@ -15,7 +15,7 @@ record GeneratorPlan(
         int window,
         int backlogMillis) {
     static final String TOPIC = "overload";
-    /// The number of queues per broker name.
+    /// The number of queues per shard.
     static final int QUEUES = 8;
 
     GrpcAccess grpc() {

@@ -52,13 +52,13 @@ record GeneratorProcess(Process process, CleanUp cleanUp) implements AutoCloseab
         ask(plan);
     }
 
-    /// Runs an offer for its full duration, and returns the milliseconds that the generator spent collecting
-    /// garbage.
+    /// Generates the given load for its full duration, and returns the milliseconds that the generator spent
+    /// collecting garbage.
     long offer(Offer offer) throws Failure {
         return Long.parseLong(ask(offer));
     }
 
-    /// Reads the messages of the last offer back.
+    /// Reads back the messages sent in the last load step, and returns the totals.
     SendTotals verify() throws Failure {
         return LoadGenerator.JSON.readValue(ask("verify"), SendTotals.class);
     }

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 
 /// The clients that can overload a cluster. Version 5 clients have no one-way send.
 enum LoadKind {
-    /// Synchronous threads of the official remoting producer, on a cluster that has just started.
+    /// Threads that send synchronously with RocketMQ's official remoting producer, to a cluster that has just
+    /// started.
     COLD,
     ASYNC,
     ONE_WAY,

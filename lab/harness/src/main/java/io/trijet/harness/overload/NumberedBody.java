@@ -21,7 +21,8 @@ final class NumberedBody {
         return body;
     }
 
-    /// Writes the offer id and the send number over the end of `bytes`, and returns the same array.
+    /// Overwrites the end of `bytes` with the load step's id (`offerId`) and the send's sequence number, and
+    /// returns the same array.
     static byte[] mark(byte[] bytes, int offerId, int number) {
         ByteBuffer.wrap(bytes, bytes.length - MARK_BYTES, MARK_BYTES)
                 .putInt(offerId)
@@ -29,7 +30,8 @@ final class NumberedBody {
         return bytes;
     }
 
-    /// Returns the send number in a body, or empty if the body belongs to another offer.
+    /// Returns the sequence number in a message body, or empty if the message was not sent in the load step
+    /// `offerId`.
     static OptionalInt number(byte[] body, int offerId) {
         var mark = ByteBuffer.wrap(body, body.length - MARK_BYTES, MARK_BYTES);
         return mark.getInt() == offerId ? OptionalInt.of(mark.getInt()) : OptionalInt.empty();

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /// or a closed loop if `perSecond` is 0. Sends are numbered from 0, and `id` distinguishes them from those of other
 /// steps.
 record Offer(int id, long perSecond, int seconds) {
-    /// The maximum number of sends in one step; recording each takes a few bits of memory.
+    /// The maximum number of sends in one load step; recording each takes a few bits of memory.
     static final int MAX_SENDS = 1 << 29;
 
     Offer {

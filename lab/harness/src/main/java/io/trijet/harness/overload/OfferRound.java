@@ -21,8 +21,8 @@ final class OfferRound {
     private static final int MAX_OFFICIAL_BYTES = 256 << 20;
     /// The shortest sleep of a sender. Sends that become due within this time share a wake-up and a write.
     private static final long TICK_NANOS = 1_000_000;
-    /// How long to wait for the sends in flight after the offer ends. The version 5 producer makes three attempts
-    /// of 3 s.
+    /// How long to wait for the sends in flight after the load step ends. RocketMQ's gRPC producer makes three
+    /// attempts of 3 s.
     private static final Duration DRAINS_WITHIN = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -67,7 +67,7 @@ final class OfferRound {
         return originMillis + TimeUnit.NANOSECONDS.toMillis(nanos);
     }
 
-    /// Starts the senders, and waits until the offer's duration has elapsed. Sends may still be in flight
+    /// Starts the senders, and waits until the load step's duration has elapsed. Sends may still be in flight
     /// afterwards.
     void run() throws InterruptedException {
         for (int i = 0; i < sources.size(); i++)

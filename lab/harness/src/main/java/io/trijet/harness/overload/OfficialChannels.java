@@ -20,8 +20,8 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 /// Channels that send through the official producers, with their default settings. The producers end with the process.
 final class OfficialChannels {
     private static final int COLD_THREADS = 128;
-    /// In a closed one-way loop, every n-th send requests a response. The value is prime, so that those sends reach
-    /// every queue.
+    /// In a closed-loop load of one-way sends, every n-th send requests a response to pace the sender. The value is
+    /// prime, so that those sends reach every queue.
     private static final int CONFIRMED_EVERY = 61;
 
     private final GeneratorPlan plan;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// The results of `bench overload`; its JSON is the output of `-o json`. In the text, `?` is a figure that could not be
 /// measured, and `-` one that does not apply. Immutable.
 record OverloadReport(String command, List<Series> loads, BenchReport.Machine machine) {
-    /// The steps of one load, on a cluster of its own.
+    /// The results of all load steps for one kind of load, measured on a dedicated cluster.
     record Series(String load, String target, List<OverloadStep> steps) {}
 
     private record Row(String title, Function<OverloadStep, String> cell) {

@@ -32,7 +32,7 @@ final class OverloadRun {
     /// counted too.
     private Optional<Long> terms;
 
-    /// The durations of the steps, and the multiples of the peak rate that they offer.
+    /// The durations of the warm-up and of each load step, and the steps' send rates as multiples of the peak rate.
     record Schedule(int warmupSeconds, int seconds, List<Integer> factors) {}
 
     /// The peak rate and the normal latency against which open-loop steps are compared.

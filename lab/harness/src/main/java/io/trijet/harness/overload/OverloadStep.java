@@ -56,7 +56,7 @@ record OverloadStep(
         static final Duration WAIT = Duration.ofSeconds(20);
     }
 
-    /// Whether an aim was reached.
+    /// Whether a goal for behaviour under overload was met.
     enum Aim {
         MET,
         MISSED,
@@ -71,8 +71,8 @@ record OverloadStep(
         }
     }
 
-    /// Returns the number of acknowledged messages lost from both producers' topics, or empty if unknown. A loss in
-    /// one topic is reported even if the other could not be read.
+    /// Returns the number of acknowledged messages lost, summed over the topics of the load generator and the
+    /// low-rate producer; empty if unknown. A loss in one topic is reported even if the other could not be read.
     @JsonProperty
     Optional<Long> lost() {
         var known = Stream.of(sends.storage().map(SendTotals.Storage::lost), polite.lost)
@@ -87,7 +87,7 @@ record OverloadStep(
         return exits.isEmpty() && lost().equals(Optional.of(0L));
     }
 
-    /// Returns the aims that apply to this step, each with whether it was met.
+    /// Returns the goals that apply to this load step, and whether each was met.
     @JsonProperty
     Map<String, Aim> aims() {
         var aims = new LinkedHashMap<String, Aim>();

@@ -48,7 +48,7 @@ final class PoliteConsumer implements AutoCloseable {
         consumer.start();
     }
 
-    /// Forgets the messages of earlier steps.
+    /// Starts a new load step, discarding the messages recorded in earlier ones.
     void begin(int offerId) {
         arrivals = new Arrivals(offerId, new ConcurrentHashMap<>());
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 
 /// A producer or a connection, used by one thread during one round. It reports each send's outcome to that round.
 interface SendChannel extends Closeable {
-    /// Opens a channel for each round, and a new one after a failure.
+    /// A factory that opens a channel for each load step, and a new one after a failure.
     interface Source {
         SendChannel open(OfferRound round) throws IOException;
     }

@@ -49,7 +49,7 @@ record SendEnd(Kind kind, String cause) {
                 : failed(result.getSendStatus().name());
     }
 
-    /// Classifies an exception of either official client by the last attempt.
+    /// Classifies an exception from RocketMQ's remoting or gRPC client by the outcome of its last send attempt.
     static SendEnd of(Throwable thrown) {
         var cause = thrown.getCause();
         return switch (thrown) {

@@ -55,8 +55,8 @@ final class TopicAudit {
         });
     }
 
-    /// Reads the messages stored since the last call, and returns the send numbers of those that belong to the
-    /// offer. Returns empty if a queue cannot be read.
+    /// Reads the messages stored since the last call, and returns the sequence numbers of those sent in the load
+    /// step `offerId`. Returns empty if a queue cannot be read.
     Optional<BitSet> readNew(int offerId) throws InterruptedException {
         if (!awaitSettled()) return Optional.empty();
         var found = new BitSet();

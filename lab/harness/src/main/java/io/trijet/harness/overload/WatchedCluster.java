@@ -22,7 +22,8 @@ record WatchedCluster(BenchTarget target) {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int LOG_TAIL_BYTES = 2_000;
 
-    /// Moves each broker name to its preferred leader. The cluster would do so later, which would count as an election.
+    /// Transfers each shard to its preferred leader now. Otherwise the cluster would do so during the measurement,
+    /// where it would count as an election.
     void spreadLeaders() throws Failure, InterruptedException {
         if (target.own().isEmpty()) return;
         var cluster = target.own().get();
@@ -38,8 +39,8 @@ record WatchedCluster(BenchTarget target) {
         cluster.awaitSettled();
     }
 
-    /// Returns true if node `to` already leads the broker name. Otherwise requests a leadership transfer and
-    /// returns false.
+    /// Returns true if node `to` already leads the shard. Otherwise requests a leadership transfer and returns
+    /// false.
     private static boolean transfer(TemporaryCluster cluster, String brokerName, String to)
             throws InterruptedException {
         var leader = cluster.leaders().of(brokerName).map(Leaders.Leader::node);
@@ -59,7 +60,7 @@ record WatchedCluster(BenchTarget target) {
         return BalancerChecks.start(cluster.plan().nodes(), cluster.leaders().all());
     }
 
-    /// Returns the sum of the terms of all broker names, or empty unless every node responds.
+    /// Returns the sum of the terms of all shards, or empty unless every node responds.
     Optional<Long> terms() throws InterruptedException {
         if (target.own().isEmpty()) return Optional.empty();
         return Polling.ask(RESPONDS_WITHIN, POLL, target::terms, OptionalLong::isPresent).stream()

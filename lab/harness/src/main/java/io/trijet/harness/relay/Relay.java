@@ -28,10 +28,10 @@ final class Relay implements AutoCloseable {
     private final ServerSocket listener;
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
 
-    /// The flows from and to the connecting member.
+    /// The two directions of traffic, from and to the connecting member, each with its injected fault.
     record Flows(Flow forth, Flow back) {}
 
-    /// Selects the flows that apply to an accepted connection.
+    /// Selects the `Flows` (the injected faults for both directions) that apply to an accepted connection.
     interface Diallers {
         Flows flows(Socket accepted) throws IOException;
     }

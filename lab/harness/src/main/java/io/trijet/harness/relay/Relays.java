@@ -52,8 +52,8 @@ public final class Relays implements PeerAddresses, AutoCloseable {
         }
     }
 
-    /// Returns the address of the pair's relay, starting it if needed. The member that never opens the connection
-    /// gets its peer's real address.
+    /// Returns the address of the relay (fault-injecting proxy) between two members, starting it if needed. Only
+    /// one member of each pair opens connections; the other is given its peer's real address.
     @Override
     public synchronized String address(NodePlan from, NodePlan to) throws IOException {
         if (from.name().compareTo(to.name()) >= 0) return to.memberAddress();
@@ -90,7 +90,8 @@ public final class Relays implements PeerAddresses, AutoCloseable {
         return new Relay.Flows(flow(direction), flow(direction.back()));
     }
 
-    /// Returns the flow of a direction, creating it if needed. Active faults also apply to new flows.
+    /// Returns the `Flow` that applies faults to one direction of traffic, creating it if needed. A new one
+    /// inherits the active faults.
     private Flow flow(Direction direction) {
         return flows.computeIfAbsent(direction, _ -> {
             var flow = new Flow(new Random());
@@ -99,7 +100,7 @@ public final class Relays implements PeerAddresses, AutoCloseable {
         });
     }
 
-    /// Applies the settings to all current and future flows.
+    /// Applies the fault settings to all current and future traffic between members.
     public synchronized void set(Settings wanted) {
         settings = wanted;
         flows.forEach((direction, flow) -> flow.set(wanted.of(direction)));

@@ -128,7 +128,8 @@ public final class Trial {
         return under(SendingApplication.start(plan().namesrvAddresses(), topic, SentMessageId.newRun(), pace));
     }
 
-    /// Sets the load that the target `busiest` and the step `endure` observe, and returns it.
+    /// Registers and returns the producer whose sends are used to pick the fault target `busiest` and to check
+    /// availability in the scenario step `endure`.
     public SendingApplication under(SendingApplication application) {
         load = Optional.of(application);
         return application;

@@ -127,13 +127,13 @@ public final class ConsumingApplication implements AutoCloseable {
         return deliveries.stream().flatMap(one -> one.id().stream()).collect(Collectors.toSet());
     }
 
-    /// Returns whether a message has been received from each of the given broker names.
+    /// Returns whether a message has been received from each of the given shards.
     public boolean hasHeardOf(Collection<String> brokers) {
         return newestMillis.keySet().containsAll(brokers);
     }
 
-    /// Returns whether a message stored at wall-clock time `storedMillis` or later has been received from the
-    /// broker name.
+    /// Returns whether the shard `broker` has delivered a message that was stored at wall-clock time `storedMillis`
+    /// or later.
     public boolean hasSince(String broker, long storedMillis) {
         return newestMillis.getOrDefault(broker, 0L) >= storedMillis;
     }

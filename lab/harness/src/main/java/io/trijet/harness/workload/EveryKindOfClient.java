@@ -36,7 +36,7 @@ public final class EveryKindOfClient implements AutoCloseable {
     private static final String GRPC_PRODUCER = "version 5 producer";
     private static final String GRPC_CONSUMER = "version 5 push consumer";
 
-    /// A successful send to, or delivery from, a broker name.
+    /// A successful send to a shard, or a message received from it.
     private record Progress(String broker, long atNanos) {}
 
     /// The cluster's client endpoints and broker names.
@@ -58,8 +58,8 @@ public final class EveryKindOfClient implements AutoCloseable {
         grpcSends = new SendingApplication(pause);
     }
 
-    /// Starts all clients. Both `topics(topic)` must exist, with one queue on each broker name. Producers sleep for
-    /// `pause` after each message.
+    /// Starts all clients. The two topics returned by `topics(topic)` must exist, with one queue on each shard.
+    /// Producers sleep for `pause` after each message.
     public static EveryKindOfClient start(Cluster cluster, String topic, Duration pause) throws Failure {
         var clients = new EveryKindOfClient(cluster, topic, pause);
         try {
@@ -119,8 +119,8 @@ public final class EveryKindOfClient implements AutoCloseable {
                 "send-v5", number -> GrpcAccess.send(producer, own, new SentMessageId(run, 0, number), BODY_BYTES));
     }
 
-    /// Returns the times at which each kind of client made progress, as one series per broker name. The version 5
-    /// producer has a single series, because the node assigns its sends to broker names round-robin.
+    /// Returns the times at which each kind of client made progress, as one series per shard. The gRPC producer has
+    /// a single series, because the node assigns its sends to shards round-robin.
     private Map<String, List<long[]>> series() {
         var series = new LinkedHashMap<String, List<long[]>>();
         series.put(
@@ -153,7 +153,7 @@ public final class EveryKindOfClient implements AutoCloseable {
                 .toList();
     }
 
-    /// Returns the kinds of client that have made no progress on some broker name since `nanos`.
+    /// Returns the kinds of client that have made no progress on at least one shard since `nanos`.
     public List<String> stuckSince(long nanos) {
         var stuck = series();
         stuck.values()
@@ -162,7 +162,7 @@ public final class EveryKindOfClient implements AutoCloseable {
         return List.copyOf(stuck.keySet());
     }
 
-    /// Returns, for each kind of client, the longest time without progress on any one broker name.
+    /// Returns, for each kind of client, the longest time without progress on any one shard.
     public Map<String, Long> gapsMillis(long fromNanos, long toNanos) {
         var gaps = new LinkedHashMap<String, Long>();
         series().forEach((kind, each) -> gaps.put(

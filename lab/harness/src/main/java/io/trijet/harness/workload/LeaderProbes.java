@@ -32,7 +32,7 @@ public final class LeaderProbes implements AutoCloseable {
         this.topic = topic;
     }
 
-    /// Starts probing for each broker name. `live` lists the addresses of the nodes to probe.
+    /// Starts sending probe messages to each shard. `live` lists the addresses of the nodes to probe.
     public static LeaderProbes start(String topic, Collection<String> brokerNames, List<String> live) {
         var probes = new LeaderProbes(topic);
         for (var brokerName : brokerNames)
@@ -60,7 +60,7 @@ public final class LeaderProbes implements AutoCloseable {
         }
     }
 
-    /// Returns when a node first acknowledged a probe for the shard; empty if none has yet.
+    /// Returns the time at which a node first acknowledged a probe message for the shard; empty if none has yet.
     public Optional<Long> firstNanos(String brokerName) {
         return Optional.ofNullable(firstNanos.get(brokerName));
     }

@@ -30,7 +30,8 @@ import org.apache.rocketmq.common.message.MessageExt;
 /// which commits one of them. The application remembers the orders that it has decided; an unknown order is rolled
 /// back. Offers are sent between the reminders and must be filtered out: `WANTED` selects everything else.
 public final class OrderApplication implements AutoCloseable {
-    /// The SQL92 filter that selects orders and reminders, but not offers.
+    /// The SQL92 filter that selects the transactional ("order") and delayed ("reminder") messages. It excludes the
+    /// "offer" messages, which are sent to test filtering.
     public static final String WANTED =
             "(kind IN ('order', 'reminder') AND NOT (number < 0)) OR (kind IS NULL AND number BETWEEN 1 AND 2)";
 
@@ -84,7 +85,7 @@ public final class OrderApplication implements AutoCloseable {
         producer = RecordingProducer.start(transactions, nameServers, run, pollNameServerMillis);
     }
 
-    /// Starts sending orders and reminders. `run` is a run id of 12 hexadecimal digits.
+    /// Starts sending transactional and delayed messages. `run` is a run id of 12 hexadecimal digits.
     public static OrderApplication start(String nameServers, String topic, String run, OptionalInt pollNameServerMillis)
             throws ClusterException {
         var application = new OrderApplication(nameServers, topic, run, pollNameServerMillis);

@@ -41,7 +41,8 @@ public final class PipelinedLoad implements AutoCloseable {
 
     private PipelinedLoad() {}
 
-    /// Divides `inFlight` sends among the first queues of the topic's writable broker names.
+    /// Starts the load, dividing `inFlight` concurrent sends among the topic's writable shards. Uses the first
+    /// queue of each shard.
     public static PipelinedLoad start(String nameServers, String topic, int inFlight) throws Failure {
         var queues = Connections.admin(nameServers).route(topic).queues().stream()
                 .filter(counts -> Permission.isWritable(counts.permission()))
@@ -56,8 +57,8 @@ public final class PipelinedLoad implements AutoCloseable {
         return load;
     }
 
-    /// Waits until every broker name acknowledges sends and has most of its window in flight. The caller should
-    /// then inject the fault.
+    /// Waits until every shard is acknowledging sends and is close to its limit of sends in flight. The caller
+    /// should then inject the fault.
     public void awaitSaturated() throws ClusterException, InterruptedException {
         if (!Polling.until(PATIENCE, POLL, () -> pipelines.stream().allMatch(SendPipeline::isSaturated)))
             throw new ClusterException("the pipelined load did not build up: " + pipelines, "check the nodes' logs");

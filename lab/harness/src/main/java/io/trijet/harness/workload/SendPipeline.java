@@ -44,7 +44,7 @@ final class SendPipeline implements Callable<List<Acknowledged>> {
 
     /// How a pipeline sends.
     enum Phase {
-        /// A new send replaces each one that gets its response.
+        /// Each response triggers a new send, so the number of sends in flight stays constant.
         SUSTAINED,
         /// A whole window is sent at once, and the next one after a pause.
         BURSTS,
@@ -59,8 +59,8 @@ final class SendPipeline implements Callable<List<Acknowledged>> {
     private final String run = SentMessageId.newRun();
     private final List<Acknowledged> acknowledged = new ArrayList<>();
     private final AtomicInteger inFlight = new AtomicInteger();
-    /// Whether a third of a window has been acknowledged, which shows that sends have reached every stage of the
-    /// leader and its followers.
+    /// Whether the number of acknowledged sends has reached a third of the in-flight limit, which shows that sends
+    /// have reached every processing stage on the leader and its followers.
     private volatile boolean isFlowing;
 
     private volatile boolean wasLastAcknowledged;
@@ -135,7 +135,8 @@ final class SendPipeline implements Callable<List<Acknowledged>> {
         inFlight.set(window);
     }
 
-    /// Returns the id of a send. Each send is a separate stream, because concurrent sends have no guaranteed order.
+    /// Returns the id of a send. Each id names a different sender (`stream`), because order is checked per sender
+    /// and concurrent sends have no guaranteed order.
     private SentMessageId id(int number) {
         return new SentMessageId(run, number, 0);
     }

@@ -36,7 +36,7 @@ public final class SendingApplication implements AutoCloseable {
 
     /// The parameters of the load. Each thread sleeps for `pause` after each message.
     public record Pace(int threads, Duration pause, int bodyBytes, OptionalInt pollNameServerMillis) {
-        /// Creates a pace with small (256-byte) messages.
+        /// Creates load parameters with small (256-byte) messages.
         public Pace(int threads, Duration pause, OptionalInt pollNameServerMillis) {
             this(threads, pause, SMALL_BODY_BYTES, pollNameServerMillis);
         }
@@ -163,7 +163,7 @@ public final class SendingApplication implements AutoCloseable {
         return Gaps.longestMillis(sent, fromNanos, toNanos);
     }
 
-    /// Returns the number of acknowledged sends per broker name.
+    /// Returns the number of acknowledged sends per shard.
     public Map<String, Long> byShard() {
         var counts = new HashMap<String, Long>();
         for (var one : sent) one.place().ifPresent(at -> counts.merge(at.queue().broker(), 1L, Long::sum));

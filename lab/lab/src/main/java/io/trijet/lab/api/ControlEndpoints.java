@@ -196,8 +196,8 @@ public record ControlEndpoints(
         });
     }
 
-    /// Demonstrates one of the five classic bugs of level 14: first the failure, then the configuration that avoids
-    /// it.
+    /// Demonstrates one of five classic replication bugs (level 14 of the lab's exercises): first the failure, then
+    /// the configuration that avoids it.
     private Object bug(ServerRequest request) throws InterruptedException {
         Parameters.ofBody(request);
         var number = named(request, "n");

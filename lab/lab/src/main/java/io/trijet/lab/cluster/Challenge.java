@@ -169,8 +169,8 @@ public final class Challenge {
                         .toList());
     }
 
-    /// Sends through the official client; every acknowledgement is in the ledger before this returns. `begun`
-    /// receives the sender.
+    /// Sends messages through the official client, and records every acknowledgement for later verification before
+    /// returning. `begun` receives the sender.
     public Sender.Outcome sendMessage(int count, int size, Consumer<Sender> begun)
             throws ClusterException, IOException, InterruptedException {
         observer.requireRunning();
@@ -279,7 +279,7 @@ public final class Challenge {
         return new Transferred(name, leader.name(), answer.leader(), answer.term(), millis);
     }
 
-    /// Reads everything back from every live replica and compares it with the ledger.
+    /// Reads all messages back from every live replica and compares them with the recorded acknowledgements.
     public Verification verifyData() throws IOException, InterruptedException {
         var verdict = evidence.verify(observer.requireStarted(), observer::look);
         failovers.verified(new Counted(

@@ -67,7 +67,7 @@ public final class ClusterGrowth {
         var _ = asking(last.reversed());
     }
 
-    /// Adds nodes, and waits until they have caught up, vote for every broker name and accept clients. Interrupting
+    /// Adds nodes, and waits until they have caught up, are voters in every shard and accept clients. Interrupting
     /// the wait does not cancel the change.
     public Grown add(int count, Work.Progress progress) throws ClusterException, InterruptedException {
         if (!isGrowing.compareAndSet(false, true))
@@ -167,8 +167,8 @@ public final class ClusterGrowth {
         }
     }
 
-    /// Sends the idempotent join request until a member responds, however long there is no leader. A rejection
-    /// counts only when it is repeated: the first may just be a timeout of a leader that admitted the nodes anyway.
+    /// Retries the idempotent join request until a member responds, waiting indefinitely for a leader. Only a
+    /// repeated rejection is final: the first may be a timeout on a leader that added the nodes anyway.
     private void ask(List<NodePlan> coming) throws ClusterException, InterruptedException, NodeApiClient.Rejected {
         int rejections = 0;
         while (true) {

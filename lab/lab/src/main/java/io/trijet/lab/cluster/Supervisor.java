@@ -153,8 +153,8 @@ public final class Supervisor {
         if (isClosed) throw new ClusterException("the lab is shutting down", "start it again");
     }
 
-    /// Returns a `StartWait` to be used without the lock, so that `NodeRestarter` can restart a node that is killed
-    /// meanwhile, for example by the watchdog on a busy machine.
+    /// Returns a helper that waits for nodes to start. Use it without holding the lock, so that `NodeRestarter` can
+    /// restart a node that is killed meanwhile, for example by the watchdog on a busy machine.
     StartWait starts(Patience patience) {
         return processes.starts(restarter::mayReplace, patience);
     }

@@ -40,7 +40,7 @@ public final class ActiveFaults implements AutoCloseable {
         Effect inject(FaultRequest request) throws ClusterException, InterruptedException;
     }
 
-    /// Effect of a fault on a node: whether it lasts, and how it is undone.
+    /// The effect of a fault on a node: a check of whether it is still active, and the action that undoes it.
     public record Effect(BooleanSupplier lasts, Work<ClusterException> healing) {
         /// The effect of a network fault, which changes nothing on the node itself.
         private static final Effect NONE = new Effect(() -> true, () -> {});

@@ -150,8 +150,8 @@ public final class Judge {
         return queues;
     }
 
-    /// Checks that no message was sent after a message with a higher offset in its queue had been acknowledged.
-    /// Scans each queue backwards.
+    /// Checks real-time order: a message sent after another was acknowledged must not have a lower offset in the
+    /// same queue. Scans each queue backwards.
     private void checkRealTimeOrder() {
         for (var queue : inPlace().values()) {
             var earliest = queue.getLast();

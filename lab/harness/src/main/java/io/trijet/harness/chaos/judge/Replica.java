@@ -16,8 +16,8 @@ public record Replica(String node, Map<QueueName, List<Entry>> queues) {
     /// Message at one offset. `id` is empty if the body is not what was sent.
     public record Entry(long offset, Optional<SentMessageId> id) {}
 
-    /// Returns the locations of each sent message on this replica. Adds every other entry to `findings` as a
-    /// phantom.
+    /// Returns the locations of each sent message on this replica. Reports stored messages that were never sent to
+    /// `findings`.
     Map<SentMessageId, List<MessagePlace>> places(Set<SentMessageId> sent, Findings findings) {
         var places = new HashMap<SentMessageId, List<MessagePlace>>();
         queues.forEach((queue, entries) -> {

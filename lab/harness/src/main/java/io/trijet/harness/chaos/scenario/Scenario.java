@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /// modes it applies to. `mayMiss`: faults may cancel each other, as random ones do, so it is enough if one of them has
 /// an effect.
 public record Scenario(String name, String expected, Set<ClusterMode> modes, List<Step> steps, boolean mayMiss) {
-    /// Always `-`: a field of `chaos --list -o json` that programs written for 0.1.0 may read.
+    /// Returns `-`. This field exists only for compatibility with programs that read version 0.1.0's `chaos --list
+    /// -o json`.
     @JsonProperty("rows")
     String rows() {
         return "-";
