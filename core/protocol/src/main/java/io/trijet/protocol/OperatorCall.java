@@ -6,11 +6,11 @@ package io.trijet.protocol;
 public interface OperatorCall<T> {
     Request.Encodable content();
 
-    /// Returns the header fields that the handler reads besides the content, such as a broker name.
+    /// Returns additional header fields for the request's handler, such as the target broker name.
     default Fields header() {
         return Fields.NONE;
     }
 
-    /// Decodes the result, which may take long for a large one. Pure.
+    /// Decodes the result. Has no side effects, but may be slow for a large result.
     CallOutcome<T> outcome(Result result);
 }

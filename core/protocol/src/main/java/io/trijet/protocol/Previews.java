@@ -42,8 +42,8 @@ public final class Previews {
         return risks;
     }
 
-    /// Returns whether the change may reduce retention. Any switch between the topic's and the log's retention time
-    /// counts, because either may be the shorter one.
+    /// Returns whether the change may reduce retention. This includes any switch between a per-topic retention time
+    /// and that of the commit log, because either may be shorter.
     private static boolean mayKeepLess(TopicConfig before, TopicConfig after) {
         return maxBytes(after) < maxBytes(before)
                 || hours(after).isPresent() != hours(before).isPresent()

@@ -12,7 +12,8 @@ public final class PullSysFlag {
     public static final int LITE_PULL = 1 << 4;
 
     /// The name of a Trijet-specific header field of pulls and offset commits (not a flag bit). It is `true` if the
-    /// client has verified, by comparing messages, that its offset belongs to the queue's current generation.
+    /// client has verified, by comparing messages, that its offset is valid in the queue's current history. A lossy
+    /// recovery or a restore starts a new history.
     public static final String OFFSET_VERIFIED = "offsetVerified";
 
     private PullSysFlag() {}

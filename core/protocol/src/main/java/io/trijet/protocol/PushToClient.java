@@ -18,7 +18,8 @@ public record PushToClient(String clientId, String group, Push push) implements 
     static final Command COMMAND =
             command(to("PUSH_TO_CLIENT", 4063, MEMBERS, ANY_REPLICA), PushToClient::read, cluster(UPDATE));
 
-    /// The prefix that separates the push's own field names, which a tool may have chosen, from this request's.
+    /// The prefix added to the header field names of the wrapped push request. An admin tool may have chosen those
+    /// names, so they could otherwise collide with this request's own fields.
     private static final String PREFIX = ".";
 
     private static PushToClient read(Fields in, MemorySegment body) throws InvalidRequestException {

@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 ///
 /// Text form: `broker-a=8,broker-b=8`. A broker name contains neither a comma nor an equals sign.
 public record QueueSet(List<Range> ranges) {
-    /// A Trijet-specific field of a route response: the queues over which the topic's message groups were
-    /// originally distributed. It is present if a change of the topic's queues moves only the groups that must
-    /// move.
+    /// A Trijet-specific field of a route response: the queues over which the topic's FIFO message groups were
+    /// originally distributed. It is present if the topic keeps as many groups as possible on their queues when
+    /// queues are added or removed.
     public static final String ORIGINAL_FIELD = "trijetOriginalQueues";
 
-    /// The queues 0 to `count - 1` of one broker name.
+    /// The queues 0 to `count - 1` of one shard.
     public record Range(String broker, int count) {}
 
     /// One queue of the set.
@@ -55,7 +55,7 @@ public record QueueSet(List<Range> ranges) {
         return size;
     }
 
-    /// Returns the number of the set's queues on this broker name.
+    /// Returns the number of the set's queues on this shard.
     public int countOn(String broker) {
         for (var range : ranges) if (range.broker.equals(broker)) return range.count;
         return 0;
@@ -72,7 +72,7 @@ public record QueueSet(List<Range> ranges) {
         return shared;
     }
 
-    /// Returns the queue at this index, counting across all broker names.
+    /// Returns the queue at this index, counting across all shards.
     public Slot slot(int index) {
         int left = index;
         for (var range : ranges) {

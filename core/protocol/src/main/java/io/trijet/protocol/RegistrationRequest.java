@@ -72,7 +72,7 @@ public sealed interface RegistrationRequest extends Request {
         return checksum.getValue() & Integer.MAX_VALUE;
     }
 
-    /// One process of a broker name. Clients connect to `address`; `id` 0 is the master.
+    /// One broker process (master or slave) of a shard. Clients connect to `address`; `id` 0 is the master.
     record Replica(String cluster, String broker, long id, String address) {}
 
     /// Registers a broker with either all of its topics or the changed ones. `mayActForMaster` is set for version 5
@@ -91,6 +91,6 @@ public sealed interface RegistrationRequest extends Request {
 
     record BrokerHeartbeat(String broker, String address) implements RegistrationRequest {}
 
-    /// Registers the queues of one topic on several broker names at once.
+    /// Registers the queues of one topic on several shards at once.
     record RegisterTopic(String topic, TopicRoute route) implements RegistrationRequest {}
 }

@@ -42,7 +42,8 @@ public final class RequestSignature {
         return MessageDigest.isEqual(cursor.valueBytes(), of(request));
     }
 
-    /// Returns whether the text, which a version 5 client chooses itself, is signed with this secret.
+    /// Returns whether the text is signed with this secret. A RocketMQ 5 gRPC client signs a text of its own choice
+    /// rather than the request.
     public boolean isOn(SignedText signed) {
         var expected = copy().doFinal(signed.text().getBytes(StandardCharsets.UTF_8));
         return MessageDigest.isEqual(

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public record Response(int code, @Nullable String remark, Fields fields, MemorySegment body) implements Result {
     public static final MemorySegment NO_BODY = MemorySegment.NULL;
 
-    /// Fits the header limit even if every character is escaped.
+    /// The maximum length of a remark, chosen so that it fits in a header even if every character is escaped.
     private static final int MAX_REMARK_CHARS = 8192;
 
     public static Response ok() {

@@ -77,7 +77,8 @@ public sealed interface Result
         }
     }
 
-    /// The request may or may not have been executed. A remoting client finds its connection closed instead.
+    /// The request may or may not have been executed. For a remoting client, the broker closes the connection
+    /// instead of sending this result.
     record Unknown(String remark) implements Result {
         @Override
         public int code() {

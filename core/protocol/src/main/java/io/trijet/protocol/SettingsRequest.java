@@ -77,8 +77,8 @@ public sealed interface SettingsRequest extends Request {
     /// Requests the `ScopedSettings` of one scope, or of all scopes if `scope` is empty.
     record DescribeSettings(Optional<SettingScope> scope) implements SettingsRequest {}
 
-    /// Validates settings without changing them (Kafka: `validateOnly`). The response has these settings as the
-    /// cluster would store them if they can be set together; otherwise the request is rejected. The version is
-    /// ignored.
+    /// Validates settings without applying them (Kafka: `validateOnly`). If the combination is valid, the response
+    /// contains the settings as the cluster would store them; otherwise the request is rejected. The version in
+    /// `wanted` is ignored.
     record CheckSettings(ScopedSettings wanted) implements SettingsRequest {}
 }

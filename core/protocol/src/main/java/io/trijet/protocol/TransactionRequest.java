@@ -34,8 +34,8 @@ public sealed interface TransactionRequest extends Request {
                             in.number("verdictEnd")),
                     (decide, _) -> List.of(toTopic(decide.topic(), UPDATE), toTopic(decide.topic(), PUB))));
 
-    /// The three transaction lists of a broker name, in the order in which a transaction enters them. Entries are
-    /// removed only from the first.
+    /// The three lists in which a shard records transactions, in the order in which a transaction enters them.
+    /// Entries are removed only from `UNDECIDED`.
     enum Stage {
         /// Half messages, indexed by position.
         UNDECIDED,
@@ -60,8 +60,9 @@ public sealed interface TransactionRequest extends Request {
         }
     }
 
-    /// Adds a verdict, provided that it gets the index `verdictEnd`. Its sender has then seen all earlier verdicts,
-    /// so neither a repeated request nor a second operator decides a transaction twice.
+    /// Records an operator's decision to commit or roll back a transaction, provided that the list of decisions
+    /// still ends at `verdictEnd`. This proves that the sender has seen all earlier decisions, so neither a retry
+    /// nor a second operator can decide a transaction twice.
     record DecideTransaction(String topic, String messageId, Stage stage, long index, boolean isCommit, long verdictEnd)
             implements TransactionRequest {
         public Fields fields() {

@@ -3,7 +3,7 @@ package io.trijet.replication;
 
 /// The acknowledgement that a producer can be given for a message that was just appended.
 public enum Acknowledgement {
-    /// The message is acknowledged once `safeEnd` passes it.
+    /// The message is acknowledged once it is committed, that is, below `safeEnd` (the high watermark).
     WHEN_SAFE,
     /// No replica is connected that could commit the message. It is stored locally and will be served once it is
     /// committed; the producer receives `SLAVE_NOT_AVAILABLE` immediately.

@@ -48,14 +48,16 @@ public final class FeatureLevel {
     /// The level that adds the settings for leader placement.
     public static final int SITES = 4;
 
-    /// The level that adds forced recovery and generations.
+    /// The level that adds forced recovery after the loss of a majority, and the log generations that such a
+    /// recovery starts.
     public static final int RECOVERY = 4;
 
     /// The level that adds consumer group quotas.
     public static final int GROUP_QUOTAS = 4;
     /// The level from which members query each other for events, totals and the consumers of a queue.
     public static final int ACTIVITY = 4;
-    /// The level that adds the records and requests that account for every message owed to a consumer group.
+    /// The level that adds the records and requests for counting each consumer group's pending and dropped
+    /// messages.
     public static final int ACCOUNTS = 5;
 
     public static final int NEWEST = ACCOUNTS;

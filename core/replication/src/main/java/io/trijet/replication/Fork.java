@@ -4,7 +4,8 @@ package io.trijet.replication;
 /// A place where a shard's history changed. From `position` on, clients may have read records that the log does not
 /// have. All records written since have `term` or a higher one.
 public record Fork(Cause cause, long term, long position) {
-    /// The cause of a fork. The names of the constants are persisted.
+    /// The reason why the log started a new history, possibly losing records. The names of the constants are
+    /// persisted.
     public enum Cause {
         RESTORE,
         /// An empty cluster has replaced one that was lost.

@@ -43,8 +43,8 @@ public final class LeadershipHistory {
         add(Kind.HANDED_OVER, term, Optional.of(to), why);
     }
 
-    /// Called when the safe end advances. Records the first advance under this leader, which commits the record
-    /// that opens its term.
+    /// Called when the safe end (high watermark) advances. Records the first advance under this leader, which
+    /// commits the record that opens its term.
     public void safe() {
         var last = changes.peekLast();
         if (last != null && last.kind() == Kind.LEADS) add(Kind.SAFE, last.term(), last.whom());

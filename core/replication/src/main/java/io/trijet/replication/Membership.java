@@ -118,8 +118,8 @@ public final class Membership {
         return new Membership(clusterId, self, directoryId, numbered, initialMembers, leader);
     }
 
-    /// Returns a copy for a shard that was added after the cluster was bootstrapped; its initial voters are passed
-    /// to its replication separately. `directoryId` is the current id of this member's directory.
+    /// Returns a copy for a shard that was added after the cluster was bootstrapped. Such a shard's initial voters
+    /// are set separately, through `Replication`. `directoryId` is the current id of this member's data directory.
     public Membership ofLater(String directoryId, NodeId leader) {
         return new Membership(clusterId, self, directoryId, numbered, Collections.emptySortedMap(), leader);
     }
@@ -183,7 +183,8 @@ public final class Membership {
                 .toList();
     }
 
-    /// Returns the only member that may open `term`; empty if that is this member, or if there is none.
+    /// Returns the only member that may lead in `term`, whose number is encoded in the term. Empty if that is this
+    /// member, or if there is no such member.
     public Optional<NodeId> openerAmongOthers(long term) {
         if (term <= 0) return Optional.empty();
         return member(TermNumbers.opener(term)).filter(opener -> !opener.equals(self));

@@ -25,7 +25,7 @@ public record RecoveryOutcome(
     }
 
     public enum Verdict {
-        /// The shard has a leader, or a majority.
+        /// No recovery is needed, because the shard still has a leader or a majority.
         NEEDLESS,
         REFUSED,
         /// Two recoveries conflict, and the operator has not chosen which side to keep.
@@ -35,7 +35,7 @@ public record RecoveryOutcome(
         DONE
     }
 
-    /// The state of one replica. If it does not respond, `term` and `end` are the term and safe end that it last
-    /// reported, or 0.
+    /// The state of one replica. If it does not respond, `term` and `end` are the term and safe end (high
+    /// watermark) that it last reported, or 0.
     public record Replica(NodeId node, boolean answers, boolean votes, boolean isWhole, long term, long end) {}
 }

@@ -19,7 +19,7 @@ public interface Replication extends AutoCloseable {
     void start(Listener listener);
 
     /// Called on the leader after an append to the local log. Writing, fsync and replication are batched at the end
-    /// of the lane's pass, so a call per append is cheap.
+    /// of the event loop iteration, so a call per append is cheap.
     void onAppended();
 
     /// Returns the safe end (Kafka: high watermark; Raft: commit index, as a position). Everything below it may be
@@ -37,19 +37,20 @@ public interface Replication extends AutoCloseable {
     /// Returns the acknowledgement that a producer can be given now.
     Acknowledgement acknowledgement();
 
-    /// Promotes this member to leader (`async`, `sync`): it opens a higher term once the other members have
-    /// promised to acknowledge nothing older, and it has the latest log. The outcome is reported once.
+    /// Promotes this member to leader (`async`, `sync`). It starts a higher term once it has the latest log and the
+    /// other members have promised not to acknowledge records from older terms. The outcome is reported once.
     void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome);
 
-    /// Performs a forced recovery (`raft`): this member continues alone in a new generation, provided that no
-    /// majority responds and no responding member has a more complete log. The outcome is reported once, within
-    /// about a second.
+    /// Performs a forced recovery (`raft`), similar to an unclean leader election: this member continues alone with
+    /// a new log history. Requires that no majority responds, and that no responding member has a more complete
+    /// log. The outcome is reported once, within about a second.
     default void recover(RecoveryRequest request, Consumer<RecoveryOutcome> outcome) {
         outcome.accept(
                 RecoveryOutcome.rejected("forced recovery applies only to mode raft: see 'trijet promote --help'", 0));
     }
 
-    /// Returns the latest forks known to this member. A new leader appends any that its log lacks.
+    /// Returns the latest known forks: the points where a lossy recovery or a restore began a new log history. A
+    /// new leader records those that are not in its log yet.
     List<Fork> forks();
 
     default RecoveryStatus recovery() {
@@ -70,9 +71,9 @@ public interface Replication extends AutoCloseable {
     /// changed separately.
     void become(List<Optional<NodeId>> numbered, NodeId preferred);
 
-    /// Sets the data directories that are the initial voters of a shard added to the cluster later (`raft`), keyed
-    /// by member number. May be called repeatedly with the same value. Has no effect if this directory is not one
-    /// of them, or already knows the voters.
+    /// Sets the initial voters of a shard that was added to an existing cluster (`raft`). `founders` maps their
+    /// member numbers to data directory ids. May be called repeatedly with the same value. Has no effect if the
+    /// local directory is not listed, or already knows the voters.
     void found(SortedMap<Integer, String> founders);
 
     /// Returns the reasons why the cluster cannot move to feature level `level`: other members that do not support
@@ -86,17 +87,17 @@ public interface Replication extends AutoCloseable {
     /// entry of a member without such a directory is an empty string, or missing.
     List<String> votingDirectories();
 
-    /// Returns the lowest position that a replica or an in-flight snapshot still needs, within the configured
-    /// limit. The leader logs a new start and deletes only below this position. A follower returns its own safe
-    /// end, and deletes as the leader's records instruct.
+    /// Returns the lowest log position that a replica or an in-flight snapshot still needs, within the configured
+    /// limit. The leader never advances the log start beyond this position. A follower returns its own high
+    /// watermark, and deletes segments as the leader's records instruct.
     long lowestNeeded();
 
-    /// Saves the safe end for the next start. It is durable on return, unless the disk has no room for it.
+    /// Persists the safe end (high watermark) for the next startup. Durable on return, unless the disk is full.
     void saveSafeEnd() throws IOException;
 
-    /// Prepares for shutdown: the safe end stops advancing, appended records are fsynced, and replicas that keep up
-    /// receive all of them. Call it once nothing new is appended. The other members learn from
-    /// `FailureDetector.leave` that this node is leaving.
+    /// Prepares for shutdown: the safe end (high watermark) stops advancing, appended records are fsynced, and
+    /// replicas that keep up receive all of them. Call it once nothing new is appended. The other members learn
+    /// from `FailureDetector.leave` that this node is leaving.
     void drain(Runnable whenDrained);
 
     /// Returns an immutable view of the current status, for operators and tests.
@@ -107,7 +108,7 @@ public interface Replication extends AutoCloseable {
 
     /// Receives changes of the replication state.
     interface Listener {
-        /// Called when the safe end advances.
+        /// Called when the safe end (high watermark) advances.
         void safe(long safeEnd);
 
         void leadership(Leadership leadership);
@@ -119,12 +120,12 @@ public interface Replication extends AutoCloseable {
         /// invalid.
         void truncated(long position);
 
-        /// Called when the log below `position` was deleted. Returns false if the derived state does not reach that
-        /// position; the listener then receives `emptied`.
+        /// Called when the log below `position` was deleted. Returns false if the state derived from the log has
+        /// not reached `position` yet; `emptied` is then called.
         boolean begun(long position);
 
-        /// Returns false only if no message below `position` outlives the log, so that no kept messages have to be
-        /// fetched. Called after `begun`.
+        /// Returns whether any message below `position` may be retained longer than the commit log. If not, no such
+        /// messages need to be fetched from other members. Called after `begun`.
         boolean mayKeepBelow(long position);
 
         /// Called when all derived state becomes invalid; the log continues or restarts at `position`. Nothing can
@@ -139,11 +140,12 @@ public interface Replication extends AutoCloseable {
 
         /// Called when the log has reached `position`, with the leader's checkpoint of the state at that position.
         /// The log may start earlier, and everything below `position` is committed. The state should be durable on
-        /// return. The call is repeated first at each startup, until the latest local checkpoint is at least as
-        /// recent.
+        /// return. Until a local checkpoint is at least as recent, every startup repeats this call before any
+        /// other.
         void restored(long position, MemorySegment state);
 
-        /// Called when this member enters a newer generation, whose log may diverge from the local one.
+        /// Called when this member adopts the result of a forced recovery, whose log may diverge from the local
+        /// one.
         default void recovered() {}
 
         /// Called on the leader just before it transfers leadership. Records appended during this call reach the

@@ -13,7 +13,8 @@ public interface Sites {
         return List.of();
     }
 
-    /// Returns true if another node last reported that it has relaxed `ack-zones = 2`.
+    /// Returns true if another node last reported that it has suspended the requirement to store messages in two
+    /// zones (`ack-zones = 2`).
     default boolean isRelaxedElsewhere() {
         return false;
     }

@@ -7,14 +7,16 @@ public final class TermNumbers {
 
     private TermNumbers() {}
 
-    /// Returns a term above `known` that member `number` may open: its term in the next round.
+    /// Returns a term above `known` in which member `number` may lead. Terms are allocated in rounds of one per
+    /// member; this is the member's term in the next round.
     public static long next(long known, int number) {
         assert known >= 0 : "negative term " + known;
         assert number >= 0 && number < MEMBERS : "no such member " + number;
         return (known / MEMBERS + 1) * MEMBERS + number;
     }
 
-    /// Returns the number of the only member that may open `term`, which must be positive.
+    /// Returns the member number encoded in `term`; only that member may lead in the term. The term must be
+    /// positive.
     public static int opener(long term) {
         assert term > 0 : "no member can open term " + term;
         return (int) (term % MEMBERS);

@@ -67,8 +67,8 @@ public record Acl(String user, List<PolicyEntry> custom, List<PolicyEntry> defau
         return left;
     }
 
-    /// Returns a copy without the resource's default entry if `ofDefaults` is set, and otherwise without its custom
-    /// entry.
+    /// Returns a copy without the entry for `resource`. The entry is removed from the default policy if
+    /// `ofDefaults` is set, and from the custom policy otherwise.
     public Acl without(ResourcePattern resource, boolean ofDefaults) {
         return new Acl(
                 user, ofDefaults ? custom : left(custom, resource), ofDefaults ? left(defaults, resource) : defaults);

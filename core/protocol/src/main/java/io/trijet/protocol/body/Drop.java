@@ -8,20 +8,20 @@ import io.trijet.protocol.json.MalformedJsonException;
 /// The number of messages of a topic that were dropped for a consumer group for one reason, most recently at
 /// `lastMillis`. If `isExact` is false, `count` is a lower bound.
 public record Drop(String group, String topic, DropReason reason, long count, boolean isExact, long lastMillis) {
-    /// The wildcard name for a drop that may affect any group or any topic.
+    /// The wildcard group or topic name, used when dropped messages cannot be attributed to a specific one.
     public static final String ANY = "";
 
-    /// Creates a drop with an exact count. Its time is set when it is recorded.
+    /// Creates an entry for exactly `count` dropped messages. Its timestamp is set when it is recorded.
     public static Drop of(String group, String topic, DropReason reason, long count) {
         return new Drop(group, topic, reason, count, true, 0);
     }
 
-    /// Creates a drop of an unknown number of messages. Its time is set when it is recorded.
+    /// Creates an entry for an unknown number of dropped messages. Its timestamp is set when it is recorded.
     public static Drop unknown(String group, String topic, DropReason reason) {
         return new Drop(group, topic, reason, 0, false, 0);
     }
 
-    /// Returns the sum of both drops, with the group, topic and reason of this one.
+    /// Returns an entry with the sum of both dropped-message counts, and this entry's group, topic and reason.
     public Drop plus(Drop other) {
         return new Drop(
                 group,

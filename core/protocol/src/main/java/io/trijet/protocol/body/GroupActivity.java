@@ -10,8 +10,8 @@ import java.util.List;
 public record GroupActivity(double sentPerSecond, double deliveredPerSecond, List<Queue> queues) implements JsonBody {
     /// The group's activity in one queue. `reader` is the address that pulled last, `readMillisAgo` ago;
     /// `lockOwner` is the client that consumes the queue in order. Either may be empty. `standsMillis` is how long
-    /// the group's offset has been stalled although messages are waiting or, with `isHeld`, how long a POP consumer
-    /// has been processing the oldest message.
+    /// the group's offset has been stalled despite a backlog. If `isHeld` is set, it is instead how long a POP
+    /// consumer has been processing the oldest message.
     public record Queue(
             String topic,
             int queueId,

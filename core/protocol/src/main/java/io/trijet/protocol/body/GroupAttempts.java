@@ -11,8 +11,8 @@ public record GroupAttempts(SortedMap<String, Counts> byGroup) implements JsonBo
     /// The maximum number of groups in one request.
     public static final int MAX_GROUPS = 100;
 
-    /// One group's attempts and failures. `failed` may exceed `attempts`, because a message may have been pulled
-    /// earlier or from another replica.
+    /// One group's delivery attempts and failures. `failed` may exceed `attempts`, because a failed message may
+    /// have been pulled before the counted period or from another replica.
     public record Counts(long attempts, long failed) {
         public Counts plus(Counts other) {
             return new Counts(attempts + other.attempts, failed + other.failed);

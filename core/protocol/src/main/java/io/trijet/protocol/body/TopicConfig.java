@@ -47,7 +47,7 @@ public record TopicConfig(
         return attributes.getOrDefault(MESSAGE_TYPE, "");
     }
 
-    /// Returns whether a topic is FIFO on any of its broker names, given its config on each.
+    /// Returns whether a topic is FIFO on any of its shards, given its config on each.
     public static boolean isAnyFifo(Collection<TopicConfig> onEach) {
         return onEach.stream().anyMatch(TopicConfig::isFifo);
     }

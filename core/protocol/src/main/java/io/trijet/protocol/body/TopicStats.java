@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /// Offset ranges of a topic's queues, and its messages per second (RocketMQ: `TopicStatsTable`).
 public record TopicStats(SortedMap<MessageQueue, QueueRange> queues, double putTps) implements JsonBody {
-    /// A Trijet-specific header field. If a request includes it, the response uses it to return the estimated size
+    /// A Trijet-specific header field. If a request includes this field, the response sets it to the estimated size
     /// of the topic's messages.
     public static final String ESTIMATED_BYTES_FIELD = "trijetEstimatedBytes";
 

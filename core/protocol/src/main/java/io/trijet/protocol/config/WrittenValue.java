@@ -22,11 +22,11 @@ public final class WrittenValue {
                 : trim(COMMENT.matcher(trimmed).replaceFirst(""));
     }
 
-    /// Like `plain` for a path, in which `~`, `${user.home}` and `${HOME}` are replaced by the home directory.
+    /// Parses a path like `plain`, and replaces `~`, `${user.home}` and `${HOME}` with the home directory.
     ///
-    /// A path that exists exactly as written is used unchanged, for backward compatibility. A directory name may
-    /// contain a `#` after a space: an apparent comment is rejected as ambiguous if a directory of that name
-    /// exists, for example above a data directory that is not formatted yet.
+    /// A path that exists exactly as written is used unchanged, for backward compatibility. A `#` after a space may
+    /// start a comment or be part of a directory name. If such a directory exists, for example as the parent of an
+    /// unformatted data directory, the value is rejected as ambiguous.
     public static String path(String text, String home, Predicate<String> exists) {
         if (exists.test(text.strip())) return text.strip();
         var trimmed = trim(text);

@@ -9,7 +9,7 @@ public sealed interface BrokerSelection {
     BrokerSelection PRESENT = new Present();
     BrokerSelection ALL = new All();
 
-    /// The broker names that have the resource, or all if none has it.
+    /// The shards that have the resource, or all if none has it.
     record Present() implements BrokerSelection {
         @Override
         public List<String> resolve(Collection<String> present, List<String> all) {
@@ -39,7 +39,7 @@ public sealed interface BrokerSelection {
         return new Named(List.of(broker));
     }
 
-    /// Returns the selected broker names. `present` lists those that have the resource, and `all` every broker name
-    /// of the cluster.
+    /// Returns the names of the selected shards. `present` lists the shards that have the topic or group, and `all`
+    /// lists every shard of the cluster.
     List<String> resolve(Collection<String> present, List<String> all);
 }

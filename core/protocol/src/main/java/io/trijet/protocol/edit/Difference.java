@@ -18,7 +18,7 @@ public sealed interface Difference {
         return !before().equals(after());
     }
 
-    /// The topic's config on each broker name that has it.
+    /// The topic's config on each shard that has it.
     record OfTopic(String name, SortedMap<String, TopicConfig> before, SortedMap<String, TopicConfig> after)
             implements Difference {
         @Override
@@ -27,7 +27,7 @@ public sealed interface Difference {
         }
     }
 
-    /// The consumer group's config on each broker name that has it.
+    /// The consumer group's config on each shard that has it.
     record OfGroup(String name, SortedMap<String, GroupConfig> before, SortedMap<String, GroupConfig> after)
             implements Difference {
         @Override

@@ -22,16 +22,16 @@ public sealed interface Edit {
     /// Returns the key of the edited resource in a `Preview` and an `ExpectedState`, such as `topic:orders`.
     String resource();
 
-    /// Whether an edit may create its topic or group, alter it, or both. Applies to each selected broker name.
+    /// Whether an edit may create its topic or group, alter it, or both. Applies to each selected shard.
     enum Mode {
         CREATE_OR_ALTER,
         /// Leaves existing configs unchanged.
         CREATE_IF_MISSING,
-        /// Creates nothing, and is rejected if no broker name has the resource.
+        /// Creates nothing, and is rejected if no shard has the resource.
         ALTER
     }
 
-    /// An edit of a topic or consumer group, which has one config on each broker name.
+    /// An edit of a topic or consumer group, which has one config on each shard.
     sealed interface OfConfig<C extends NamedConfig<C>> extends Edit {
         String name();
 
@@ -41,8 +41,8 @@ public sealed interface Edit {
         SortedMap<String, C> applyTo(SortedMap<String, C> before, List<String> allBrokers);
     }
 
-    /// Creates or alters a config. A broker name that lacks it starts from the config of the first one that has it, or
-    /// from `initial` if none has.
+    /// Creates or alters a topic or group config. On a shard that lacks the config, the changes are applied to a
+    /// copy from the first shard that has it, or to `initial` if no shard does.
     sealed interface Put<C extends NamedConfig<C>> extends OfConfig<C> {
         C initial();
 
@@ -67,7 +67,7 @@ public sealed interface Edit {
         }
     }
 
-    /// Deletes a config, and the state that the selected broker names hold for it. Succeeds if it does not exist.
+    /// Deletes a config, and the state that the selected shards hold for it. Succeeds if it does not exist.
     sealed interface Delete<C extends NamedConfig<C>> extends OfConfig<C> {
         @Override
         default SortedMap<String, C> applyTo(SortedMap<String, C> before, List<String> allBrokers) {
@@ -126,7 +126,7 @@ public sealed interface Edit {
         }
     }
 
-    /// Changes the fields that are present in `user`.
+    /// Deletes a config, and the state that the selected shards hold for it. Succeeds if it does not exist.
     record AlterUser(UserInfo user) implements OfAccess {
         @Override
         public String name() {

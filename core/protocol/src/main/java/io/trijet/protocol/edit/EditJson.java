@@ -19,7 +19,8 @@ public final class EditJson {
     private static final String NAME = "name";
     private static final String BROKERS = "brokers";
 
-    /// Exceeds every stored name, and fits the header of the request that passes a deletion to another shard.
+    /// The maximum length of a name in a deletion. It exceeds the length of every stored name, yet fits in the
+    /// header of the request that forwards the deletion to another shard.
     private static final int MAX_DELETED_NAME_CHARS = 1024;
 
     private EditJson() {}

@@ -27,14 +27,15 @@ public record ExpectedState(SortedMap<String, String> digests) {
         digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
     }
 
-    /// Returns the state that these differences start from.
+    /// Returns the expectation that each resource is still in the `before` state of its difference.
     public static ExpectedState of(List<? extends Difference> differences) {
         var digests = new TreeMap<String, String>();
         for (var difference : differences) digests.put(difference.resource(), digest(difference));
         return new ExpectedState(digests);
     }
 
-    /// Returns whether the difference starts from the expected state of its resource, or none is expected.
+    /// Returns true if the difference's `before` state is the one expected for its resource, or if the resource has
+    /// no expected state.
     public boolean matches(Difference difference) {
         var expected = digests.get(difference.resource());
         return expected == null || expected.equals(digest(difference));

@@ -18,6 +18,6 @@ public record Preview(
         MOVES_KEYS
     }
 
-    /// A risk to one topic. It has no message counts, because only each broker name's leader knows them.
+    /// A risk to one topic. It has no message counts, because only each shard's leader knows them.
     public record Warning(String topic, Risk risk) {}
 }

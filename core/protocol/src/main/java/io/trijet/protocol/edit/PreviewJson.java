@@ -68,7 +68,7 @@ public final class PreviewJson {
         };
     }
 
-    /// Writes each distinct config once, with the broker names that have it.
+    /// Writes each distinct config once, with the shards that have it.
     private static <C extends NamedConfig<C>> JsonValue configs(SortedMap<String, C> byBroker) {
         var brokers = new LinkedHashMap<C, List<String>>();
         byBroker.forEach((broker, config) ->

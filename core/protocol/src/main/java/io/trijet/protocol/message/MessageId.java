@@ -6,14 +6,13 @@ import java.util.HexFormat;
 /// Address and position of a stored message as text, which clients call the offset message id (RocketMQ:
 /// `MessageDecoder.createMessageId`). Upper-case hex of IP address, port (32 bit) and physical offset.
 public record MessageId(WireHost storeHost, long physicalOffset) {
-    /// The number of low bits of a physical offset that hold the log position. The high bits hold the broker name's
-    /// number.
+    /// The number of low bits of a physical offset that hold the log position. The high bits hold the shard number.
     public static final int POSITION_BITS = 48;
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
     private static final int PORT_AND_OFFSET_BYTES = 12;
 
-    /// Returns the message's position in the log of its broker name.
+    /// Returns the message's position in the log of its shard.
     public long position() {
         return physicalOffset & ((1L << POSITION_BITS) - 1);
     }

@@ -202,8 +202,8 @@ public final class MessageProperties {
         return i;
     }
 
-    /// Returns the index of the next \2 at or after `at`, or the length if there is none. Compares eight bytes at a
-    /// time, because each replica looks up several properties of every message.
+    /// Returns the index of the next pair separator (\2) at or after `at`, or the length if there is none. Compares
+    /// eight bytes at a time, because each replica looks up several properties of every message.
     private int valueEnd(int at) {
         int i = at;
         for (; i <= encoded.length - Long.BYTES; i += Long.BYTES) {
@@ -233,8 +233,9 @@ public final class MessageProperties {
             return setFromClient(name, checked(value));
         }
 
-        /// Sets a client-supplied value, such as one copied from another property, without throwing. A \1 in it is
-        /// kept, since only the first one in a pair is a separator; a \2 would start another pair, and is replaced.
+        /// Sets a client-supplied value, such as one copied from another property, without throwing on separator
+        /// characters. The name-value separator (\1) is kept, since only its first occurrence in a pair is
+        /// significant. The pair separator (\2) is replaced.
         public Editor setFromClient(String name, String value) {
             remove(name);
             added.writeBytes(checked(name).getBytes(StandardCharsets.UTF_8));

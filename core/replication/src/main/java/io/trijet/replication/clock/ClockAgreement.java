@@ -17,9 +17,9 @@ final class ClockAgreement {
 
     private ClockAgreement() {}
 
-    /// Returns the agreed clock origin: `own` if it is part of the majority, otherwise the median of the clocks
-    /// that agree. Empty if no majority of `members` agrees, or if no two clocks do. Unreachable members still
-    /// count toward `members`.
+    /// Returns the clock on which a majority agrees, as an offset from the local monotonic clock. This is `own` if
+    /// it is part of the majority, and otherwise the median of the agreeing clocks. Empty unless a majority of
+    /// `members`, and at least two, agree. `members` includes unreachable members.
     static OptionalLong of(long own, Collection<Long> others, int members) {
         // Require two clocks, because a cluster's last member may still be connected to nodes that were just
         // removed.
@@ -37,8 +37,8 @@ final class ClockAgreement {
         return agreed;
     }
 
-    /// Returns true if another clock disagrees with `own`, and a member that has not reported its clock could still
-    /// decide.
+    /// Returns true if another member's clock disagrees with `own`, and some member has yet to report its clock and
+    /// could resolve the disagreement.
     static boolean isDisputed(long own, Collection<Long> others, int members) {
         return others.size() + 1 < members
                 && others.stream().anyMatch(other -> Math.abs(other - own) > TOLERANCE_MILLIS);

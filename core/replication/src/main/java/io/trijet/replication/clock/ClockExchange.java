@@ -39,8 +39,8 @@ final class ClockExchange implements Network.Receiver {
     private final Runnable whenAnswered;
     private final Map<NodeId, Peer> connected = new TreeMap<>();
 
-    /// A connected member: the number of outstanding requests, the send time of the first of them, and the origins
-    /// (see `ClockRule`) of its wall clock and of its majority-confirmed time.
+    /// A connected member: the number of outstanding requests, the send time of the oldest one, and the member's
+    /// wall clock and majority-confirmed time, both as offsets from the local monotonic clock.
     private record Peer(int unanswered, long askedNanos, Optional<Long> originMillis, Optional<Long> knownOrigin) {
         private static final Peer NEW = new Peer(0, 0, Optional.empty(), Optional.empty());
 
@@ -70,14 +70,15 @@ final class ClockExchange implements Network.Receiver {
         network.onReceive(CHANNEL, lane, this);
     }
 
-    /// Returns the wall-clock origins that connected members have reported.
+    /// Returns the wall clocks that connected members have reported, as offsets from the local monotonic clock.
     List<Long> origins() {
         return connected.values().stream()
                 .flatMap(peer -> peer.originMillis.stream())
                 .toList();
     }
 
-    /// Returns the origins of the majority-confirmed times that connected members have reported.
+    /// Returns the majority-confirmed times that connected members have reported, as offsets from the local
+    /// monotonic clock.
     List<Long> knownOrigins() {
         return connected.values().stream()
                 .flatMap(peer -> peer.knownOrigin.stream())

@@ -21,7 +21,8 @@ record ClockMemory(long used, long judged, boolean isKnown, ObservedTime observe
     static final int MAX_BYTES = OBSERVED + ObservedTime.MAX_BYTES;
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
-    /// Returns the saved clock choice if it is still valid for a process whose wall clock has the origin `own`.
+    /// Returns the saved decision on which time to use, if it is still valid for this process. `own` is the wall
+    /// clock's offset from the monotonic clock.
     Optional<ClockRule.Choice> choice(long own, long nanos) {
         boolean isSame = isKnown && ClockRule.isNear(own, judged);
         return isSame ? Optional.of(ClockRule.Choice.of(used, own, nanos)) : Optional.empty();

@@ -11,8 +11,8 @@ import java.util.OptionalLong;
 final class ClockRule {
     /// The largest wall-clock change that is treated as a time server's correction, and followed immediately.
     static final long CORRECTION_MILLIS = 500;
-    /// The delay after which a wall-clock jump is accepted if there are no other clocks to compare with. Either the
-    /// earlier time was wrong, or the machine was suspended.
+    /// The delay after which a wall-clock jump is accepted if there are no other clocks to compare with. A jump
+    /// that persists this long means that the earlier time was wrong, or that the machine was suspended.
     static final Duration BELIEVED_AFTER = Duration.ofMinutes(10);
     /// How far a clock may be behind this node's stored time before it is considered wrong.
     static final long BEHIND_MILLIS = 60_000;
@@ -22,18 +22,18 @@ final class ClockRule {
 
     private ClockRule() {}
 
-    /// The clock origins observed at `nanos`: that of this node's wall clock, the one that a majority agrees on,
-    /// and a lower bound derived from this node's stored state. `isKnown` is true if a majority has confirmed the
-    /// time in use.
+    /// The clock readings at `nanos`, as offsets from the monotonic clock. `own` is this node's wall clock,
+    /// `agreed` is the majority's time, and `certain` is a lower bound derived from stored state. `isKnown` is true
+    /// if a majority has confirmed the time that this node uses.
     record Seen(long own, OptionalLong agreed, boolean isKnown, long certain, long nanos) {
         private boolean isBehind(long wall) {
             return ClockRule.isBehind(wall, certain);
         }
     }
 
-    /// The chosen time. `used` is the origin of the time that the node uses, and `judged` the origin of its wall
-    /// clock when the choice was made. `jumped` is the wall clock's origin after a jump, first seen at
-    /// `jumpedAtNanos`.
+    /// The decision on which time to use, as offsets from the monotonic clock. `used` is the chosen time, and
+    /// `judged` is the wall clock when the decision was made. `jumped` is the wall clock after a jump that was
+    /// first seen at `jumpedAtNanos`.
     record Choice(long used, long judged, long jumped, long jumpedAtNanos) {
         static Choice of(long used, long own, long nanos) {
             return new Choice(used, own, own, nanos);
@@ -44,8 +44,9 @@ final class ClockRule {
         }
     }
 
-    /// Chooses the time at startup, before any other member has responded. `stored` is the origin that continues
-    /// from the time when the data was last in use.
+    /// Chooses the time at startup, before any other member has responded. Uses the wall clock `own`, unless it is
+    /// well behind the lower bound `certain`; in that case resumes from `stored`, the time at which the node last
+    /// ran. All three are offsets from the monotonic clock.
     static Choice first(long own, long stored, long certain, long nanos) {
         return Choice.of(isBehind(own, certain) ? stored : own, own, nanos);
     }

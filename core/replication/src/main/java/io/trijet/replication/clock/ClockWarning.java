@@ -7,7 +7,8 @@ import java.time.temporal.ChronoUnit;
 
 /// A warning about a node's clock for operators, including the remedy. Pure.
 record ClockWarning(Kind kind, String text) {
-    /// The shortest unconfirmed outage that causes a warning. An outage delays deletion only by its own length.
+    /// The shortest downtime that causes a warning if no other clock confirms its length. Unconfirmed downtime does
+    /// not count toward the age of data, so it delays retention, but only by its own length.
     static final Duration LONG_GAP = Duration.ofHours(1);
 
     private static final String CONFIRM = "if the clock is correct, run 'trijet node confirm-clock'";

@@ -188,8 +188,8 @@ public final class NodeClock implements Clock {
         return Optional.of(warning().text()).filter(text -> !text.isEmpty());
     }
 
-    /// Applies an operator's confirmation that this node's wall clock is correct. `rejection` receives, on the lane
-    /// `node`, the reason why the confirmation is rejected; empty if it is accepted. Thread-safe.
+    /// Applies an operator's confirmation that this node's wall clock is correct. The `rejection` callback runs on
+    /// the `node` lane, with an error message or, on success, with an empty value. Thread-safe.
     public void confirm(Consumer<Optional<String>> rejection) {
         lane.post(() -> {
             long nanos = wall.nanos();
@@ -226,7 +226,8 @@ public final class NodeClock implements Clock {
         throw new UncheckedIOException("cannot write the clock state", why);
     }
 
-    /// Saves the time until which the data was in use, and closes the file. Call once, from any thread.
+    /// Saves the time at which the data directory was last in use, and closes the clock's state file. Call once,
+    /// from any thread.
     public void close() {
         lane.post(this::end);
     }

@@ -36,7 +36,7 @@ record ObservedTime(long untilMillis, List<Gap> gaps) {
         if (gaps.size() > MAX_GAPS) throw new IllegalArgumentException(gaps.size() + " gaps");
     }
 
-    /// Returns an observed time without gaps up to `untilMillis`.
+    /// Returns a timeline that ends at `untilMillis` and has no downtime gaps.
     static ObservedTime whole(long untilMillis) {
         return new ObservedTime(untilMillis, List.of());
     }
@@ -58,7 +58,8 @@ record ObservedTime(long untilMillis, List<Gap> gaps) {
         return new ObservedTime(nowMillis, gaps);
     }
 
-    /// Returns a lower bound for the age of the timestamp `datedMillis`, which excludes the gaps.
+    /// Returns a lower bound for the age of the timestamp `datedMillis`. Downtime is excluded, because it cannot be
+    /// distinguished from a clock that was set ahead.
     long ageMillis(long datedMillis, long nowMillis) {
         long age = nowMillis - datedMillis;
         for (var gap : gaps) age -= gap.within(datedMillis, nowMillis);
@@ -69,7 +70,8 @@ record ObservedTime(long untilMillis, List<Gap> gaps) {
         return gaps.stream().mapToLong(gap -> gap.toMillis - gap.fromMillis).sum();
     }
 
-    /// Returns a lower bound for the real time when the clock shows `untilMillis`.
+    /// Returns a lower bound for the real time: `untilMillis` minus all apparent downtime, which may have been
+    /// caused by a clock that was set ahead.
     long certainMillis() {
         return untilMillis - gapMillis();
     }

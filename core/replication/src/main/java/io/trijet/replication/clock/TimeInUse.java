@@ -17,8 +17,8 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return millis - nanos / NANOS_PER_MILLI;
     }
 
-    /// Returns the time for a starting process, whose data directory was in use until the end of `before`.
-    /// `wasKnown` is true if the time was confirmed then.
+    /// Returns the clock state at startup. `before` is the saved timeline of earlier runs, and `wasKnown` is true
+    /// if the node's time was confirmed when that timeline ended.
     static TimeInUse begin(ObservedTime before, boolean wasKnown, long ownOrigin, long nanos) {
         long stored = originOf(before.untilMillis(), nanos);
         var choice = ClockRule.first(ownOrigin, stored, wasKnown ? stored : stored - before.gapMillis(), nanos);
@@ -29,18 +29,19 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return choice.used() + nanos / NANOS_PER_MILLI;
     }
 
-    /// Returns the observed time at `nanos` with all gaps, for computing ages.
+    /// Returns this node's timeline up to `nanos`, with all recorded downtime gaps. Used to compute the age of
+    /// data.
     ObservedTime observedAt(long nanos) {
         return before.resumedAt(millisAt(sinceNanos)).until(millisAt(nanos));
     }
 
-    /// Returns the observed time at `nanos` with only the gaps since the time was last confirmed.
+    /// Returns this node's timeline up to `nanos`, with only the downtime gaps since its clock was last confirmed.
     ObservedTime unconfirmedAt(long nanos) {
         var open = trustedOrigin.isPresent() ? ObservedTime.whole(before.untilMillis()) : before;
         return open.resumedAt(millisAt(sinceNanos)).until(millisAt(nanos));
     }
 
-    /// Returns a lower bound for the real time at `nanos`, as a clock origin.
+    /// Returns a lower bound for the real time at `nanos`, as an offset from the monotonic clock.
     long certainOrigin(long nanos) {
         return originOf(unconfirmedAt(nanos).certainMillis(), nanos);
     }
@@ -49,9 +50,9 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return new TimeInUse(next, before, sinceNanos, trustedOrigin);
     }
 
-    /// Returns the state after the members have agreed on the time `next`. The agreement confirms an outage that
-    /// started at a confirmed time. A gap remains if timestamps before it came from a clock that may have been
-    /// behind. `isKnown` is true if the time in use was already confirmed.
+    /// Returns the state after the members have agreed on the time `next`. Downtime that began while the clock was
+    /// confirmed now counts as elapsed time. It remains excluded from the age of data if earlier timestamps came
+    /// from a clock that may have been behind. `isKnown` is true if this node's time was already confirmed.
     TimeInUse agreed(ClockRule.Choice next, boolean isKnown, long nanos) {
         boolean wasRight = isKnown
                 || (trustedOrigin.isPresent()
@@ -59,8 +60,8 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return known(next, (wasRight ? before : with(next).observedAt(nanos)).gaps(), nanos);
     }
 
-    /// Returns a state in which `choice` is the confirmed time, and all earlier time counts as elapsed except for
-    /// the `lasting` gaps.
+    /// Returns a state in which `choice` is the confirmed time. All earlier time counts toward the age of data,
+    /// except for the downtime gaps in `lasting`.
     static TimeInUse known(ClockRule.Choice choice, List<ObservedTime.Gap> lasting, long nanos) {
         long millis = choice.used() + nanos / NANOS_PER_MILLI;
         var observed = new ObservedTime(millis, lasting).resumedAt(millis);

@@ -131,8 +131,8 @@ public final class FailureDetector {
         return yielding.getOrDefault(member, "");
     }
 
-    /// Sets the source of the leader claims that are sent to the other members. `leads` is called on the lane
-    /// `node`, with each heartbeat.
+    /// Sets the supplier of this node's view of each shard's leader, which is sent to the other members. `leads` is
+    /// called on the `node` lane for each heartbeat.
     public void claim(Supplier<List<LeaderClaim>> leads) {
         ownClaims = leads;
     }

@@ -7,9 +7,9 @@ import io.trijet.replication.MemberHealth.State;
 public final class HealthRule {
     private HealthRule() {}
 
-    /// Observations of one member. `silentNanos` is the time without a heartbeat while this node itself was
-    /// running; `brokenNanos` is how long its connection has been broken without a heartbeat since, -1 while
-    /// it is not.
+    /// Observations of one member. `silentNanos` is the time without a heartbeat, counted only while this node was
+    /// running. `brokenNanos` is the time since the connection broke; -1 if it is intact or a heartbeat has arrived
+    /// since.
     public record Signs(boolean everHeard, boolean left, long silentNanos, long brokenNanos, String trouble) {}
 
     public record Judgement(State state, String reason) {}

@@ -63,8 +63,8 @@ public final class ConfigurationHistory {
         var _ = cutTo(logEnd);
     }
 
-    /// Initializes the configuration of a new member that is given another cluster's log, which ends at `end` in
-    /// `term`. `members` replace the voters of that cluster. Durable on return.
+    /// Initializes the voting configuration of a new member whose log was copied from another cluster. That log
+    /// ends at position `end` in `term`. `members` replace the other cluster's voters. Durable on return.
     public static void beginAt(Disk memory, List<NodeId> members, long term, long end) throws IOException {
         var names = members.stream().map(NodeId::name).toList();
         var all = VotingConfiguration.ofFirst(members.size()).endingAt(end);
@@ -120,8 +120,8 @@ public final class ConfigurationHistory {
         return voting().contains(membership.numberOf(member));
     }
 
-    /// Returns true if `number` is a voter, but the configuration names a different node than the member that now
-    /// has the number.
+    /// Returns true if member `number` is a voter, but the number now belongs to a different node than the one
+    /// named in the voting configuration.
     boolean isReassigned(int number) {
         var voter = voterName(number);
         if (voter.isEmpty()) return false;
@@ -129,8 +129,8 @@ public final class ConfigurationHistory {
         return member.isPresent() && !member.get().name().equals(voter);
     }
 
-    /// Returns the next voter set in a change that removes reassigned member numbers; empty if no voter is
-    /// reassigned.
+    /// Returns the next voter set on the way to removing voters whose member numbers now belong to different nodes;
+    /// empty if there are no such voters.
     public Optional<MemberSet> withoutReassigned() {
         var now = voting();
         var remaining = now.voters().only(number -> !isReassigned(number));

@@ -38,9 +38,9 @@ public final class LeaderBalancer {
         this.leaderCounts = leaderCounts;
     }
 
-    /// Returns the leadership transfer that is due, if any. Unless `isCalm` (no leader was recently replaced
-    /// early), leadership moves only off a node that is yielding all leadership. `changedNanos` is the time of the
-    /// last leadership change or attempt; `Long.MIN_VALUE` if there was none.
+    /// Returns the leadership transfer that is due, if any. `isCalm` means that no leader was recently replaced
+    /// soon after its election; if it is false, leadership moves only off a node that is giving up all leadership.
+    /// `changedNanos` is the time of the last leadership change or attempt; `Long.MIN_VALUE` if there was none.
     public Optional<Transfer> due(LeaderRole leading, boolean isCalm, long changedNanos, long nowNanos) {
         if (changedNanos != Long.MIN_VALUE && nowNanos - changedNanos < PAUSE_NANOS) return Optional.empty();
         var self = membership.self();

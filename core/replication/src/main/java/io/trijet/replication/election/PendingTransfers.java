@@ -51,8 +51,8 @@ public final class PendingTransfers {
                 "the transfer target did not win the election, and this member was re-elected"));
     }
 
-    /// Returns when the last transfer started or this member became the leader; `Long.MIN_VALUE` if neither has
-    /// happened.
+    /// Returns the time at which the last transfer started or this member became the leader; `Long.MIN_VALUE` if
+    /// neither has happened.
     public long lastNanos() {
         return lastNanos;
     }

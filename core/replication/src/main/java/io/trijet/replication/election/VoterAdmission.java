@@ -29,8 +29,8 @@ public final class VoterAdmission {
     private Voters voters;
     private Optional<Proposed> proposed = Optional.empty();
 
-    /// An uncommitted admission. It identifies the member by number, because the member may be removed before the
-    /// record is committed.
+    /// An uncommitted record that allows a member's data directory to vote. It identifies the member by number,
+    /// because the member may be removed before the record is committed.
     private record Proposed(int member, String directoryId, long end) {}
 
     public VoterAdmission(Membership membership, MemberParts parts, ConfigurationHistory configurations)
@@ -47,20 +47,21 @@ public final class VoterAdmission {
         return voters;
     }
 
-    /// Returns true if this member's data directory is admitted, and thus has lost no vote or acknowledged record.
+    /// Returns true if this member's data directory is approved for voting, which implies that it has lost no vote
+    /// or acknowledged record.
     public boolean isSelfTrusted() {
         return counts(
                 membership.numberOf(membership.self()),
                 parts.channel().identity().directoryId());
     }
 
-    /// Returns true if the member is a voter, and its current data directory is admitted.
+    /// Returns true if the member is a voter, and its current data directory is approved for voting.
     public boolean isVoter(NodeId member) {
         return configurations.isVoter(member) && isTrusted(member);
     }
 
-    /// Returns true if the member's current data directory is admitted, and thus has lost no vote or acknowledged
-    /// record.
+    /// Returns true if the member's current data directory is approved for voting, which implies that it has lost
+    /// no vote or acknowledged record.
     public boolean isTrusted(NodeId member) {
         var directoryId = parts.channel().directoryIdOf(member);
         return directoryId.isPresent() && counts(membership.numberOf(member), directoryId.get());
@@ -70,7 +71,7 @@ public final class VoterAdmission {
         return voters.counts(number, directoryId) && !configurations.isReassigned(number);
     }
 
-    /// Saves a committed list of admitted directories, if it is newer than the current one.
+    /// Saves a committed list of the data directories that may vote, if it is newer than the current list.
     public void learn(Voters reported) throws IOException {
         if (!reported.isNewerThan(voters)) return;
         parts.store().saveVoters(reported);
@@ -83,8 +84,8 @@ public final class VoterAdmission {
                 membership.self());
     }
 
-    /// Revokes all admissions for a new generation, except this member's own if it is the founder. Durable on
-    /// return.
+    /// Revokes the voting rights of all data directories after a forced recovery. The local directory keeps its
+    /// right if this member performed the recovery (`isFounder`). Durable on return.
     public void beginAnew(boolean isFounder) throws IOException {
         int own = membership.numberOf(membership.self());
         voters = isFounder ? Voters.UNKNOWN.with(own, parts.channel().identity().directoryId(), 0) : Voters.UNKNOWN;
@@ -92,9 +93,9 @@ public final class VoterAdmission {
         forget();
     }
 
-    /// Proposes the admission of one member that has replicated everything it may previously have acknowledged.
-    /// Returns true if a record was appended. Must be called on the leader of `term`, after its opening record is
-    /// committed.
+    /// Proposes voting rights for one member's data directory, once it has replicated everything that the member
+    /// may previously have acknowledged. Returns true if a record was appended. Must be called on the leader of
+    /// `term`, after the term's first record is committed.
     public boolean propose(LeaderRole leading, long term) throws IOException {
         assert parts.local().safeEnd() >= leading.openingEnd()
                 : "term " + term + " opens at " + leading.openingEnd() + ", past safe end "
@@ -120,8 +121,8 @@ public final class VoterAdmission {
         target.copyFrom(payload);
     }
 
-    /// Completes the leader's proposed admission once its record is committed. Returns true if a member was
-    /// admitted.
+    /// Grants the proposed voting rights to a member's data directory once the proposal is committed. Returns true
+    /// if they were granted.
     public boolean settle(long safeEnd) throws IOException {
         if (proposed.isEmpty() || proposed.get().end() > safeEnd) return false;
         var admitted = proposed.get();

@@ -38,8 +38,8 @@ public final class VoterChange {
         return isWorthIt && areReady(leading, now, target) ? target : now.voters();
     }
 
-    /// Returns the voter set to change to after a forced recovery, until all desired members are voters. Each joins
-    /// as soon as it is in sync, because the few voters hold the only replicas.
+    /// Returns the next voter set while the voters are being restored after a forced recovery. Each desired member
+    /// is added as soon as it is in sync, because the few remaining voters hold the only replicas.
     public MemberSet regrown(LeaderRole leading, VotingConfiguration now) {
         if (now.isJoint()) return now.next();
         var target = toVote();

@@ -126,8 +126,8 @@ public final class AppendReceiver {
         return true;
     }
 
-    /// Requests a snapshot from the leader, because the broker's state cannot be rebuilt at the common point. A
-    /// divergent tail is still truncated and saved.
+    /// Requests a snapshot from the leader, because the broker's state cannot be rebuilt at the last position that
+    /// both logs share. A divergent tail is still truncated and saved.
     private void askForSnapshot(Align align) throws IOException {
         long position = align.common().position();
         if (!mayDiscard(position, align.lossy())) return;
@@ -286,7 +286,7 @@ public final class AppendReceiver {
         context.send(from, new Aligned(term, link, outcome, parts.local().progress(), cutBytes, cutMessages));
     }
 
-    /// Advances the local safe end to the leader's, capped at the written end of this log.
+    /// Advances the local safe end (high watermark) to the leader's, capped at the written end of this log.
     private void learnSafeEnd(long safeEnd) {
         leaderSafeEnd = Math.max(leaderSafeEnd, safeEnd);
         leaderEnd = Math.max(leaderEnd, leaderSafeEnd);
@@ -295,9 +295,9 @@ public final class AppendReceiver {
         judgeCatchUp();
     }
 
-    /// Returns true if this log has every record that it helped to commit before this process started. The leader
-    /// stopped counting this member's earlier acknowledgements before it aligned the log, and a safe end in the
-    /// leader's own term covers earlier terms.
+    /// Returns true if this log has every record that this member helped to commit before it restarted. It suffices
+    /// to have persisted the log up to a high watermark in the leader's own term. That covers all earlier terms,
+    /// and the leader stopped counting this member's old acknowledgements before it resumed replication.
     private boolean hasAllAcknowledged() {
         return isAligned && parts.local().log().persistedEnd() >= leaderSafeEnd && termBefore(leaderSafeEnd) == term;
     }
@@ -371,9 +371,9 @@ public final class AppendReceiver {
         context.giveUpCopy();
     }
 
-    /// Returns true if a snapshot that starts at `at` is obsolete: records that were in flight when this log's
-    /// state was reported to the leader have arrived since, so that `at` now lies within this log, below the safe
-    /// end.
+    /// Returns true if a snapshot that starts at `at` is obsolete because the committed part of this log already
+    /// contains that point. This happens if in-flight records arrive after this member has reported its log to the
+    /// leader.
     private boolean isOvertaken(LogPoint at) throws IOException {
         var log = parts.local().log();
         boolean isHeld = at.position() >= log.startPosition()

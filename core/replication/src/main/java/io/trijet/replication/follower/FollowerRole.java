@@ -70,8 +70,8 @@ public final class FollowerRole implements ReplicaRole {
         return term == asked && (leader.isEmpty() || leader.equals(opener));
     }
 
-    /// Returns true if no leader has replicated to this role, so that a restarted leader may try to open a new
-    /// term.
+    /// Returns true if no leader has replicated to this member since it became a follower. A former leader that has
+    /// restarted may then try to start a new term.
     public boolean isLeaderless() {
         return receiver == null;
     }

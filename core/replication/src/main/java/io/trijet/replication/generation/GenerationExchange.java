@@ -24,7 +24,8 @@ public final class GenerationExchange {
     private static final Logger logger = LoggerFactory.getLogger(GenerationExchange.class);
     private static final long ROUND_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /// The time without a report from the other member after which a conflict expires.
+    /// The time after which a conflict with another member's forced recovery is forgotten, unless that member
+    /// reports it again.
     private static final long CONFLICT_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final Membership membership;
@@ -34,8 +35,8 @@ public final class GenerationExchange {
     private long reportedNanos;
     private final SortedMap<NodeId, Conflict> conflicts = new TreeMap<>();
 
-    /// Another member's generation that this member cannot join, because it conflicts with the local one or because
-    /// the disk is full.
+    /// Another member's generation (the log history started by a forced recovery) that this member cannot adopt,
+    /// because it conflicts with the local one or because the disk is full.
     private record Conflict(Generation generation, boolean isRival, long lastContactNanos) {}
 
     public GenerationExchange(Membership membership, MemberParts parts, GenerationStore store) {
@@ -45,19 +46,21 @@ public final class GenerationExchange {
         reportedNanos = parts.clock().nanos();
     }
 
-    /// Records that the member has sent a handshake in this generation.
+    /// Records that the member's handshake shows the same generation (log history) as the local one.
     public void agrees(NodeId member) {
         conflicts.remove(member);
         if (!store.generation().isFirst() && agreeing.add(member)) report(member);
     }
 
-    /// Records that the member may be in another generation, and reports the local generation to it.
+    /// Records that a forced recovery may have left the member with a different generation (log history), and sends
+    /// it the local generation.
     public void differs(NodeId member) {
         agreeing.remove(member);
         if (!store.generation().isFirst()) report(member);
     }
 
-    /// Called when this member enters a new generation. Clears all conflicts and notifies the other members.
+    /// Called when this member adopts a new generation (log history) after a forced recovery. Clears all conflicts
+    /// and notifies the other members.
     public void entered() {
         conflicts.clear();
         membership.others().forEach(this::differs);
@@ -87,7 +90,7 @@ public final class GenerationExchange {
                         + " choose which to keep with 'trijet recover --keep NODE'";
     }
 
-    /// Returns the members that recently reported a conflicting generation.
+    /// Returns the members that recently reported a generation (log history) from a conflicting forced recovery.
     public SortedMap<NodeId, Generation> rivals() {
         var rivals = new TreeMap<NodeId, Generation>();
         conflicts.forEach((member, conflict) -> {

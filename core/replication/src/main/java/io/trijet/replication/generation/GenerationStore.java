@@ -23,12 +23,13 @@ import java.util.OptionalLong;
 ///  generation file:  version 1, founded here 1, `GenerationState`
 /// ```
 public final class GenerationStore {
-    /// How long consumers are checked for stale offsets after the last voter has rejoined. Clients that were
-    /// partitioned together with that voter have reconnected by then.
+    /// How long consumers are still checked for offsets that a forced recovery invalidated, counted from when all
+    /// voters are back in the shard. Clients that were partitioned together with a voter have reconnected by then.
     public static final long CHECK_NANOS = Duration.ofMinutes(15).toNanos();
 
-    /// The margin by which a reported check period must exceed the local one to extend it. Smaller differences are
-    /// network delay.
+    /// The margin for comparing the remaining time of the consumer offset checks after a forced recovery. Another
+    /// member's value extends the local one only if it is larger by this margin; smaller differences are network
+    /// delay.
     private static final long SLACK_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final String FILE = "generation";
@@ -67,7 +68,7 @@ public final class GenerationStore {
         return stored.generation();
     }
 
-    /// Returns true if this data directory is the generation's founder.
+    /// Returns true if the latest forced recovery continued from this data directory's log.
     public boolean isFounder() {
         return isFounder;
     }
@@ -76,7 +77,8 @@ public final class GenerationStore {
         return stored.isRestored();
     }
 
-    /// Returns the position from which consumers may have read different messages; empty outside the check period.
+    /// Returns the log position from which consumers may have read messages that a forced recovery discarded; empty
+    /// unless consumer offsets are currently being checked for that.
     public OptionalLong checkedFrom() {
         return stored.checkNanos() > 0 ? OptionalLong.of(stored.checkFrom()) : OptionalLong.empty();
     }
@@ -90,20 +92,21 @@ public final class GenerationStore {
         return stored.checkNanos() > 0 ? Math.max(0, checkUntilNanos - clock.nanos()) : 0;
     }
 
-    /// Returns false while the disk is too full to store a generation.
+    /// Returns false while the disk is too full to write the `generation` file.
     public boolean hasRoom() throws IOException {
         return (file.value().isPresent() && disk.writesInPlace()) || disk.usableBytes() >= ROOM_BYTES;
     }
 
-    /// Stores a newer generation. If `checkFrom` is present, starts a period of consumer checks from that position;
-    /// otherwise leaves the checks unchanged. Durable on return.
+    /// Stores a newer generation (the log history started by a forced recovery). If `checkFrom` is present, starts
+    /// a period in which consumers are checked for stale offsets from that log position on; otherwise leaves the
+    /// checks unchanged. Durable on return.
     public void enter(Generation newer, boolean foundsIt, OptionalLong checkFrom) throws IOException {
         isFounder = foundsIt;
         var next = new GenerationState(newer, false, stored.checkFrom(), stored.checkNanos());
         save(checkFrom.isPresent() ? checking(next, checkFrom.getAsLong(), CHECK_NANOS) : next);
     }
 
-    /// Merges the recovery progress that another member of this generation has reported.
+    /// Merges the progress that another member has reported for the same forced recovery.
     public void learn(GenerationState reported) throws IOException {
         var next = new GenerationState(
                 generation(), isRestored() || reported.isRestored(), stored.checkFrom(), stored.checkNanos());
@@ -119,8 +122,8 @@ public final class GenerationStore {
         return new GenerationState(state.generation(), state.isRestored(), lowest, CHECK_NANOS);
     }
 
-    /// Updates the recovery progress and the check period, with every heartbeat. `isComplete` is true if all
-    /// desired members are voters.
+    /// Updates the progress of a forced recovery, and the period in which consumers are checked for stale offsets.
+    /// Called with every heartbeat. `isComplete` is true if all desired members are voters.
     public void tick(boolean isComplete) throws IOException {
         if (!isRestored()) checkUntilNanos = clock.nanos() + CHECK_NANOS;
         long checking = checkNanos() > 0 ? CHECK_NANOS : 0;

@@ -9,8 +9,9 @@ import java.util.function.LongSupplier;
 ///
 /// A position here is "on disk": fsynced, or with `flush=async` merely written.
 public sealed interface CommitRule {
-    /// Returns the safe end. `local` is the leader's own position. The first `count` elements of `replicas` are the
-    /// positions of the replicas that are connected, aligned with this leader, and count toward the quorum.
+    /// Returns the safe end (high watermark). `local` is the leader's own position. The first `count` elements of
+    /// `replicas` are the positions of the replicas that are connected, aligned with this leader, and count toward
+    /// the quorum.
     long safeEnd(long local, long[] replicas, int count);
 
     /// Returns how many of a leader's `followers` an acknowledgement waits for. The others may lag slightly.
@@ -23,7 +24,8 @@ public sealed interface CommitRule {
             return local;
         }
 
-        /// Returns all followers, because records that they lack would be lost with the leader.
+        /// Returns the number of all followers: none should lag, because records that they lack would be lost if
+        /// the leader failed.
         @Override
         public int needed(int followers) {
             return followers;

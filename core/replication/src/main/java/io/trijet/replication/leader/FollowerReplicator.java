@@ -327,14 +327,14 @@ public final class FollowerReplicator {
         ship(now);
     }
 
-    /// Returns true if the follower's position counts toward the safe end: it is reachable and aligned, and reports
-    /// that it has lost no data.
+    /// Returns true if the follower's position counts toward the safe end (high watermark): it is reachable and
+    /// aligned, and reports that it has lost no data.
     boolean counts() {
         return progress instanceof Streaming(var stream) && stream.confirms() && context.isReachable(to);
     }
 
-    /// Returns true if the follower counts toward the safe end, is within the allowed lag and is not stalled, so
-    /// that producers may wait for it.
+    /// Returns true if the follower counts toward the safe end (high watermark), is within the allowed lag and is
+    /// not stalled, so that producers may wait for it.
     public boolean isInSync() {
         return progress instanceof Streaming(var stream)
                 && counts()
@@ -359,9 +359,9 @@ public final class FollowerReplicator {
         return progress instanceof Streaming(var stream) && stream.confirms();
     }
 
-    /// Returns true if the follower has persisted everything that its previous data directory may have
-    /// acknowledged. That directory was gone when this session started. Later records are not required, because
-    /// writes may never pause.
+    /// Returns true if a follower with a replaced data directory has persisted everything that its old directory
+    /// may have acknowledged. That is the log as of the start of this replication session, when the old directory
+    /// was already gone. Later records are not required, because writes may never pause.
     public boolean hasAllOwed() {
         return progress instanceof Streaming(var stream) && stream.onDisk() >= owedEnd && !hasOtherDirectory();
     }
@@ -385,7 +385,7 @@ public final class FollowerReplicator {
             stream.reportSafeEnd(parts.clock().nanos());
     }
 
-    /// Sends the safe end, unless an append has carried it or is about to.
+    /// Sends the safe end (high watermark), unless an append has carried it or is about to.
     void reportSafeEndIfNew() {
         if (!(progress instanceof Streaming(var stream)) || !stream.owesSafeEnd()) return;
         parts.meter().add(ReplicationMetric.SAFE_ENDS_TOLD, 1);

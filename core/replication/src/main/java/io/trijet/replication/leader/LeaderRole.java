@@ -111,14 +111,15 @@ public final class LeaderRole implements ReplicaRole {
         judgeAcknowledgement();
     }
 
-    /// Returns true in mode `sync`, where a leader without an in-sync replica cannot commit, and leaves the
-    /// decision to an operator. An elected leader without followers steps down instead.
+    /// Returns true in `sync` mode, where a leader without an in-sync replica cannot commit, but stays leader until
+    /// an operator decides otherwise. An elected leader without followers steps down instead.
     private boolean needsReplica() {
         return rule instanceof CommitRule.Copied;
     }
 
-    /// Schedules sending the safe end to the followers, once at the end of the lane's pass, when its appends are
-    /// known. A follower that outlives this leader can then serve the acknowledged messages.
+    /// Schedules sending the high watermark to the followers, once at the end of the event loop iteration, when all
+    /// of the iteration's appends are known. A follower that outlives this leader can then serve the acknowledged
+    /// messages.
     private void reportSoon() {
         if (isReportingDue) return;
         isReportingDue = true;
@@ -231,7 +232,7 @@ public final class LeaderRole implements ReplicaRole {
         reportServed();
     }
 
-    /// Sends a heartbeat with the safe end at once.
+    /// Sends a heartbeat with the safe end (high watermark) at once.
     public void heartbeat() {
         for (var replicator : replicators.values()) replicator.reportSafeEnd();
     }

@@ -20,7 +20,8 @@ import java.util.Optional;
 /// chunk.
 final class ReplicationProgress {
     private static final MemorySegment NOTHING = MemorySegment.ofArray(new byte[0]);
-    /// The divisor for detecting load: a batch smaller than the chunk size divided by this value indicates none.
+    /// The divisor for the load threshold: replication is under load if a batch is at least the chunk size divided
+    /// by this value.
     private static final int PARTS_OF_A_CHUNK = 64;
 
     private final NodeId to;
@@ -137,8 +138,9 @@ final class ReplicationProgress {
         trails = newTrails;
     }
 
-    /// Returns true if records are delayed, until `heldUntil`, only because the follower may lag or is throttled.
-    /// Without load nothing is delayed, so a change of topics or users reaches all members immediately.
+    /// Returns true if unsent records are deliberately delayed until `heldUntil`, because the follower is throttled
+    /// or no commit waits for it. The latter applies only under load, so that otherwise a change of topics or users
+    /// reaches all members immediately.
     boolean isHeldBack(long nowNanos) {
         if (nowNanos < copy.restsUntil()) return unsent() > 0;
         boolean isUnderLoad = shippedBytes >= shipping.chunkBytes() / PARTS_OF_A_CHUNK;
@@ -213,13 +215,13 @@ final class ReplicationProgress {
         parts.channel().send(to, new Append(term, link, next, reportedSafeEnd, nowNanos, records));
     }
 
-    /// Returns true if all records were sent, but the latest safe end was not.
+    /// Returns true if all records were sent, but the latest safe end (high watermark) was not.
     boolean owesSafeEnd() {
         return reportedSafeEnd < parts.local().safeEnd()
                 && next.position() == parts.local().log().writtenEnd();
     }
 
-    /// Sends the safe end now instead of with the next append.
+    /// Sends the safe end (high watermark) now instead of with the next append.
     void reportSafeEnd(long nowNanos) {
         send(NOTHING, nowNanos);
     }

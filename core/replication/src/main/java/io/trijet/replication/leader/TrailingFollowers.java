@@ -11,7 +11,8 @@ import java.util.Comparator;
 ///
 /// Owned by the shard's lane.
 final class TrailingFollowers {
-    /// The maximum time after an append for which new records are withheld from a trailing follower.
+    /// The maximum time after an append for which new records are withheld from a follower that no commit waits
+    /// for.
     static final long INTERVAL_NANOS = Duration.ofMillis(20).toNanos();
     /// How long all followers receive records without delay after a commit was late.
     private static final long CAUTION_NANOS = Duration.ofSeconds(1).toNanos();
@@ -34,7 +35,8 @@ final class TrailingFollowers {
         return rule.needed(followers.size());
     }
 
-    /// Updates the choice of trailing followers. Called before newly written records are sent.
+    /// Chooses the followers that may lag because no commit waits for them. Called before newly written records are
+    /// sent.
     void written(long nowNanos, long safeEnd, long writtenEnd) {
         if (followers.size() <= needed()) return;
         if (nowNanos - checkedNanos >= INTERVAL_NANOS) {
@@ -45,8 +47,8 @@ final class TrailingFollowers {
         if (!isChosen && nowNanos >= cautiousUntil) choose();
     }
 
-    /// Suspends trailing for a while, because a follower joined, left or is slow, so that a commit may need any
-    /// follower.
+    /// Temporarily sends records to all followers without delay. Called when a follower joins, leaves or is slow,
+    /// because a commit may then need any of them.
     void beCautious(long nowNanos) {
         cautiousUntil = nowNanos + CAUTION_NANOS;
         isChosen = false;

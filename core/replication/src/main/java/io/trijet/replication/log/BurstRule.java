@@ -13,7 +13,8 @@ import io.trijet.environment.Tuning;
 /// Owned by the shard's lane.
 final class BurstRule {
     static final Tunable FROM_WRITERS = new Tunable("BurstRule.FROM_WRITERS", 32, 2);
-    /// The idle time, as a multiple of the maximum wait, after which the writers are assumed to have left.
+    /// The idle time after which the estimate of concurrent writers is discarded, as a multiple of the maximum
+    /// fsync delay.
     static final int FORGET_AFTER_WAITS = 50;
 
     private static final long NONE = -1;
@@ -46,7 +47,7 @@ final class BurstRule {
         if (nowNanos - lastNanos > FORGET_AFTER_WAITS * maxWaitNanos) writerCount = 0;
     }
 
-    /// Returns the time until which the pending appends wait for others; `nowNanos` if no others are expected.
+    /// Returns the time until which the fsync is delayed to batch more appends; `nowNanos` if no more are expected.
     long waitUntil(long nowNanos) {
         boolean expectsMore = writerCount >= fromWriters && pendingCount < writerCount;
         return expectsMore ? pendingSinceNanos + commitNanos / 2 : nowNanos;

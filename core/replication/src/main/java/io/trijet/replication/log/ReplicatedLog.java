@@ -55,7 +55,7 @@ public final class ReplicatedLog {
     private final GroupCommit commit;
     private final FsyncTimer fsyncs;
     private final int scanBytes;
-    /// The listener; like `pass`, null until `start`.
+    /// The listener for replication events. This field and `pass` are null until `start` is called.
     private Replication.@Nullable Listener listener;
     private @Nullable Pass pass;
     private boolean isPassDue;
@@ -69,8 +69,8 @@ public final class ReplicatedLog {
     private String trouble = "";
     private long safeEnd;
 
-    /// The position up to which this log certainly matches its generation; present only while later records may
-    /// not.
+    /// The position up to which this log is known to match the log chosen by a forced recovery. Present only while
+    /// later records may diverge from that log.
     private OptionalLong sharedEnd = OptionalLong.empty();
 
     private long cutBytes;
@@ -78,7 +78,7 @@ public final class ReplicatedLog {
     private long markedNanos;
     private long fsyncedNanos;
 
-    /// Listener for what was written and fsynced at the end of a pass.
+    /// Listener for the batched log write at the end of an event loop iteration, and for its fsync.
     public interface Pass {
         /// Called when appended records have been written to the file, and can be sent to followers.
         void written() throws IOException;
@@ -114,7 +114,8 @@ public final class ReplicatedLog {
                 config.pace().stall().toNanos(), config.pace().heartbeat().toNanos());
     }
 
-    /// Completes any work that a crash interrupted, and reports the known safe end to the listener.
+    /// Completes any work that a crash interrupted, and reports the known safe end (high watermark) to the
+    /// listener.
     public void start(Replication.Listener reported, Pass whenPassEnds) throws IOException {
         listener = reported;
         pass = whenPassEnds;
@@ -125,8 +126,8 @@ public final class ReplicatedLog {
             raiseSafe(Math.max(Math.max(store.safeEndFile().marked(), checkpointed()), log.startPosition()));
     }
 
-    /// Returns the position of the latest checkpoint, or 0. It is committed, and may be ahead of the saved safe
-    /// end.
+    /// Returns the position of the latest checkpoint, or 0. It is committed, and may be ahead of the saved safe end
+    /// (high watermark).
     private long checkpointed() throws IOException {
         var latest = checkpoints.latest();
         return latest.isPresent() ? Math.min(latest.get().position(), log.end()) : 0;
@@ -145,7 +146,7 @@ public final class ReplicatedLog {
         return Objects.requireNonNull(listener, "not started");
     }
 
-    /// Sets the safe end to that of a snapshot or a reset log, without notifying the listener.
+    /// Sets the safe end (high watermark) to that of a snapshot or a reset log, without notifying the listener.
     void placeSafeEnd(long position) {
         safeEnd = position;
     }
@@ -162,8 +163,8 @@ public final class ReplicatedLog {
         return safeEnd;
     }
 
-    /// Returns the safe end that other members may rely on, which is 0 while a forced recovery has superseded this
-    /// log.
+    /// Returns the high watermark that other members may rely on. It is 0 while this log may diverge from the log
+    /// chosen by a forced recovery.
     public long vouchedEnd() {
         return isSuperseded() ? 0 : safeEnd;
     }
@@ -174,8 +175,8 @@ public final class ReplicatedLog {
         return sharedEnd.isPresent();
     }
 
-    /// Marks this log as superseded if it predates `generation`, which another member's forced recovery has
-    /// created.
+    /// Marks this log as possibly divergent if it predates `generation`, the log history started by another
+    /// member's forced recovery.
     public void follow(Generation generation) {
         long lastTerm = log.lastPoint().term();
         if (lastTerm >= generation.firstTerm() || log.end() == 0) return;
@@ -187,13 +188,14 @@ public final class ReplicatedLog {
         hasCaughtUp = false;
     }
 
-    /// Records that the whole log belongs to the current generation, so that it is no longer superseded.
+    /// Records that this whole log matches the history chosen by the latest forced recovery, so that it is no
+    /// longer treated as possibly divergent.
     public void agrees() {
         sharedEnd = OptionalLong.empty();
     }
 
-    /// Saves the records that the current generation may lack in `diverged/`, before the whole log is discarded.
-    /// Returns false if that must wait for readers (`mustWaitForReaders`) or for disk space.
+    /// Saves the records that a forced recovery may have dropped to `diverged/`, before the whole log is discarded.
+    /// Returns false if this must wait for readers (`mustWaitForReaders`) or for disk space.
     public boolean keepUnshared() throws IOException {
         long from = Math.max(sharedEnd.orElse(Long.MAX_VALUE), log.startPosition());
         if (from >= log.end()) return true;
@@ -244,7 +246,8 @@ public final class ReplicatedLog {
         return config.flush() == FlushMode.SYNC ? log.persistedEnd() : log.writtenEnd();
     }
 
-    /// Schedules appended records to be written, fsynced and replicated at the end of the lane's current pass.
+    /// Schedules appended records to be written, fsynced and replicated at the end of the current event loop
+    /// iteration.
     public void onAppended() {
         if (config.flush() == FlushMode.SYNC) commit.appended();
         if (isPassDue) return;
@@ -284,13 +287,13 @@ public final class ReplicatedLog {
         }
     }
 
-    /// Stops advancing the safe end on this member.
+    /// Stops advancing the safe end (high watermark) on this member.
     public void freeze() {
         isFrozen = true;
     }
 
-    /// Advances the safe end to `end` and notifies the listener. Does nothing while the disk is stalled, the member
-    /// is draining, or the broker state is missing.
+    /// Advances the safe end (high watermark) to `end` and notifies the listener. Does nothing while the disk is
+    /// stalled, the member is draining, or the broker state is missing.
     public void raiseSafe(long end) {
         if (end <= safeEnd || isFrozen || !state.isHere() || !trouble.isEmpty()) return;
         assert end <= log.writtenEnd() : "safe end " + end + " past written end " + log.writtenEnd();
@@ -347,12 +350,13 @@ public final class ReplicatedLog {
         }
     }
 
-    /// Saves the safe end for the next start. Durable on return.
+    /// Persists the safe end (high watermark) for the next startup. Durable on return.
     void saveMark() throws IOException {
         store.safeEndFile().set(safeEnd);
     }
 
-    /// Saves the safe end durably, unless the disk is full: deleting old segments must still be possible then.
+    /// Saves the safe end (high watermark) durably, unless the disk is full: deleting old segments must still be
+    /// possible then.
     public void saveSafeEnd() throws IOException {
         if (!isDead && store.safeEndFile().hasRoom()) saveMark();
     }

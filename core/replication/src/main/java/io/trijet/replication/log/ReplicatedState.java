@@ -47,7 +47,8 @@ public final class ReplicatedState {
         installing.takeWhenThere();
     }
 
-    /// Called whenever the safe end is saved periodically. Deletes the stored snapshot if it is no longer needed.
+    /// Called whenever the safe end (high watermark) is saved periodically. Deletes the stored snapshot if it is no
+    /// longer needed.
     void marked() throws IOException {
         installing.forgetIfOver();
     }
@@ -84,8 +85,8 @@ public final class ReplicatedState {
                 && latest.get().position() <= position;
     }
 
-    /// Returns false while this member waits for the broker state from a leader, or for kept messages from any
-    /// member.
+    /// Returns false while this member still has to receive the broker state from a leader, or kept messages (those
+    /// retained beyond the commit log) from any member.
     public boolean isHere() {
         return isHere && !kept.isIncomplete();
     }
@@ -112,9 +113,9 @@ public final class ReplicatedState {
     }
 
     /// Deletes the unreadable log below `first`, where another member's log starts. `KeptFetch` then fetches the
-    /// kept messages of that range, which needs no leader. If the broker cannot retain its state, a leader must
-    /// send a snapshot. Returns false if nothing was deleted, for example because a snapshot is being installed or
-    /// `first` is above the safe end.
+    /// messages of that range that have a longer retention, which needs no leader. If the broker cannot retain its
+    /// state, a leader must send a snapshot. Returns false if nothing was deleted, for example because a snapshot
+    /// is being installed or `first` is above the high watermark.
     public boolean giveUpBelow(LogPoint first) throws IOException {
         if (first.position() > owner.safeEnd() || installing.isUnderWay()) return false;
         // Delete the stored snapshot first: resuming its install after a restart would reset the log.
@@ -144,7 +145,8 @@ public final class ReplicatedState {
     }
 
     private final class Installed implements SnapshotInstall.Taker {
-        /// Lowers the saved safe end, so that it is valid for both the old and the new log at every step.
+        /// Lowers the saved high watermark before the log is reset to `position`, so that it is valid for both the
+        /// old and the new log throughout the reset.
         @Override
         public void beginsAnew(long position) throws IOException {
             owner.lowerMark(position);

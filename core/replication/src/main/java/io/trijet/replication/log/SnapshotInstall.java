@@ -100,7 +100,8 @@ public final class SnapshotInstall {
         if (begin.position() == 0) keepNothing();
     }
 
-    /// Deletes all kept messages, because a log that starts at 0 contains, or will contain, every message.
+    /// Deletes all kept messages (copies retained beyond the commit log), because a log that starts at 0 contains,
+    /// or will contain, every message.
     private void keepNothing() throws IOException {
         kept.clear();
         kept.complete();
@@ -130,8 +131,8 @@ public final class SnapshotInstall {
         takeWhenThere(_ -> true);
     }
 
-    /// Applies the snapshot's state once the log is durable up to its position and all kept messages are present.
-    /// Discards the snapshot if the log does not match it.
+    /// Applies the snapshot's state once the log is durable up to the snapshot's position, and all messages
+    /// retained beyond the log have been fetched. Discards the snapshot if the log does not match it.
     public void takeWhenThere() throws IOException {
         takeWhenThere(taker::load);
     }

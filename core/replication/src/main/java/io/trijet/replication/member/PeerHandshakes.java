@@ -93,7 +93,7 @@ public final class PeerHandshakes {
                 .max(Comparator.comparingLong(LogPoint::position));
     }
 
-    /// Discards the received handshakes, which are meaningless in a new generation.
+    /// Discards the received handshakes, which a forced recovery makes obsolete.
     public void forget() {
         heard.clear();
     }
@@ -126,8 +126,8 @@ public final class PeerHandshakes {
         return new Hello(remembered.term(), nonce, isAnswer, channel.identity(), state);
     }
 
-    /// Records a member's handshake. Once all other members have responded to this process and their terms are
-    /// adopted, this member knows every term that a lost disk may have promised.
+    /// Records a member's handshake. A member that lost its disk recovers its term this way: once it has adopted
+    /// the terms of all other members since startup, it knows every term that it may have accepted before the loss.
     public void heard(NodeId from, Hello hello) throws IOException {
         heard.put(from, hello);
         boolean isOurs = hello.isAnswer() && hello.link() > firstNonce && hello.link() <= lastNonce;
@@ -137,8 +137,8 @@ public final class PeerHandshakes {
             store.save(remembered.withLossy(hello.state().lossy()));
     }
 
-    /// Lets this member count again once all others have responded and it has refetched the committed data that it
-    /// lost. Otherwise a promotion might rely on this incomplete replica.
+    /// Lets a member that lost data count toward a quorum again, once all others have responded and it has
+    /// refetched the committed records. Any earlier, a leader promotion might rely on this incomplete replica.
     public void confirmIfAllAnswered() throws IOException {
         if (store.remembered().isConfirmed() || !unanswered().isEmpty()) return;
         if (local.progress() >= furthestSafeEnd()) store.save(store.remembered().confirmed());

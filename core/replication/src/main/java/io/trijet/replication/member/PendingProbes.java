@@ -16,7 +16,7 @@ public final class PendingProbes {
         nanos[slot] = nowNanos;
     }
 
-    /// Returns when the handshake with `nonce` was sent; empty if the nonce is unknown or too old.
+    /// Returns the time at which the handshake with `nonce` was sent; empty if the nonce is unknown or too old.
     public OptionalLong when(long nonce) {
         int slot = slot(nonce);
         return nonces[slot] == nonce && nonce != 0 ? OptionalLong.of(nanos[slot]) : OptionalLong.empty();

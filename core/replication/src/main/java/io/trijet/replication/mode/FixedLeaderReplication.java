@@ -88,7 +88,8 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         current.follow(term, membership.openerAmongOthers(term), "another member is in term " + term);
     }
 
-    /// Adopts `term` if it is higher, and becomes a follower unless a promotion continues above that term.
+    /// Adopts `term` if it is higher. Becomes a follower, unless this member is being promoted and can retry with
+    /// an even higher term.
     private void learnTerm(long term) throws IOException {
         var remembered = store.remembered();
         if (term <= remembered.term()) return;
@@ -127,8 +128,8 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         else meter.add(ReplicationMetric.MALFORMED, 1);
     }
 
-    /// Returns true for a replication message from the member that opened the message's term. No other member
-    /// replicates in a term that this member does not know yet.
+    /// Returns true if this is a replication message from the member that may lead in the message's term. Only that
+    /// member can send records in a term that is not yet known locally.
     private boolean isFromOpener(NodeId from, MemberMessage message) {
         boolean isFeeding = message instanceof MemberMessage.ToFollower;
         return isFeeding && TermNumbers.opener(message.term()) == membership.numberOf(from);

@@ -98,7 +98,8 @@ final class ForcedRecovery {
                 exchange.conflict());
     }
 
-    /// Returns the forks of the recoveries for which consumers are still checked.
+    /// Returns the points at which forced recoveries began a new log history, as long as consumers are still
+    /// checked for offsets that they invalidated.
     List<Fork> forks() {
         long from = store.checkedFrom().orElse(Long.MAX_VALUE);
         return store.generation().foundings().stream()
@@ -154,8 +155,9 @@ final class ForcedRecovery {
         }
     }
 
-    /// Joins a newer generation. Enables consumer checks if the local safe end is beyond the fork: consumers may
-    /// have received those records, even if the founder assumed that it had everything.
+    /// Adopts another member's newer forced recovery. If the local high watermark is beyond the point where the
+    /// logs diverge, starts checking consumers for stale offsets. They may have received the discarded records,
+    /// even if the recovering member assumed that nothing was lost.
     private void join(NodeId from, GenerationState reported) throws IOException {
         var newer = reported.generation();
         long fork = newer.forkAfter(local.log().lastPoint().term());
@@ -227,8 +229,8 @@ final class ForcedRecovery {
         else survey.ask(answers -> outcome.accept(decide(request, answers)));
     }
 
-    /// Returns why a recovery request must be rejected, if it must. An empty data directory gets its own message,
-    /// because it has not received the cluster's feature level.
+    /// Returns the reason for rejecting a recovery request, if any. An empty data directory has a separate error
+    /// message, because it does not know the cluster's feature level yet.
     private Optional<String> rejection() {
         if (survey.isBusy()) return Optional.of("another recovery request is being evaluated: try again");
         return level.rejection(FeatureLevel.RECOVERY, "forced recoveries")

@@ -139,7 +139,8 @@ final class RaftDriver {
         decide(new Event.Eligible(canVoteAndLead));
     }
 
-    /// Notifies the consensus core if the zones, of which a commit requires two, have changed.
+    /// Notifies the consensus core if the grouping of members into zones has changed. A commit requires replicas in
+    /// two of these zones.
     void zones(List<Set<NodeId>> now) throws IOException {
         if (now.isEmpty() && zones.isEmpty()) return;
         var numbered = now.stream()

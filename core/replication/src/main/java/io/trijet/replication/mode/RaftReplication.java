@@ -118,8 +118,8 @@ final class RaftReplication extends ReplicatedMember {
 
     // ---- Periodic work
 
-    /// Updates whether this member may vote and lead. It may not while it may have lost state, has a corrupt log,
-    /// is stalled or is draining.
+    /// Updates whether this member is eligible to vote and lead. It is ineligible if it may have lost state, has a
+    /// corrupt log, is stalled or is draining.
     private void judgeEligibility() throws IOException {
         var status = recovery.status();
         raft.zones(status.waivesZones() ? List.of() : sites.acknowledgingZones());
@@ -258,7 +258,7 @@ final class RaftReplication extends ReplicatedMember {
         lane.defer(this::heartbeat);
     }
 
-    /// Sends one round of heartbeats for all leadership confirmations requested in this pass of the lane.
+    /// Sends one round of heartbeats for all leadership confirmations requested in this event loop iteration.
     private void heartbeat() {
         isHeartbeatDue = false;
         if (!isEnded() && role() instanceof LeaderRole leading) leading.heartbeat();
@@ -292,8 +292,8 @@ final class RaftReplication extends ReplicatedMember {
         leadershipChanged();
     }
 
-    /// Saves the admitted directories and the initial voting configuration of a new shard. After a crash between
-    /// the two steps, the directories are already saved.
+    /// Saves the ids of a new shard's voting data directories, and then its initial voting configuration. The ids
+    /// may already be saved, if an earlier call crashed between the two steps.
     @Override
     void onFounded(SortedMap<Integer, String> founders) throws IOException {
         int own = membership.numberOf(membership.self());

@@ -468,8 +468,8 @@ abstract class ReplicatedMember
         return new ReplicationView.VotersView(Set.copyOf(membership.members()), Set.of());
     }
 
-    /// Returns why this member does not count toward a quorum, or acknowledges nothing although it is the leader;
-    /// an empty string if it is healthy.
+    /// Returns the problem that keeps this member from counting toward a quorum or, as the leader, from
+    /// acknowledging messages; an empty string if it is healthy.
     String trouble() {
         if (!local.trouble().isEmpty()) return local.trouble();
         if (local.log().damage().isPresent())

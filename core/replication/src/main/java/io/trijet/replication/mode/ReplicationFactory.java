@@ -38,17 +38,18 @@ public final class ReplicationFactory {
         return RunHistory.directoryIdIn(memory).orElse(formatted);
     }
 
-    /// Lets a stopped member count again at its next start, although its directory was rolled back and may have
-    /// lost acknowledged data. `memory` is the directory of the hard state. Returns false if the member has never
-    /// run in this version.
+    /// Lets a stopped member count toward a quorum again at its next start, although its data directory was rolled
+    /// back and may have lost acknowledged data. `memory` is the directory of the hard state. Returns false if the
+    /// member has never run this software version.
     public static boolean acceptLoss(Disk memory) throws IOException {
         var store = new HardStateStore(memory, false);
         store.forks().add(new Fork(Fork.Cause.ROLLBACK, store.remembered().term() + 1, 0));
         return RunHistory.acceptLoss(memory);
     }
 
-    /// Initializes the hard state, in `memory`, of a new member that is given another cluster's log, which ends at
-    /// `end` in `term`. `members` are the nodes of its own cluster, ordered by number. Durable on return.
+    /// Initializes the hard state of a new member whose log was copied from another cluster. That log ends at
+    /// position `end` in `term`. `memory` is the directory of the hard state, and `members` are the new cluster's
+    /// nodes, ordered by number. Durable on return.
     public static void beginAt(Disk memory, List<NodeId> members, long term, long end) throws IOException {
         HardStateStore.beginAt(memory, term);
         ConfigurationHistory.beginAt(memory, members, term, end);

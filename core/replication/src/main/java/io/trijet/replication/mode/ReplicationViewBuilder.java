@@ -33,8 +33,8 @@ record ReplicationViewBuilder(
         RecoveryStatus recovery) {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /// Builds the view. `roleName` is the display name of this member's role; `trouble` explains why it does not
-    /// count or acknowledges nothing.
+    /// Builds the view. `roleName` is the display name of this member's role. `trouble` is the problem, if any,
+    /// that keeps the member from counting toward a quorum or acknowledging messages.
     ReplicationView view(
             ReplicaRole role,
             Leadership leadership,

@@ -7,9 +7,10 @@ import io.trijet.replication.wire.MemberMessage;
 public final class PromiseRule {
     private PromiseRule() {}
 
-    /// Returns true if the requested term should be promised. `known` is the highest term known locally. A
-    /// restarted leader gets the promise only from members that know no higher term than it did (`from`); an
-    /// operator's promotion gets it for any higher term.
+    /// Returns true if this member should accept the requested term, and thereby promise to reject older ones.
+    /// `known` is the highest term known locally. A restarted leader's request is granted only if `known` does not
+    /// exceed the highest term that the leader knew (`from`). An operator's promotion is granted for any higher
+    /// term.
     public static boolean grants(long known, MemberMessage.OpenTerm ask) {
         boolean isRepeated = ask.term() == known;
         if (isRepeated) return true;

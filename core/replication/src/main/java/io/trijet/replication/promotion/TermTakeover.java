@@ -310,7 +310,8 @@ public final class TermTakeover implements ReplicaRole {
         giveUp(why);
     }
 
-    /// Reports the reason to the operator; a restarted leader starts over instead.
+    /// Abandons the promotion and reports the reason to the operator. If a leader's restart triggered the
+    /// promotion, retries it instead.
     private void giveUp(String why) throws IOException {
         if (cause == Cause.RESTART) {
             rounds = 0;

@@ -38,8 +38,8 @@ public final class KeptFetch {
     private static final int PAUSE_HEARTBEATS = 10;
     /// The minimum backoff, in heartbeats, before a corrupt file that no member could provide is requested again.
     private static final int REST_HEARTBEATS = 20;
-    /// The number of heartbeats after which fetched copies are deleted if no file could be rewritten from them, for
-    /// example on a full disk.
+    /// The number of heartbeats after which files fetched for a repair are deleted if the corrupt file could not be
+    /// rewritten, for example on a full disk.
     private static final int REWRITE_HEARTBEATS = 6000;
 
     private static final NodeId NOBODY = new NodeId("none");
@@ -57,13 +57,14 @@ public final class KeptFetch {
     private enum Goal {
         /// This replica is new, and fetches all files.
         ALL,
-        /// The log has lost a record that must be kept: the files up to the one that contains it are fetched.
+        /// The log has lost a record that must be retained beyond the log. Another member's files of retained
+        /// messages are fetched, up to the file that contains the record.
         RECORD,
         /// A file is damaged: the files that overlap it are fetched as copies to repair it from.
         FILE
     }
 
-    /// The state of a fetch of the kept messages in `range`.
+    /// The state of a fetch of the kept messages (those retained beyond the commit log) in `range`.
     private static final class Wanted {
         final Goal goal;
         final Damaged range;
@@ -80,8 +81,8 @@ public final class KeptFetch {
         boolean isFullReported;
         /// The end position of the files that a repair has received from the current member.
         long takenTo;
-        /// Whether requests identify the log by its first record, because the current member could not verify the
-        /// last kept record.
+        /// Whether requests use the log's first record to prove that both members share a history. Set if the
+        /// queried member could not verify the usual proof, the last record retained beyond the log.
         boolean isProvenByLog;
         /// Whether the copies have arrived, and the corrupt file is being rewritten.
         boolean isRewriting;
@@ -154,9 +155,9 @@ public final class KeptFetch {
                 .orElse(null);
     }
 
-    /// Creates the fetch of all kept messages. The last kept record proves a common history only up to itself. If a
-    /// failover can have lost data, the rest of its file's range may lie past a divergence, so that range is
-    /// fetched too.
+    /// Creates the fetch of all messages retained beyond the commit log. The last such record held locally proves
+    /// that the members share a history only up to that record. If a failover may have lost data, the histories may
+    /// diverge later within the last file's range, so that range is fetched too.
     private Wanted all() {
         var all = new Wanted(Goal.ALL, new Damaged(0, parts.local().log().startPosition()));
         boolean mayHaveDiverged = parts.channel().identity().mode() == ReplicationMode.ASYNC
@@ -237,9 +238,9 @@ public final class KeptFetch {
         return version > 0 && version < MemberCodec.WITH_KEPT;
     }
 
-    /// Returns the point to request files from. Once a new replica's files reach its log, it requests only the
-    /// confirmation that they are complete. Later records are in that log, and under load their files can appear
-    /// faster than they are fetched.
+    /// Returns the point from which to request files. Once a new replica's files reach the start of its commit log,
+    /// it requests only a confirmation that they are complete. Later records are in the log anyway, and under load
+    /// new files could appear faster than they are fetched.
     private KeptPoint requestedPoint(Wanted now) {
         var point = point(now);
         boolean needsFiles = now.isRepair() || point.end() < now.range.to();
@@ -386,9 +387,9 @@ public final class KeptFetch {
         });
     }
 
-    /// Serves another member's request for kept messages, or responds with none while the local state is
-    /// incomplete. `isSource` is true if that member replicates from this one, whose log is therefore the most
-    /// recent.
+    /// Serves another member's request for messages retained beyond the commit log. The response is empty while the
+    /// local state is incomplete. `isSource` is true if the requester replicates from this member, so that the
+    /// local log is the most recent.
     public void asked(NodeId from, FetchKept ask, boolean isSource) throws IOException {
         int max = parts.config().shipping().chunkBytes();
         // A deposed leader would mistake records beyond its own log for a diverged history.

@@ -66,8 +66,9 @@ public final class RollbackDetector {
         reportedNanos = parts.clock().nanos();
     }
 
-    /// Returns true if this directory has been checked against `other`'s record of it since the process started, so
-    /// that no promise to `other` was lost unnoticed. Also true if `other` does not support directory reports.
+    /// Returns true if, since startup, the local data directory has been compared with the state that `other`
+    /// remembers of it, so that a lost vote or acknowledgement would have been noticed. Also true if `other` does
+    /// not support this comparison.
     public boolean isCompared(NodeId other) {
         return compared.contains(other) || !speaksOfIt(other);
     }
@@ -84,7 +85,8 @@ public final class RollbackDetector {
                 + " If the other nodes are permanently lost, stop this node and see 'trijet log accept --help'");
     }
 
-    /// Sends a member the stored state of its directory, before its handshake is processed further.
+    /// Sends `from` the last known state of that member's data directory, so that it can detect a rollback. Called
+    /// before its handshake is processed further.
     public void greeted(NodeId from) {
         if (speaksOfIt(from)) report(from);
     }
@@ -99,7 +101,7 @@ public final class RollbackDetector {
         known.save(parts.lane(), parts.local()::fail);
     }
 
-    /// Reports this directory's state to the other members, as often as the safe end is persisted.
+    /// Reports this directory's state to the other members, as often as the safe end (high watermark) is persisted.
     public void tick(long nowNanos, Leadership leadership) throws IOException {
         // In `sync` nothing is committed before the leader has it on its own disk.
         if (mode == ReplicationMode.SYNC
@@ -157,7 +159,7 @@ public final class RollbackDetector {
     }
 
     /// Assigns a new directory id before this member discards acknowledged data. Like a replaced disk, the
-    /// directory does not count until the others admit it again. Durable on return.
+    /// directory does not count toward a quorum until the other members approve it again. Durable on return.
     public void beginAnew() throws IOException {
         parts.store().save(parts.store().remembered().unconfirmed());
         runs.beginAnew(Long.toHexString(randomness.nextLong()), randomness);
@@ -186,8 +188,8 @@ public final class RollbackDetector {
                 && parts.local().isWhole();
     }
 
-    /// Returns true if the promises of the reported term are obsolete, because this log has a committed record of a
-    /// later term.
+    /// Returns true if votes and acknowledgements from the term in `remembered` no longer matter, because this log
+    /// has a committed record of a later term.
     private boolean isOver(DirectoryState remembered) {
         long safeEnd = parts.local().safeEnd();
         return parts.local().log().terms().stream()

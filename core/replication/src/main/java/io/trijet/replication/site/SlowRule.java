@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 /// A node's *cost* is the time that a commit would take if it were the leader. It is compared with the cost that a
 /// majority stays within, so at most a minority is slow, and if all nodes are equally slow none is flagged.
 final class SlowRule {
-    /// The ratio to the usual commit time from which a node is slow, if the difference also reaches
+    /// A node is slow if its commit time is at least this multiple of the usual one, and also exceeds it by
     /// `MIN_EXCESS_NANOS`. The node is fast again below half of either threshold.
     private static final int FACTOR = 4;
     private static final long MIN_EXCESS_NANOS = 40_000_000L;

@@ -9,8 +9,8 @@ import java.time.Duration;
 /// which doubles with each relapse, and only then may lead again.
 final class SlowVerdict {
     static final int READINGS_IN_A_ROW = 6;
-    /// The number of readings under CPU contention that count as one, because competing nodes take turns falling
-    /// behind for some seconds.
+    /// The number of latency readings that count as a single one under CPU contention. Nodes that compete for a CPU
+    /// take turns falling behind for a few seconds, so more evidence is needed.
     private static final int CONTENDED_PER_READING = 10;
 
     static final long FIRST_REST_NANOS = Duration.ofSeconds(30).toNanos();
@@ -46,8 +46,9 @@ final class SlowVerdict {
         return sinceNanos + (FIRST_REST_NANOS << Math.min(relapses, MAX_DOUBLINGS)) - nowNanos;
     }
 
-    /// Updates the state with a reading. `isNeeded` is true if this node and the other slow or cooling-down nodes
-    /// would not be a minority; a cool-down then ends immediately.
+    /// Updates the state with a latency reading. `isNeeded` is true if at least half of the nodes, including this
+    /// one, are slow or cooling down after being slow. This node's cool-down then ends immediately, so that it may
+    /// lead again.
     void next(SlowRule.Reading reading, boolean isNeeded, long nowNanos) {
         boolean speaksAgainst =
                 state == State.SLOW ? reading.isFast() : reading.cause().isPresent();

@@ -19,7 +19,7 @@ public final class SnapshotReceiver {
     private LogPoint stateAt = at;
     private int total;
 
-    /// Result of adding a piece.
+    /// The result of adding a snapshot chunk.
     public sealed interface Taken {
         /// The snapshot has been received up to `offset`, and more is expected.
         record More(int offset) implements Taken {}
@@ -34,7 +34,7 @@ public final class SnapshotReceiver {
         this.maxBytes = maxBytes;
     }
 
-    /// Starts another snapshot, as announced by this piece.
+    /// Starts receiving the new snapshot that this chunk belongs to.
     public void begin(InstallSnapshot piece) throws IOException {
         at = piece.at();
         stateAt = piece.stateAt();
@@ -42,7 +42,7 @@ public final class SnapshotReceiver {
         state.close();
     }
 
-    /// Frees the memory or the disk space of the pieces so far.
+    /// Frees the memory or disk space of the chunks received so far.
     public void discard() throws IOException {
         state.close();
     }

@@ -10,8 +10,9 @@ import java.util.OptionalLong;
 public final class SnapshotRule {
     private SnapshotRule() {}
 
-    /// Returns true if the logs diverge exactly at the sender's `start`, so that no snapshot is needed. The sender
-    /// then no longer lists their last common term.
+    /// Returns true if the member's log diverges from the sender's exactly at the sender's log `start`, so that no
+    /// snapshot is needed. Comparing term lists misses this case, because the sender has deleted all records of the
+    /// last common term.
     public static boolean divergesAt(LogPoint start, State member) {
         long position = start.position();
         boolean isHeld = member.start().position() <= position
@@ -19,11 +20,13 @@ public final class SnapshotRule {
         return isHeld && member.termBefore(position).equals(OptionalLong.of(start.term()));
     }
 
-    /// Returns true if the member will discard its log for one that starts at `start`.
+    /// Returns true if the member will agree to replace its log with one that starts at `start`.
     ///
-    /// `AppendReceiver` stops the node rather than lose committed data that it must keep. Release 0.1.0 compares
-    /// `lossy` with its last term for that, which is at least as strict as later releases. The receiver also keeps
-    /// rejecting a point that its own log has below its safe end. Only the listed terms can rule that out.
+    /// If the member has committed records beyond `start`, two conditions apply. First, losing them must be
+    /// allowed, or `AppendReceiver` stops the node. This uses the check of release 0.1.0, which is the strictest:
+    /// `lossy`, the last term with accepted data loss, must exceed the member's last term. Second, the member's
+    /// reported terms must show that its log differs at `start`, because it rejects a snapshot whose starting point
+    /// it has already committed.
     static boolean mayBeginAt(long start, State member, ReplicationMode mode, long lossy) {
         if (member.safeEnd() <= start) return true;
         boolean mayLose = mode == ReplicationMode.ASYNC || lossy > member.last().term();

@@ -35,15 +35,17 @@ public final class ForkStore {
                     .ifPresent(in -> forks.put(cause, new Fork(cause, in.getLong(), in.getLong())));
     }
 
-    /// Returns the stored forks. `terms` are the terms in the log of this member, which has just become the leader.
+    /// Returns the stored forks: the points where a lossy recovery or a restore began a new log history. `terms`
+    /// are the terms in the log of this member, which has just become the leader.
     public List<Fork> all(List<TermStart> terms) {
         return forks.values().stream()
                 .flatMap(fork -> fork.cause() == Fork.Cause.ROLLBACK ? placed(fork, terms).stream() : Stream.of(fork))
                 .toList();
     }
 
-    /// Places a rollback's fork at the start of this leader's term. Empty unless this is the first term since the
-    /// rollback, because only then does the rollback change the history.
+    /// Returns the point at which a rolled-back data directory began a new log history: the start of this leader's
+    /// term. Empty unless this is the first term since the rollback, because only then does the rollback change the
+    /// history.
     private static Optional<Fork> placed(Fork rollback, List<TermStart> terms) {
         var since =
                 terms.stream().filter(start -> start.term() >= rollback.term()).toList();
@@ -52,13 +54,14 @@ public final class ForkStore {
                 new Fork(rollback.cause(), rollback.term(), since.getFirst().position()));
     }
 
-    /// Adds a fork. Durable on return unless the disk is full, which must not fail a promotion.
+    /// Records a point at which a new log history begins. Durable on return, except that a full disk skips the
+    /// write so that a leader promotion does not fail.
     public void add(Fork fork) throws IOException {
         forks.put(fork.cause(), fork);
         if (disk.usableBytes() >= ROOM_BYTES) write(disk, fork);
     }
 
-    /// Writes a fork to the directory of a member that is not running. Durable on return.
+    /// Records the start of a new log history in the directory of a member that is not running. Durable on return.
     public static void write(Disk disk, Fork fork) throws IOException {
         var value = ByteBuffer.allocate(2 * Long.BYTES).putLong(fork.term()).putLong(fork.position());
         file(disk, fork.cause()).write(value.array());

@@ -114,7 +114,7 @@ public final class HardStateStore {
         new StoredValue(disk, FIRST_TERM).write(value);
     }
 
-    /// Returns the file that stores the safe end.
+    /// Returns the file that stores the safe end (high watermark).
     public SafeEndFile safeEndFile() {
         return safeEndFile;
     }

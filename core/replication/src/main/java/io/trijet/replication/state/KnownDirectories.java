@@ -99,8 +99,8 @@ public final class KnownDirectories {
         (part == null ? open(number / MAX) : part).isChanged = true;
     }
 
-    /// Records that the member had everything below `position` on its disk, as implied by the safe end that it
-    /// sent.
+    /// Records that the member had everything below `position` on its disk, as implied by the safe end (high
+    /// watermark) that it sent.
     public void reached(NodeId member, long position) throws IOException {
         var before = known.get(member);
         if (before == null || before.position() >= position) return;

@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
 ///  runs file:  version 1, accepts loss 1, directory id, former directory id (names), first run 8, count 2, (id 8) …
 /// ```
 public final class RunHistory {
-    /// The number of most recent runs that are stored.
+    /// The number of most recent process runs that are stored.
     static final int MAX_KEPT = 256;
 
     private static final String NAME = "runs";
@@ -67,16 +67,17 @@ public final class RunHistory {
         stored = found.isPresent() ? parse(found.get()) : new Stored(false, directoryId, "", 1, List.of());
     }
 
-    /// Records the start of a new run. Durable on return.
+    /// Records that a new process has started on this data directory. Durable on return.
     public static RunHistory begin(Disk disk, String directoryId, RandomGenerator randomness) throws IOException {
         var runs = new RunHistory(disk, directoryId);
         runs.save(runs.stored.withNext(randomness.nextLong()));
         return runs;
     }
 
-    /// Lets the directory of a stopped member count again under the id that it had before a rollback was detected,
-    /// and lets its next run count regardless of what the others have stored. Returns false if it never ran in this
-    /// version, so that there is nothing to accept.
+    /// Accepts the data loss in a stopped member's rolled-back directory. Restores the directory id from before the
+    /// rollback was detected, and lets the member count toward a quorum at its next start, whatever the others
+    /// remember of it. Returns false if the member never ran this software version, so that there is nothing to
+    /// accept.
     public static boolean acceptLoss(Disk disk) throws IOException {
         if (!disk.exists(NAME)) return false;
         var runs = new RunHistory(disk, "");
@@ -119,8 +120,8 @@ public final class RunHistory {
         return stored.ids().getLast();
     }
 
-    /// Returns the number of the oldest stored run. Reports about earlier runs are ignored: they are too old to
-    /// verify, or their loss was accepted.
+    /// Returns the sequence number of the oldest stored process run. Other members' reports about earlier runs are
+    /// ignored: they are too old to verify, or an operator has accepted the data loss.
     public long first() {
         return stored.first();
     }
@@ -129,7 +130,8 @@ public final class RunHistory {
         return run >= stored.first() && run <= stored.last() && stored.ids().get((int) (run - stored.first())) == id;
     }
 
-    /// Renumbers the current run above `known`, so that other members' reports about earlier runs are ignored.
+    /// Gives the current process run a sequence number above `known`, so that other members' reports about earlier
+    /// runs are ignored.
     public void skip(long known, RandomGenerator randomness) throws IOException {
         long next = Math.max(known, stored.last()) + 1;
         save(new Stored(

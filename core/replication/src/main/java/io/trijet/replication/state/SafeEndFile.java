@@ -34,8 +34,8 @@ public final class SafeEndFile {
         return file.hasRoom();
     }
 
-    /// Writes a changed safe end, and waits for the fsync only if it is lower. Does nothing while another fsync is
-    /// in flight, or the disk is full.
+    /// Writes the safe end (high watermark) if it has changed, and waits for the fsync only if it has decreased.
+    /// Does nothing while another fsync is in flight or the disk is full.
     public void raise(long safeEnd, Lane lane, Consumer<IOException> failed) throws IOException {
         if (safeEnd == marked || !file.isFree()) return;
         // A truncation relies on `marked` never being below the value on disk.
@@ -43,7 +43,7 @@ public final class SafeEndFile {
         else file.write(encoded(safeEnd), lane, failed);
     }
 
-    /// Writes the safe end. Durable on return.
+    /// Writes the safe end (high watermark). Durable on return.
     public void set(long safeEnd) throws IOException {
         if (safeEnd == marked && !file.isFsyncing()) return;
         file.writeDurably(encoded(safeEnd));

@@ -57,7 +57,7 @@ public final class MemberChannel {
 
         void connected(NodeId member);
 
-        /// Called when a message arrives from a member that appears to be in another generation.
+        /// Called when a message's sender appears to have a different log history because of a forced recovery.
         default void estranged(NodeId from) {}
 
         /// Called when the connection to `member` is lost. The failure detector is notified too, and decides on its
@@ -99,8 +99,8 @@ public final class MemberChannel {
         return versions.getOrDefault(member, 0);
     }
 
-    /// Returns the identity that this member advertises. Members that do not support the cluster's feature level
-    /// reject it, and are rejected in turn.
+    /// Returns the identity that this member advertises in handshakes. A handshake with a member that does not
+    /// support the cluster's feature level fails on both sides.
     public Identity identity() {
         return new Identity(
                 level.current(),
@@ -118,7 +118,8 @@ public final class MemberChannel {
         directoryId = newDirectoryId;
     }
 
-    /// Restricts the channel to members of `generation`, each of which must repeat its handshake.
+    /// Restricts the channel to members that have adopted `generation`, the log history since the latest forced
+    /// recovery. Each must repeat its handshake.
     public void belongsTo(Generation generation) {
         generationMark = generation.isFirst() ? 0 : Long.hashCode(generation.id()) | 1;
         directoryIds.clear();
@@ -188,8 +189,9 @@ public final class MemberChannel {
         }
     }
 
-    /// Returns true if the message appears to come from another generation. A member of the first generation cannot
-    /// distinguish a newer generation from another cluster; that generation's members inform it.
+    /// Returns true if the sender appears to have a different generation (the log history started by a forced
+    /// recovery). A member that has never seen a recovery cannot distinguish such a sender from another cluster,
+    /// and relies on the recovered members to notify it.
     private boolean isOfOtherGeneration(MemberCodec.Header header) {
         return generationMark != 0 && header.fingerprint() != fingerprintOf(header);
     }

@@ -87,12 +87,13 @@ public final class MemberCodec {
     public static final int WITH_REPORTS = 2;
     /// The first protocol version that supports changes of the voter set.
     public static final int WITH_CONFIGURATIONS = 3;
-    /// The first protocol version that supports kept messages.
+    /// The first protocol version that can transfer kept messages (those retained beyond the commit log).
     public static final int WITH_KEPT = 3;
     /// The highest protocol version that this node supports.
     static final int NEWEST = FeatureLevel.NEWEST;
-    /// The maximum number of terms in a hello, which lists the latest ones. The leader compares them with all of its
-    /// own, so this limits the terms of a divergent tail, not the terms that a follower may miss.
+    /// The maximum number of terms listed in a handshake; the latest ones are sent. The leader compares them with
+    /// all of its own terms, so this limits how many terms a divergent tail may span, not how far a follower may
+    /// fall behind.
     static final int MAX_TERMS = 512;
 
     /// The maximum size of a message without its body. The largest is a hello.

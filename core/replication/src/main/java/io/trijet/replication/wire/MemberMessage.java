@@ -43,7 +43,8 @@ public sealed interface MemberMessage {
     /// Messages about forced recovery (`raft`). Only from feature level 4 on.
     sealed interface Recovery extends Upkeep {}
 
-    /// The sender's generation. The only message that members of different generations accept from each other.
+    /// Reports the sender's generation (its log history since the latest forced recovery). This is the only message
+    /// that members of different generations accept from each other.
     record GenerationReport(long term, GenerationState state) implements Recovery {}
 
     /// Requests a member's state because an operator has asked for a forced recovery. The link is the requester's
@@ -98,8 +99,9 @@ public sealed interface MemberMessage {
         }
     }
 
-    /// The states of two data directories: the sender's (absent until it has received what the receiver remembers
-    /// of it), and the receiver's as last reported to the sender. Sent only to members that support version 2.
+    /// Exchanges data directory states to detect rollbacks. `yours` is the state that the receiver last reported.
+    /// `own` is the sender's state; it is absent until the sender has learned what the receiver remembers of it.
+    /// Sent only to members that support protocol version 2.
     record DirectoryReport(long term, Optional<DirectoryState> own, Optional<DirectoryState> yours) implements Upkeep {}
 
     /// The latest voting configuration that the sender knows to be committed (`raft`). Sent only to members that
@@ -122,7 +124,8 @@ public sealed interface MemberMessage {
         }
     }
 
-    /// Requests the receiver's log on this link, because the sender needs its tail before it opens `term`.
+    /// Asks the receiver to replicate its log to the sender, in the session `link`. The sender needs the latest
+    /// records before it becomes the leader of `term`.
     record Donate(long term, long link) implements Takeover {}
 
     /// Instructs the receiver to truncate its log at `common`, the last point that both logs share, from which
@@ -130,7 +133,7 @@ public sealed interface MemberMessage {
     record Align(long term, long link, LogPoint common, LogPoint last, long safeEnd, long lossy)
             implements ToFollower {}
 
-    /// The response to `Align`, or to any message on a link that the receiver does not know.
+    /// The response to `Align`, or to any message whose link (replication session id) the receiver does not know.
     record Aligned(long term, long link, Outcome outcome, long progress, long cutBytes, long cutMessages)
             implements ToLeader {}
 
@@ -138,7 +141,8 @@ public sealed interface MemberMessage {
     enum Outcome {
         /// The session is established, and records above the common point were truncated.
         DONE,
-        /// The receiver's log has changed, or it does not know the link. The sender must repeat the handshake.
+        /// The receiver's log has changed, or it does not know the replication session. The sender must repeat the
+        /// handshake.
         AGAIN,
         /// The receiver cannot rebuild its state at the common point, and needs a snapshot.
         SEED
@@ -150,8 +154,8 @@ public sealed interface MemberMessage {
             implements ToFollower {}
 
     /// The follower's progress in this session. `written` is its written end, `progress` its fsynced end (with
-    /// `flush=async`: written), and `served` its safe end. `isGap` is true if records before the last append are
-    /// missing. For `confirms`, see `State`.
+    /// `flush=async`: written), and `served` its safe end (high watermark). `isGap` is true if records before the
+    /// last append are missing. For `confirms`, see `State`.
     record Appended(
             long term,
             long link,

@@ -30,8 +30,8 @@ public record Voters(long position, List<String> directoryIds) {
                     "a broker name can have at most " + MAX_COUNT + " members, got " + directoryIds.size());
     }
 
-    /// Returns the directories of the initial members, which apply until the first record; `UNKNOWN` if this
-    /// directory is not one of them.
+    /// Returns the data directories of the cluster's initial members, which may vote until a log record changes the
+    /// list. Returns `UNKNOWN` if the local directory is not one of them.
     public static Voters initialMembers(Membership membership) {
         if (!membership.isInitialMember()) return UNKNOWN;
         var directoryIds = new ArrayList<String>();

@@ -35,12 +35,13 @@ public final class BrokerRequests {
         this.lane = lane;
     }
 
-    /// Returns all broker names that are currently visible to clients. The first one serves cluster-wide requests.
+    /// Returns the names of all shards that are currently visible to clients. The first shard serves cluster-wide
+    /// requests.
     public List<String> brokerNames() {
         return shards.get();
     }
 
-    /// Submits a request to one broker name on behalf of a call. If the call ends first, `then` might never run.
+    /// Submits a request to one shard on behalf of a call. If the call ends first, `then` might never run.
     public void ask(Call call, String brokerName, Request.Encodable request, Consumer<Result> then) {
         ask(call, brokerName, () -> request, then);
     }

@@ -35,7 +35,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
     /// A message to acknowledge, with its entry in the response.
     private record Entry(UnackedMessage message, AckMessageResultEntry.Builder result) {}
 
-    /// Acknowledges the call's messages, with one request and one log record per broker name.
+    /// Acknowledges the call's messages, with one request and one log record per shard.
     public void acknowledge(AckMessageRequest request, Call call) {
         var fault = Entries.fault(request.getEntriesCount());
         if (fault.isPresent()) {

@@ -14,14 +14,15 @@ import java.util.concurrent.TimeUnit;
 /// to a thousand, so concurrent receives would otherwise fill the heap and block the event loop. Owned by the session
 /// lane.
 final class DecompressionQueue {
-    /// The number of responses that may be queued even if producers have exhausted the memory share.
-    /// `ASSURED_BYTES` is the corresponding guarantee in bytes; either one admits a response.
+    /// The number of responses that may be queued even if producers have exhausted the shared memory budget. A
+    /// response is also accepted while the queue holds less than `ASSURED_BYTES`.
     private static final int ASSURED_COUNT = 4;
 
     private static final int ASSURED_BYTES = 256 << 10;
-    /// The bytes to process in one pass of the lane. This takes a few milliseconds, like the requests in that pass.
+    /// The number of bytes to process per event loop iteration. This takes a few milliseconds, about as long as the
+    /// iteration's requests.
     private static final Tunable PASS_BYTES = new Tunable("DecompressionQueue.PASS_BYTES", 1 << 20, 1);
-    /// The fixed cost that each step is charged against `PASS_BYTES`.
+    /// The fixed cost of each decompression step, charged against the per-iteration budget `PASS_BYTES`.
     private static final int STEP_OVERHEAD_BYTES = 8 << 10;
     /// The maximum time a response waits in the queue. It is short because the messages' invisible time keeps
     /// running.

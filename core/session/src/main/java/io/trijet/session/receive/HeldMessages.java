@@ -36,7 +36,7 @@ final class HeldMessages {
         }
     }
 
-    /// A topic on one broker name. A consumer has one receive in flight per source.
+    /// A topic on one shard. A consumer has one receive in flight per source.
     private record Source(String topic, String broker) {}
 
     private final Map<UnackedMessage, Times> messages = new LinkedHashMap<>();
@@ -47,7 +47,7 @@ final class HeldMessages {
 
     private long receiveCount;
 
-    /// Records a new receive, which confirms that earlier messages from this topic and broker name reached the
+    /// Records a new receive request, which confirms that earlier messages from this topic and shard reached the
     /// consumer. A repeated attempt id instead means that the previous response was lost; its messages are then
     /// removed and returned.
     List<UnackedMessage> asked(String topic, String broker, String attemptId) {
@@ -102,7 +102,8 @@ final class HeldMessages {
         return take(_ -> true);
     }
 
-    /// Removes and returns the messages that no later receive has confirmed.
+    /// Removes and returns the messages that may not have reached the consumer, because it has sent no further
+    /// receive request for their topic and shard.
     List<UnackedMessage> takeUnconfirmed() {
         return take(this::isUnconfirmed);
     }

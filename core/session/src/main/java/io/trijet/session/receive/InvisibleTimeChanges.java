@@ -68,7 +68,7 @@ final class InvisibleTimeChanges {
     }
 
     /// Submits more queued changes after yielding. Rejections arrive immediately, so without yielding the whole
-    /// queue could run in one pass of the lane.
+    /// queue could run in one event loop iteration.
     private void continueSoon() {
         if (isStepDue || waiting.isEmpty()) return;
         isStepDue = true;

@@ -12,16 +12,15 @@ import java.util.function.Consumer;
 ///
 /// It gets one response. Messages that arrive after that are released.
 record MultiShardReceive(Receive receive, SessionLane lane, BrokerRequests broker, Deliverer deliverer) {
-    /// The time to wait for one broker name, so that one without a leader does not keep the consumer from the
-    /// others.
+    /// The timeout for a pop from one shard, so that a leaderless shard does not block consumption from the others.
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     boolean isOver() {
         return receive.call().isOver();
     }
 
-    /// Pops from the broker name that the consumer requested. If that yields no messages, passes this receive to
-    /// `watch` to wait on all broker names.
+    /// Pops from the shard that the consumer requested. If that yields no messages, passes this receive to `watch`
+    /// to wait on all shards.
     void begin(Consumer<MultiShardReceive> watch) {
         look(receive.broker(), isDone -> {
             if (isDone || isOver()) return;
@@ -31,8 +30,8 @@ record MultiShardReceive(Receive receive, SessionLane lane, BrokerRequests broke
         });
     }
 
-    /// Pops from one broker name without long polling. Calls `whenLooked` once, with true if the result completes
-    /// the receive.
+    /// Pops from one shard without long polling. Calls `whenLooked` once, with true if the result completes the
+    /// receive.
     void look(String brokerName, Consumer<Boolean> whenLooked) {
         boolean[] isLate = {false};
         var patience = receive.call().after(PATIENCE_NANOS, () -> {

@@ -34,7 +34,8 @@ public final class Receiving {
 
     /// The size up to which a receive is served, without long polling, even if the memory budget is exhausted.
     private static final int SMALL_BYTES = 4 << 10;
-    /// The amount by which receives larger than `SMALL_BYTES` may exceed the memory share before they are rejected.
+    /// The amount by which receive requests larger than `SMALL_BYTES` may exceed the memory budget before they are
+    /// rejected.
     private static final int OVERDRAFT_BYTES = 1 << 20;
 
     /// The key of a shared `TopicWatch`. Consumers with equal keys have the same permissions.
@@ -120,8 +121,8 @@ public final class Receiving {
         });
     }
 
-    /// Long-polls the requested broker name, repeating empty pops until the polling time is over. A forwarded pop
-    /// returns earlier than the client requested, and a throttled one returns immediately.
+    /// Long-polls the requested shard, repeating empty pops until the polling time is over. A forwarded pop returns
+    /// earlier than the client requested, and a throttled one returns immediately.
     private void waitThere(Receive receive) {
         var call = receive.call();
         if (call.isOver()) return;

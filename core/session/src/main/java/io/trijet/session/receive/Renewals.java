@@ -31,7 +31,7 @@ public final class Renewals {
 
     /// The delay before a released message becomes visible to other consumers.
     private static final long RELEASED_MILLIS = 1000;
-    /// The memory that held messages may use even if other users have exhausted the share.
+    /// The memory guaranteed for tracking unacknowledged messages, even if the shared memory budget is exhausted.
     private static final long ASSURED_BYTES = 4 << 20;
     /// The memory kept free for other consumers and new clients. A consumer that already holds messages receives
     /// more only while this headroom remains.
@@ -146,8 +146,8 @@ public final class Renewals {
         for (var message : holder.messages().toRenew(now)) renew(holder, message);
     }
 
-    /// Returns whether the consumer is registered in its group on any node. Assumes that it is while another node's
-    /// registrations may be missing.
+    /// Returns whether the consumer is registered in its group on any node. Also returns true while this node may
+    /// lack another node's registrations.
     private boolean isMember(Holder holder) {
         if (!memberships.isComplete()) return true;
         var members = memberships.of(holder.group());

@@ -19,16 +19,16 @@ import java.util.function.Consumer;
 final class TopicWatch {
     private static final long POLL_MILLIS = 2500;
     private static final int FOLLOWERS = 2;
-    /// The number of consecutive empty pops after which notification requests to a broker name are delayed. A pop
-    /// after a notification can be empty, for example if another consumer was faster.
+    /// The number of consecutive empty pops after which notification requests to a shard are delayed. A pop after a
+    /// notification can be empty, for example if another consumer was faster.
     private static final int MISSES = 3;
 
     private static final long PAUSE_MILLIS = 100;
     /// The backoff after a shard rejects a notification request.
     private static final long REJECTED_MILLIS = 1000;
 
-    /// The watch state of one broker name. While `isAsked` is set, a notification request is pending and the broker
-    /// name is assumed to have no messages.
+    /// The watch state of one shard. While `isAsked` is set, a notification request is pending and the shard is
+    /// assumed to have no messages.
     private static final class Place {
         private boolean isAsked;
         private int misses;
@@ -65,7 +65,7 @@ final class TopicWatch {
         goOn(receive);
     }
 
-    /// Pops from a broker name that has no pending notification request, or parks the receive if all have one.
+    /// Pops from a shard that has no pending notification request, or parks the receive if all have one.
     private void goOn(MultiShardReceive receive) {
         if (receive.isOver()) return;
         var next = places.entrySet().stream()

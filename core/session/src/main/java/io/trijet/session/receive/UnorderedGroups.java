@@ -28,7 +28,7 @@ public final class UnorderedGroups {
     private final Supplier<Catalog> catalog;
     private final SharedMemberships memberships;
 
-    /// The group's members at the latest unordered receive, for each group and topic.
+    /// For each group and topic, the group's members at the time when it last received messages without ordering.
     private volatile Map<Pair, Members> seen = Map.of();
 
     public UnorderedGroups(Supplier<Catalog> catalog, SharedMemberships memberships) {
@@ -66,8 +66,9 @@ public final class UnorderedGroups {
         return topic != null && topic.isFifo() && (group == null || !group.orderly());
     }
 
-    /// Returns the warning for a group and topic, if it still applies. It outlasts a change of the group to ordered
-    /// until the push consumers restart, because they decide at startup whether to consume concurrently.
+    /// Returns the warning about unordered consumption for a group and topic, if it still applies. After the group
+    /// is changed to ordered, the warning remains until its push consumers restart, because they decide at startup
+    /// whether to consume concurrently.
     private Optional<String> warning(Pair pair, Members before) {
         var now = memberships.of(pair.group);
         if (now == null) return Optional.empty();

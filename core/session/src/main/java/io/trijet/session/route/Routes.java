@@ -40,13 +40,13 @@ public final class Routes {
     private static final long FRESH_NANOS = 2_000_000_000L;
     private static final Tunable MAX_KEPT = new Tunable("Routes.MAX_KEPT", 10_000, 1);
 
-    /// The queue id that stands for all queues of a broker name.
+    /// The queue id that stands for all queues of a shard.
     private static final int ALL_QUEUES = -1;
 
     private record Known(Found found, long untilNanos) {}
 
-    /// The result of a route lookup: a topic's queues on each broker name. `queues` is empty if the topic does not
-    /// exist or the lookup failed; `status` gives the reason.
+    /// The result of a route lookup: a topic's queues on each shard. `queues` is empty if the topic does not exist
+    /// or the lookup failed; `status` gives the reason.
     public record Found(Status status, List<QueueCounts> queues, KeyPlacement placement) {
         static Found nothing(Status status) {
             return new Found(status, List.of(), KeyPlacement.NOWHERE);

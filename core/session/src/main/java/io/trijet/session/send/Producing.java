@@ -136,7 +136,7 @@ public final class Producing {
     }
 
     /// Chooses the queue for a batch. Messages of one message group always go to the same queue; other messages are
-    /// distributed round-robin over the broker names.
+    /// distributed round-robin over the shards.
     private Slot place(Optional<String> messageGroup, KeyPlacement placement) {
         if (messageGroup.isPresent()) return placement.place(messageGroup.get());
         var open = placement.current().ranges();

@@ -33,11 +33,12 @@ import java.util.stream.Stream;
 /// The leader's state machine passes every change to this class before the append, so no handler can move a group past
 /// messages unnoticed. The count goes into the same record as its cause: the next leader has both or neither.
 public final class DropRecorder {
-    /// The maximum number of drop totals per shard. Beyond this limit, or when memory is exhausted, a drop is
-    /// counted under the group and topic `Drop.ANY`.
+    /// The maximum number of dropped-message counters per shard. Beyond this limit, or when memory is exhausted,
+    /// messages are counted under the wildcard group and topic `Drop.ANY`.
     private static final Tunable MAX_TOTALS = new Tunable("DropRecorder.MAX_TOTALS", 10_000, 1);
 
-    /// The number of drops or watermarks that fit in a small record, even with the longest names.
+    /// The number of entries (dropped-message counts, or offsets up to which drops are counted) that fit in a small
+    /// log record, even with the longest names.
     private static final int RECORD_ELEMENTS = 512;
 
     /// The shard components needed to determine which messages a change drops.
@@ -71,8 +72,8 @@ public final class DropRecorder {
             propose(tally -> tally.missed(asked));
     }
 
-    /// Proposes the drops that `count` finds. If there is no memory for their watermarks, counting is deferred, at
-    /// most until the group's offset moves.
+    /// Appends a record of the dropped messages that `count` finds. If there is no memory to track how far each
+    /// queue has been counted, counting is deferred, at most until the group's offset moves.
     private void propose(Consumer<DropTally> count) {
         if (!isEnabled() || tally(count).isEmpty()) return;
         machine.flushOffsets();
@@ -83,7 +84,8 @@ public final class DropRecorder {
                     AppendListener.NOBODY);
     }
 
-    /// Returns the changes to append in place of `proposed`, which also record the messages that it drops.
+    /// Returns the changes to append in place of `proposed`. They have the same effect, and also record how many
+    /// messages it drops.
     public List<StateChange> withDrops(StateChange proposed) {
         var given = proposed instanceof StateChange.Dropped dropped
                 ? dropped
@@ -114,9 +116,8 @@ public final class DropRecorder {
         }
     }
 
-    /// Returns the drops for the delayed messages or retries that are deleted with a topic. There is one per
-    /// consumer group, because the topic's groups are unknown after the deletion. The count omits messages that are
-    /// not indexed yet.
+    /// Counts the delayed messages or retries that are deleted with a topic. Returns one entry per consumer group,
+    /// because the topic's groups are unknown after the deletion. Messages that are not indexed yet are omitted.
     private Stream<Drop> timersOf(String topic) {
         var amount = sources.timers.tally().snapshot().to(topic);
         boolean isIndexed = Stream.of(Names.TIMER_TOPIC, Names.SCHEDULE_TOPIC)
@@ -136,8 +137,8 @@ public final class DropRecorder {
         return tally;
     }
 
-    /// Returns whether the new watermarks fit in memory. The drop table may not grow larger than the memory still
-    /// free for new offsets.
+    /// Returns whether the new watermarks (offsets up to which dropped messages have been counted) fit in memory.
+    /// `DropTable` may not grow larger than the memory still free for new consumer offsets.
     private boolean hasRoomFor(List<GroupOffset> watermarks) {
         var table = machine.state().dropTable();
         long bytes = 0;
@@ -157,8 +158,8 @@ public final class DropRecorder {
                 machine.admission().freeBytes());
     }
 
-    /// Merges the drops by key. A drop that needs a new total for which there is no room is counted under
-    /// `Drop.ANY`.
+    /// Merges dropped-message counts by group, topic and reason. If there is no room for a new counter, its
+    /// messages are counted under the wildcard `Drop.ANY`.
     static List<Drop> bounded(List<Drop> drops, Set<DropTable.Key> known, int roomCount, long roomBytes) {
         int freeCount = roomCount;
         long freeBytes = roomBytes;
@@ -176,8 +177,8 @@ public final class DropRecorder {
         return List.copyOf(kept.values());
     }
 
-    /// Splits an oversized change into several. The counts come first, so a leader change between the pieces may
-    /// count a drop twice but never misses one.
+    /// Splits an oversized change into several. The dropped-message counts precede the offsets that mark those
+    /// messages as counted, so a leader change in between may count a message twice but never misses one.
     static List<StateChange> inPieces(StateChange.Dropped whole) {
         var pieces = new ArrayList<StateChange>();
         whole.drops().stream()

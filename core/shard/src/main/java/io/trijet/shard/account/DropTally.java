@@ -50,8 +50,9 @@ final class DropTally {
         if (drop.count() > 0 || !drop.isExact()) drops.merge(DropTable.Key.of(drop), drop, Drop::plus);
     }
 
-    /// Counts the expired messages that an offset change skips. If the offset moves back to deleted messages, sets
-    /// a watermark so that they are not counted when it passes them again.
+    /// Counts the expired messages that a consumer offset change skips. If the offset moves back into deleted
+    /// messages, records how far the queue is already accounted for, so that they are not counted when the offset
+    /// advances again.
     void moved(GroupOffset to) {
         if (queues.minOffset(to.queue()) == 0) return;
         var account = account(to.group(), to.queue());
@@ -60,8 +61,8 @@ final class DropTally {
         if (settled > Math.max(to.queueOffset(), account.watermark().orElse(0))) mark(to.group(), to.queue(), settled);
     }
 
-    /// Counts the messages that an offset reset skips. A reset ends all deliveries of the queue, but the messages
-    /// from the new offset on are delivered again, so they do not count.
+    /// Counts the messages that an offset reset skips. A reset also cancels the queue's unacknowledged pops;
+    /// messages at or above the new offset are redelivered, so they do not count as dropped.
     void reset(GroupOffset to) {
         moved(to);
         long skipped = account(to.group(), to.queue()).unreadBelow(to.queueOffset());
@@ -142,9 +143,10 @@ final class DropTally {
             mark(asked.group(), asked.queue(), known.range().minOffset());
     }
 
-    /// Counts the expired messages below `end`. Skips a queue that has lost no message since its topic was created:
-    /// lower offsets belonged to a deleted topic of the same name, and were counted then. An unused queue's first
-    /// offset also rises when other topics are deleted, which drops nothing.
+    /// Counts the unconsumed messages below `end` that retention has deleted. Skips a queue that still has every
+    /// message since its topic was created: lower offsets belonged to a deleted topic of the same name, and were
+    /// counted at its deletion. Also skips offsets that never held a message, because deleting other topics raises
+    /// an unused queue's first offset.
     private void expired(String group, QueueKey queue, QueueAccount account, long end) {
         long count = account.expiredBelow(Math.min(end, queues.usedEnd(queue)));
         if (count > 0 && !queues.isWhole(queue))
@@ -155,7 +157,7 @@ final class DropTally {
         watermarks.add(new GroupOffset(group, queue, watermark));
     }
 
-    /// Returns the group's account in the queue as of the log end, consistent with `state`.
+    /// Returns the group's progress in the queue as of the log end, consistent with `state`.
     private QueueAccount account(String group, QueueKey queue) {
         return QueueAccount.of(state, group, queue, new QueueRange(queues.minOffset(queue), writer.nextOffset(queue)));
     }

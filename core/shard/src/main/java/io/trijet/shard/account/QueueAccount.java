@@ -32,8 +32,8 @@ public record QueueAccount(OptionalLong offset, OptionalLong watermark, QueueRan
         return offset.isPresent() || watermark.isPresent();
     }
 
-    /// Returns the offset below which every message is consumed, popped or counted as dropped, or was never owed to
-    /// the group.
+    /// Returns the offset below which every message is accounted for: consumed, popped, counted as dropped, or
+    /// never due to this group.
     long settledEnd() {
         return isTracked() ? Math.max(offset.orElse(0), watermark.orElse(0)) : range.minOffset();
     }

@@ -29,12 +29,12 @@ public record ShardAccounts(
         SortedMap<QueueKey, QueueRange> ranges,
         TimerTally.Snapshot timers,
         Map<String, Long> undecided) {
-    /// Creates the accounts of a replica that has no timers or transactions.
+    /// Creates the per-group message counts for a replica that has no delayed messages or transactions.
     public ShardAccounts(BrokerState state, SortedMap<QueueKey, QueueRange> ranges) {
         this(state, ranges, new TimerTally.Snapshot(PersistentMap.empty(), true), Map.of());
     }
 
-    /// Returns false while the accounts lack timers or transactions that have not been counted yet.
+    /// Returns false while some delayed messages or transactions have not been counted yet.
     public boolean isComplete() {
         return timers.isKnown() && !undecided.containsKey(PendingTransaction.UNKNOWN_TOPIC);
     }
@@ -43,9 +43,9 @@ public record ShardAccounts(
         return ConsumedTopics.groups(state);
     }
 
-    /// Returns a function from a group to its per-topic accounts; the function is not thread-safe. It caches each
-    /// topic's message count, so a pass over all groups takes time proportional to their offsets, not to groups
-    /// times queues.
+    /// Returns a function from a consumer group to its message counts per topic; the function is not thread-safe.
+    /// It caches each topic's total, so querying all groups takes time proportional to the number of stored
+    /// offsets, not to groups times queues.
     public Function<String, List<Account>> byGroup() {
         var storedCounts = new HashMap<String, Long>();
         return group -> topicsOf(group).stream()

@@ -20,11 +20,12 @@ import java.util.stream.LongStream;
 /// Ends deliveries that no consumer has acknowledged, and counts as dropped those whose message is gone. Owned by the
 /// shard's lane.
 public record UnfinishedDeliveries(StateMachine machine, ConsumeQueues queues, Meter meter) {
-    /// The maximum number of messages per change, which fits in a small record even with the longest names.
+    /// The maximum number of messages per state change, chosen so that the change fits in a small log record even
+    /// with the longest group and topic names.
     private static final Tunable MAX_AT_ONCE = new Tunable("UnfinishedDeliveries.MAX_AT_ONCE", 512, 1);
 
-    /// Ends the deliveries of `messages`, which must all belong to one group and queue. Returns false if this node
-    /// is not the leader.
+    /// Stops tracking the given popped but unacknowledged messages, which must all belong to one group and queue.
+    /// Returns false if this node is not the leader.
     public boolean end(List<GroupOffset> messages) {
         if (messages.isEmpty()) return true;
         var group = messages.getFirst().group();

@@ -54,7 +54,7 @@ public final class Appender {
         return open && !fenced;
     }
 
-    /// Returns true while this node leads and reports outcomes, even if it accepts no new appends.
+    /// Returns true while this node is the leader and completes pending appends, even if it accepts no new ones.
     public boolean isLeading() {
         return open;
     }
@@ -187,7 +187,8 @@ public final class Appender {
         if (acknowledgement == Acknowledgement.STORED_ONLY) waiting.broadcast(AppendOutcome.NO_REPLICA);
     }
 
-    /// Reports `NO_REPLICA` at the end of the lane's pass, after the write that replication deferred.
+    /// Reports `NO_REPLICA` to pending appends at the end of the event loop iteration, after their records have
+    /// been written to the log file.
     private void reportStoredOnlyLater() {
         if (!storedOnlyReported) return;
         storedOnlyReported = false;

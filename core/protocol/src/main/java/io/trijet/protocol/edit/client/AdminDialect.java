@@ -7,9 +7,9 @@ import io.trijet.protocol.name.ClientVersion;
 /// The administrative requests that a cluster knows. They cannot be probed, because some RocketMQ 4 brokers never
 /// respond to an unknown request code.
 public enum AdminDialect {
-    /// Trijet with edit requests. It rejects them until its upgrade is finished.
+    /// A Trijet cluster that supports `EditRequest`. It rejects such requests until its upgrade is finished.
     EDITS,
-    /// RocketMQ 5, or Trijet without edit requests.
+    /// RocketMQ 5, or a Trijet version that does not support `EditRequest`.
     VERSION_5,
     /// RocketMQ 4, which can neither describe one topic nor write several in one request.
     VERSION_4;

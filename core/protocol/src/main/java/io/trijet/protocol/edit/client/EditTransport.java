@@ -18,7 +18,7 @@ public interface EditTransport {
     /// Returns the cluster's dialect. Called only after `brokerNames` has completed.
     AdminDialect dialect();
 
-    /// Sends a request to the leader of a broker name, without adding fields.
+    /// Sends a request to the leader of a shard, without adding fields.
     CompletableFuture<Response> send(String brokerName, int code, Fields fields, MemorySegment body);
 
     /// Sends a request about users or settings, which any node accepts.

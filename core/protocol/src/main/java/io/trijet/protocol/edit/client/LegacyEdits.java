@@ -52,7 +52,8 @@ final class LegacyEdits {
         return calls.result(compare(edits).thenApply(found -> Previews.of(calls.brokers(), found)));
     }
 
-    /// Applies the edits. Reads only what must be merged or compared, so other edits need no permission to read.
+    /// Applies the edits. Reads a resource's current state only if an edit must be merged or compared with it, so
+    /// other edits need no read permission.
     CompletableFuture<EditResult> apply(List<Edit> edits, ExpectedState expected) {
         if (expected.digests().isEmpty() && edits.stream().allMatch(LegacyEdits::setsWholeGroup))
             return overwrite(edits);
@@ -74,7 +75,8 @@ final class LegacyEdits {
         }));
     }
 
-    /// Returns whether RocketMQ's request for the edit is the same whatever config the group has.
+    /// Returns whether the edit overwrites a group's whole config, so that the RocketMQ request does not depend on
+    /// the current config.
     private static boolean setsWholeGroup(Edit edit) {
         return edit instanceof Edit.PutGroup(var initial, var patch, var mode, BrokerSelection.All _)
                 && mode == Edit.Mode.CREATE_OR_ALTER
@@ -157,7 +159,8 @@ final class LegacyEdits {
         differences.put(edit.resource(), new Difference.OfValues(edit.resource(), before, after));
     }
 
-    /// Returns the configs after the edit. Aborts the operation for the errors that no broker would report.
+    /// Returns the configs after the edit. Aborts the operation on errors that the client must detect itself
+    /// because no broker would report them.
     private <C extends NamedConfig<C>> SortedMap<String, C> after(
             Edit.OfConfig<C> edit, SortedMap<String, C> current, int missingCode) {
         var selected = edit.brokers().resolve(current.keySet(), calls.brokers());

@@ -54,7 +54,7 @@ final class LegacyTable<C extends NamedConfig<C>> {
         return new LegacyTable<>(calls, CatalogPages.Table.GROUPS, lookup, GroupConfig::fromJson);
     }
 
-    /// Returns the config on each broker name that has it. Complete once `read` has completed for this name.
+    /// Returns the config on each shard that has it. Complete once `read` has completed for this name.
     SortedMap<String, C> onEach(String name) {
         return configs.computeIfAbsent(name, _ -> new TreeMap<>());
     }

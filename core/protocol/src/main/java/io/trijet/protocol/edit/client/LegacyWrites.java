@@ -48,9 +48,9 @@ record LegacyWrites(LegacyCalls calls) {
         return differences.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /// Returns whether a new topic gets an extra request that Trijet applies to all broker names in one step.
-    /// Repeating an interrupted creation would not add the missing broker names. In a batch, only FIFO and
-    /// priority topics get it.
+    /// Returns whether to send an extra request with which Trijet creates the new topic on all shards in one step.
+    /// A shard-by-shard creation can be interrupted, and repeating it would not add the missing shards. In a batch,
+    /// the request is sent only for FIFO and priority topics.
     private boolean isCreatedAtOnce(Difference.OfTopic topic, int batchSize) {
         var configs = topic.after().values();
         return topic.before().isEmpty()
@@ -67,8 +67,8 @@ record LegacyWrites(LegacyCalls calls) {
         return toBroker(first, RequestCode.UPDATE_AND_CREATE_TOPIC, fields, Response.NO_BODY);
     }
 
-    /// Writes the changed topics to one broker name. This includes the `created` ones, because RocketMQ has created
-    /// them on the first broker only, and a send may have auto-created them with other settings.
+    /// Writes the changed topics to one shard. The newly `created` topics are written too, because RocketMQ has
+    /// created them on the first broker only, and a send may have auto-created them with other settings.
     private CompletableFuture<Void> putTopics(
             String broker, List<Difference.OfTopic> topics, List<Difference.OfTopic> created) {
         boolean isFirst = broker.equals(calls.brokers().getFirst());
@@ -118,8 +118,8 @@ record LegacyWrites(LegacyCalls calls) {
         });
     }
 
-    /// Returns the config to write on a broker name, or empty if it is unchanged or deleted there. Its attributes are
-    /// the changes only: `+name` or `-name`.
+    /// Returns the config to write on a shard, or empty if it is unchanged or deleted there. Its attributes are the
+    /// changes only: `+name` or `-name`.
     private static <C extends NamedConfig<C>> Optional<C> changed(
             String broker, SortedMap<String, C> before, SortedMap<String, C> after) {
         var config = after.get(broker);
@@ -148,7 +148,8 @@ record LegacyWrites(LegacyCalls calls) {
                 .add("attributes", attributes);
     }
 
-    /// Sends an edit whose request already names only what it changes.
+    /// Sends an edit that needs no merging with the current state, because its request contains only the changed
+    /// values.
     private CompletableFuture<Void> send(Edit edit) {
         return switch (edit) {
             case Edit.PutTopic _, Edit.PutGroup _ -> LegacyCalls.done();
