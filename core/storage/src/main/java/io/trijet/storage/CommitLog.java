@@ -124,8 +124,8 @@ public final class CommitLog implements Log {
         }
     }
 
-    /// Discards the lost range of a closed log because an operator accepts the loss. The replica then counts toward
-    /// the quorum again without those bytes. Returns false if there is no lost range.
+    /// Clears a closed log's note that it has lost records and must refetch them, because an operator accepts the
+    /// loss. The replica then counts toward the quorum again without them. Returns false if there is no such note.
     public static boolean acceptLoss(Disk shard) throws IOException {
         var notes = new RecoveryNotes(shard);
         if (notes.damage().isEmpty()) return false;
@@ -146,7 +146,7 @@ public final class CommitLog implements Log {
         return found;
     }
 
-    /// Returns the point that the log's first record follows.
+    /// Returns the term, end position and checksum of the record just before the log's first record.
     public LogPoint startPoint() {
         return history.base();
     }
@@ -266,8 +266,8 @@ public final class CommitLog implements Log {
         }
     }
 
-    /// Advances the durable mark and does the other follow-up work of an fsync. Runs after the listener was
-    /// notified, because only the next startup needs the mark.
+    /// Advances the durable mark (the stored fsync position) and does the other follow-up work of an fsync. Runs
+    /// after the listener was notified, because only the next startup needs the mark.
     private void remember(LogPoint point) {
         try {
             restartPoint.moveTo(point);
@@ -351,7 +351,7 @@ public final class CommitLog implements Log {
         persist();
     }
 
-    /// Continues the log after `point`.
+    /// Positions the log so that the next record is appended at `point`.
     private void continueAt(LogPoint point) {
         tail.beginAt(point);
         cacheRelease.cutTo(point.position());

@@ -157,8 +157,8 @@ final class CorruptRanges {
         if (known.isEmpty()) store(notes::clearSuspect);
     }
 
-    /// Drops the ranges above `end`, where the log is truncated. A range that crosses `end` is found again through
-    /// the stored note.
+    /// Drops the ranges above `end`, where the log is truncated. A range that crosses `end` is found again at the
+    /// next startup, because its position is noted on disk.
     void cutTo(long end) {
         if (known.removeIf(corruptRange -> corruptRange.after().position() > end)) publish();
     }

@@ -50,11 +50,12 @@ final class DurableMark implements AutoCloseable {
     private static final int START_BYTES = 16;
     private static final int SLOT_DISTANCE = 4096;
     private static final int FILE_BYTES = 2 * SLOT_DISTANCE;
-    /// The maximum number of terms in a slot. The mark does not advance while more terms than this are missing from
-    /// the stored history.
+    /// The maximum number of term start positions in one slot of this file. The stored fsync position does not
+    /// advance while more terms than this are missing from the log's history file.
     static final int MAX_YOUNG_TERMS = (SLOT_DISTANCE - YOUNG_STARTS) / START_BYTES;
 
-    /// Content of one slot.
+    /// The content of one of the file's two slots: the point up to which the log is durable, and any terms not yet
+    /// saved in the history file.
     record Slot(long sequence, LogPoint point, Optional<RecentTerms> young) {}
 
     private final StorageContext context;
@@ -67,7 +68,7 @@ final class DurableMark implements AutoCloseable {
     private LogPoint point;
     private long sequence;
     private int slot;
-    /// A newer mark that waits until the previous one has been fsynced; null if there is none.
+    /// A newer durable position, to be written once the previous one has been fsynced; null if there is none.
     private @Nullable LogPoint waiting;
     /// Fires when the written slot must be fsynced; null if nothing is pending.
     private @Nullable Timer timer;
@@ -93,7 +94,8 @@ final class DurableMark implements AutoCloseable {
         disk.replace(NAME, content);
     }
 
-    /// Opens the mark and copies the terms in it to the history.
+    /// Opens the file that stores the log's durable position, and copies the term start positions saved in it to
+    /// `history`.
     static DurableMark open(StorageContext context, LogHistory history, long intervalNanos) throws IOException {
         if (!context.disk().exists(NAME))
             throw new IOException("file " + NAME + " does not exist: this directory was never formatted");
@@ -229,7 +231,8 @@ final class DurableMark implements AutoCloseable {
         return point;
     }
 
-    /// Returns true if the terms that are missing from the stored history fit into a slot.
+    /// Returns true if the stored position can advance, which requires that the terms not yet saved in the log's
+    /// history file fit into one slot of this file.
     boolean canMove() {
         return history.unstoredBelow(Long.MAX_VALUE)
                 .map(young -> young.starts().size() <= MAX_YOUNG_TERMS)
@@ -248,15 +251,15 @@ final class DurableMark implements AutoCloseable {
         if (timer == null) timer = context.lane().at(context.clock().nanos() + intervalNanos, this::fsync);
     }
 
-    /// Lowers the mark for a truncation at `end`. On return the mark is at most `end`, and no pending fsync will
-    /// raise it above `end`.
+    /// Lowers the stored durable position for a truncation at `end`. On return it is at most `end`, and no pending
+    /// fsync will raise it above `end`.
     void cutTo(LogPoint end) throws IOException {
         var next = waiting == null ? point : waiting;
         if (next.position() > end.position()) setDurably(end);
         assert point.position() <= end.position() : "mark " + point + " above the truncation at " + end;
     }
 
-    /// Sets the mark to a lower or higher position and fsyncs it before returning.
+    /// Stores a new durable position, which may be lower or higher, and fsyncs it before returning.
     void setDurably(LogPoint next) throws IOException {
         waiting = null;
         if (timer != null) timer.cancel();

@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Owned by the log's lane; any thread may end a loan. No result depends on the order of the set.
 final class LentViews {
     private final Set<Loan> open = ConcurrentHashMap.newKeySet();
-    /// The byte range of a pending truncation. No new views of it are handed out, or readers could delay the
-    /// truncation forever.
+    /// The start of the log range that is about to be truncated. No new views of that range are handed out, or
+    /// readers could delay the truncation forever.
     private long recalledFrom;
     private long recalledUntil;
 

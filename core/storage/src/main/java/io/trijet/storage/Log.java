@@ -48,19 +48,20 @@ public interface Log extends AutoCloseable {
     /// if there is none.
     Optional<LostRange> damage();
 
-    /// Clears the lost range (`damage`) before the log has regained its former length, because the rest of the
-    /// range was never acknowledged.
+    /// Declares that this replica has refetched all lost records that matter (see `damage`), although its log is
+    /// still shorter than before: the remaining records were never acknowledged.
     void refetched();
 
     /// Returns the corrupt ranges that are still in the log, oldest first. This replica does not count toward the
     /// quorum while there are any.
     List<CorruptRange> corruptRanges();
 
-    /// Returns all known damage, for operators: first the damaged kept files, then the log's corrupt ranges.
+    /// Returns all known damage, for operators: first the damaged kept files (messages retained beyond the log),
+    /// then the log's corrupt ranges.
     List<DamagedRange> damagedRanges();
 
-    /// Returns the number of complete scrubber passes over the durable log and the kept files since the log was
-    /// opened.
+    /// Returns the number of complete scrubber passes over the durable log and the kept files (messages retained
+    /// beyond the log) since the log was opened.
     long scrubPasses();
 
     /// Overwrites a corrupt range with `records`. Returns false, without writing, if they are not the missing
@@ -114,8 +115,8 @@ public interface Log extends AutoCloseable {
     boolean recallViews(long position);
 
     /// Removes everything from `position` (a record boundary) on and returns the number of bytes removed. They are
-    /// copied to `diverged/`, the durable mark is lowered and the header at `position` is overwritten. All of this
-    /// is durable on return. Requires that `recallViews` returned true.
+    /// copied to `diverged/`, the stored fsync position is lowered and the header at `position` is overwritten. All
+    /// of this is durable on return. Requires that `recallViews` returned true.
     long truncateTo(long position) throws IOException;
 
     /// Deletes whole segments that end at or below `position`.
@@ -136,17 +137,18 @@ public interface Log extends AutoCloseable {
     /// `CorruptRecordException`.
     LogView view(long position, int maxBytes) throws CorruptRecordException;
 
-    /// Returns true if `read` may find a record that contains `position`, either in the log or among the kept
-    /// records below its start.
+    /// Returns true if `read` may find a record that contains `position`, either in the log or among the records
+    /// retained in separate files below its start.
     boolean holds(long position);
 
     /// Returns records like `view`, but serves recent ones from memory. The result is valid only on the lane, and
-    /// only until the log is next modified. Below the log's start it contains a single kept record.
+    /// only until the log is next modified. For a position below the log's start, it contains a single record from
+    /// those retained outside the log.
     LogView glance(long position, int maxBytes) throws CorruptRecordException;
 
     /// Returns exactly the bytes `[position, position + length)` of the record that starts at `record`. They must
-    /// be below `writtenEnd` and within one segment, or in a kept record below the log's start. Verifies the
-    /// record's checksum first, and throws `CorruptRecordException` on a mismatch.
+    /// be below `writtenEnd` and within one segment, or in a record retained in a separate file below the log's
+    /// start. Verifies the record's checksum first, and throws `CorruptRecordException` on a mismatch.
     LogView read(long record, long position, int length) throws CorruptRecordException;
 
     /// Returns up to `maxBytes` unverified bytes starting at `position`. Stops at `writtenEnd`, the segment's end

@@ -46,7 +46,7 @@ final class LogDamage {
         return scrubber;
     }
 
-    /// Returns the damaged ranges of the kept files and of the log.
+    /// Returns the damaged ranges of the log and of the files that retain messages beyond it.
     List<DamagedRange> all() {
         var all = new ArrayList<>(scrubber.included().damage());
         for (var range : ranges.known())
@@ -60,7 +60,8 @@ final class LogDamage {
         return lost;
     }
 
-    /// Called when the persisted end advances. Clears the lost range once the log covers it again.
+    /// Called when the persisted end advances. Clears the note about records lost to corruption once the log covers
+    /// their range again.
     void persisted() throws IOException {
         if (lost.isPresent()
                 && files.rounds().persisted().position() >= lost.get().until()) refetched();

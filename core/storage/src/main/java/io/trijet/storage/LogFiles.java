@@ -26,8 +26,8 @@ record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, Mappe
         return new CorruptRangeFinder(from, until, segments.segmentBytes(), history::termBefore);
     }
 
-    /// Returns a point before `position` from which damage can be detected: the start of a segment whose first
-    /// record is intact, because that record's header identifies its predecessor.
+    /// Returns a point before `position` from which a scan for corruption can start: the start of a segment whose
+    /// first record is intact, because that record's header identifies its predecessor.
     LogPoint soundBefore(long position) {
         for (long at = segments.startOf(position); at > base().position(); at -= segments.segmentBytes()) {
             try {

@@ -52,7 +52,7 @@ final class LogHistory {
         return history;
     }
 
-    /// Returns the point that the first record of the stored log follows.
+    /// Returns the term, end position and checksum of the record just before the log's first record.
     static LogPoint baseIn(StoredValue stored) throws IOException {
         return point(read(stored));
     }
@@ -86,7 +86,8 @@ final class LogHistory {
         return Optional.of(new RecentTerms(unstoredFrom, starts));
     }
 
-    /// Merges in the recent terms that were stored in the durable mark.
+    /// Merges in the recent term start positions that were saved in the `DurableMark` file because the disk was too
+    /// full to save this history.
     void adopt(RecentTerms young) {
         terms.removeIf(start -> start.position() >= young.from());
         terms.addAll(young.starts());
@@ -108,7 +109,7 @@ final class LogHistory {
         unstoredFrom = Long.MAX_VALUE;
     }
 
-    /// Returns the point that the log's first record follows.
+    /// Returns the term, end position and checksum of the record just before the log's first record.
     LogPoint base() {
         return base;
     }
@@ -171,7 +172,7 @@ final class LogHistory {
     }
 
     /// Resets the history for an empty log at `point`. The point's term stays listed although the log has no record
-    /// of it: without it this log would share no point with any other until the first record arrives.
+    /// of it: without it no common prefix with another replica's log could be found until the first record arrives.
     void resetTo(LogPoint point) {
         base = point;
         terms.clear();

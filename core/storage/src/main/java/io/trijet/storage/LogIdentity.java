@@ -12,7 +12,7 @@ public record LogIdentity(String clusterId, String shard) {
         if (shard.isEmpty()) throw new IllegalArgumentException("the broker name is empty");
     }
 
-    /// Returns the seed of the record chain, which the log's first record stores as its predecessor's checksum.
+    /// Returns the seed of the checksum chain, which the log's first record stores as its predecessor's checksum.
     public int chainSeed() {
         var crc = new CRC32C();
         crc.update((clusterId + "/" + shard).getBytes(StandardCharsets.UTF_8));

@@ -15,7 +15,8 @@ import java.util.Optional;
 
 /// Reads and checks a stopped node's log files for an operator. Changes nothing.
 public final class LogInspection {
-    /// The metadata of one record. `isDurable` is true if the record is below the durable mark.
+    /// The metadata of one record. `isDurable` is true if the record is below the stored position up to which the
+    /// log is known to be fsynced.
     public record Entry(long position, long bytes, RecordKind kind, long term, int checksum, boolean isDurable) {}
 
     /// A truncated tail saved in `diverged/`, of length `bytes` and starting at `from`. `isWhole` is false if the
@@ -25,9 +26,9 @@ public final class LogInspection {
     /// A corrupt record that a torn write does not explain.
     public record Fault(String file, long position, String why) {}
 
-    /// Result of checking every record. `records` counts by kind. Records between `mark` and `end` are complete but
-    /// perhaps not durable; the next startup keeps them. `damage` is empty if the log is intact or has only a torn
-    /// tail.
+    /// Result of checking every record. `records` counts by kind. Records between `mark` (the stored fsync
+    /// position) and `end` are complete but perhaps not durable; the next startup keeps them. `damage` is empty if
+    /// the log is intact or has only a torn tail.
     public record Report(
             LogPoint start,
             LogPoint mark,

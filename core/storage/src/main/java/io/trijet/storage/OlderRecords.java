@@ -8,7 +8,7 @@ import java.lang.foreign.MemorySegment;
 ///
 /// Owned by the log's lane.
 public interface OlderRecords {
-    /// The implementation for a log without kept records.
+    /// The implementation for a log that retains no records below its start.
     OlderRecords NONE = new OlderRecords() {
         @Override
         public boolean holds(long position) {
@@ -21,7 +21,7 @@ public interface OlderRecords {
         }
     };
 
-    /// Returns true if the record that contains `position` is kept.
+    /// Returns true if the record that contains `position` is retained outside the commit log.
     boolean holds(long position);
 
     /// Reads and verifies the whole record that contains `position`.

@@ -27,7 +27,7 @@ final class Recovery {
     /// A recovered log: it is durable up to `end`, with zeros after it. `corruptRanges` were left in place.
     record Recovered(Segments segments, LogPoint end, List<CorruptRange> corruptRanges) {}
 
-    /// The first corrupt record below the mark. The log is intact up to `good`.
+    /// The first corrupt record in the part of the log that is known to be fsynced. The log is intact up to `good`.
     private record Found(LogPoint good, String why) {}
 
     private final StorageContext context;
@@ -81,9 +81,9 @@ final class Recovery {
         return new Recovered(segments, end, corruptRanges);
     }
 
-    /// Saves the history and advances the durable mark to `end`. On a full disk the mark stores the terms that the
-    /// history cannot. If they do not fit, the mark stays unchanged, and the next startup recovers the same tail
-    /// again.
+    /// Saves the term history and advances the durable mark (the stored fsync position) to `end`. If the disk is
+    /// too full for the history, the new terms go into the mark's file. If they do not fit there, the mark stays
+    /// unchanged, and the next startup recovers the same tail again.
     private void moveMark(LogPoint end) throws IOException {
         try {
             history.save();
@@ -154,8 +154,8 @@ final class Recovery {
         }
     }
 
-    /// Returns all corrupt ranges below the mark. Returns an empty list if they cannot be repaired in place because
-    /// a file is missing or too short, or a range is too large.
+    /// Returns all corrupt ranges in the part of the log that is known to be fsynced. Returns an empty list if they
+    /// cannot be repaired in place because a file is missing or too short, or a range is too large.
     private List<CorruptRange> findCorruptRanges() throws IOException {
         var until = mark.point();
         var finder = new CorruptRangeFinder(history.base(), until, config.segmentBytes(), history::termBefore);
@@ -227,9 +227,9 @@ final class Recovery {
         return scan.step().isEmpty() ? Optional.empty() : scan.step();
     }
 
-    /// Records a corrupt tail above the mark as lost, and saves it if the disk has room. The mark lags, so the tail
-    /// may have been acknowledged, and a replica that forgot it could elect a leader that lacks it. A log without
-    /// replicas only reports the loss.
+    /// Records a corrupt tail above the stored fsync position as lost, and saves it if the disk has room. That
+    /// position lags behind the actual fsyncs, so the tail may have been acknowledged, and a replica that forgot it
+    /// could elect a leader that lacks it. A log without replicas only reports the loss.
     private void noteDamagedTail(LogPoint good, DamagePolicy policy) throws IOException {
         try (var files = files()) {
             var tail = new BrokenTail(files, good.position());

@@ -16,7 +16,8 @@ final class RecoveryNotes {
     private final StoredValue suspect;
     private final StoredValue repairing;
     private final StoredValue unrepairable;
-    /// The position in `suspect` if this process wrote it, else `Long.MAX_VALUE`.
+    /// The position of suspected corruption that this process wrote to the `suspect` file, or `Long.MAX_VALUE` if
+    /// it wrote none.
     private long suspected = Long.MAX_VALUE;
 
     RecoveryNotes(Disk disk) {

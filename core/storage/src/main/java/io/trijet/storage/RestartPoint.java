@@ -8,8 +8,8 @@ import java.io.IOException;
 /// On a full disk the mark carries the terms that the history cannot store. If there are too many, the mark does not
 /// advance; damage above it is then treated as a torn tail. Owned by the log's lane.
 final class RestartPoint {
-    /// The minimum free space for saving the history. With less, saving is skipped, because a failed write would
-    /// stop the node.
+    /// The minimum free space for saving the log's history file. With less, saving is skipped, because a failed
+    /// write would stop the node.
     private static final long ROOM_FOR_HISTORY_BYTES = 1 << 16;
 
     private final StorageContext context;
@@ -30,20 +30,22 @@ final class RestartPoint {
         return context.disk().writesInPlace() || hasRoomForHistory();
     }
 
-    /// Saves the history and advances the durable mark to `persisted`, as far as disk space allows.
+    /// Saves the log's history file and advances the stored fsync position to `persisted`, as far as disk space
+    /// allows.
     void moveTo(LogPoint persisted) throws IOException {
         if (history.isChanged() && hasRoomForHistory()) history.save();
         if (mark.canMove() && hasRoomForMark()) mark.moveTo(persisted);
     }
 
-    /// Saves the history and the mark when the log is closed. Unlike `moveTo`, waits until the mark is durable.
+    /// Saves the log's history file and fsync position when the log is closed. Unlike `moveTo`, waits until the
+    /// saved position is durable.
     void endAt(LogPoint persisted) throws IOException {
         if (history.isChanged() && hasRoomForHistory()) history.save();
         if (mark.canMove() && hasRoomForMark()) mark.setDurably(persisted);
     }
 
-    /// Stores `first`, in the segment at `firstSegment`, as the log's new start. Fsyncs the mark first, so that the
-    /// start is never above the mark after a power failure.
+    /// Stores `first`, in the segment at `firstSegment`, as the log's new start. Fsyncs the durable mark (the
+    /// stored fsync position) first, so that the start is never above the mark after a power failure.
     void beginAt(LogPoint first, long firstSegment, LogPoint persisted) throws IOException {
         assert first.position() <= persisted.position()
                 : "new start " + first + " above the persisted end " + persisted;

@@ -44,7 +44,7 @@ public interface ScrubbedFiles {
     /// Returns true while a file that was reported as possibly corrupt has not been checked.
     boolean hasSuspects();
 
-    /// Begins a pass over the files that exist now.
+    /// Begins a full verification scan of the files that exist now.
     void beginPass();
 
     boolean isPassDone();

@@ -26,7 +26,7 @@ final class Scrubber {
     static final long BUSY_NANOS = Duration.ofMillis(50).toNanos();
     /// Pause while the disk is busy.
     static final long REST_NANOS = Duration.ofSeconds(1).toNanos();
-    /// Delay of the first pass after a start.
+    /// The delay between startup and the first full scan.
     static final long FIRST_AFTER_NANOS = Duration.ofSeconds(60).toNanos();
 
     private static final long HURRY_NANOS = Duration.ofMillis(1).toNanos();
@@ -58,11 +58,12 @@ final class Scrubber {
     private final Schedule ofIncluded = new Schedule();
     private long passes;
 
-    /// The pass schedule of either the log or the included files.
+    /// The schedule of full scans, either for the log or for the additional files registered with the scrubber.
     private final class Schedule {
         boolean isRunning;
         long dueNanos;
-        /// The value of `passes` when the current pass started, and when the last complete pass started.
+        /// The number of completed full scans (`passes`) at the start of the current scan; the next field holds it
+        /// for the last complete scan.
         long begunIn;
 
         long completeIn = -1;
@@ -76,8 +77,8 @@ final class Scrubber {
             begunIn = passes;
         }
 
-        /// Ends the current pass. Increments `passes` once both the log and the included files were read in full
-        /// since the last increment.
+        /// Ends the current scan. Increments `passes` once both the log and the additional registered files were
+        /// read in full since the last increment.
         void end(long now) {
             isRunning = false;
             dueNanos = now + config.passEvery().toNanos();

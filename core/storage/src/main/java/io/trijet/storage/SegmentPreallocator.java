@@ -97,7 +97,8 @@ final class SegmentPreallocator {
         }));
     }
 
-    /// Writes up to `bytes` zeros at the frontier, within one segment, and returns that segment.
+    /// Writes up to `bytes` zeros at the end of the preallocated space, within one segment, and returns that
+    /// segment.
     private Segment fill(long bytes) throws IOException {
         var segment = segments.at(frontier).orElseThrow();
         long room = Math.min(bytes, segment.end() - frontier);
@@ -107,7 +108,7 @@ final class SegmentPreallocator {
         return segment;
     }
 
-    /// Creates the segment at the frontier. Returns false if the file cannot be created now.
+    /// Creates the segment at the end of the preallocated space. Returns false if the file cannot be created now.
     private boolean createSegment() throws IOException {
         context.meter().add(StorageMetric.SEGMENTS_CREATED, 1);
         long start = segments.startOf(frontier);

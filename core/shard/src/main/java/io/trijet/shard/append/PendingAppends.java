@@ -61,7 +61,8 @@ public final class PendingAppends {
         return count < maxCount && (count == 0 || bytes + size <= maxBytes) && !isBackedUp();
     }
 
-    /// Like `hasRoom`, for small periodic records that would starve at a leader that is always at its limits.
+    /// Returns whether a small periodic record may be added. Such records may exceed the normal limit by a reserve,
+    /// so that they do not starve on a leader that is always at that limit.
     public boolean hasReserve() {
         return count - RESERVE_COUNT < maxCount && !isBackedUp();
     }
@@ -70,9 +71,9 @@ public final class PendingAppends {
         return count > 0 && isBackedUp.test(deadlines[head]);
     }
 
-    /// Returns whether the oldest record is too far overdue to accept more. In `raft` mode records never expire, so
-    /// the leader retains requests that their senders have abandoned and resent. The time limit bounds the memory
-    /// that these hold outside the budget, such as cancelled gRPC calls.
+    /// Returns whether the oldest pending record is so far past its deadline that new records must be rejected. In
+    /// `raft` mode records never expire, so the leader retains requests that their senders have abandoned and
+    /// resent. This check bounds their memory that the budget does not track, such as cancelled gRPC calls.
     private static boolean isTooLate(long overdueNanos, MemoryBudget memory) {
         return overdueNanos >= MAX_OVERDUE_NANOS || (overdueNanos >= 0 && !memory.hasRoom(MemoryShare.REQUESTS, 0));
     }

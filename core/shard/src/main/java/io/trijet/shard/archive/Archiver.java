@@ -85,7 +85,8 @@ public final class Archiver {
 
     private long restUntilNanos;
 
-    /// The object name for all attempts to upload one file, during the leadership that started at `leadsFrom`.
+    /// The object name that all attempts to upload one file share. Valid only during the leadership that started at
+    /// log position `leadsFrom`.
     private record Reservation(String object, long leadsFrom, long from, long to, int checksum) {
         boolean isFor(KeptArchive.Upload upload, long currentLeadsFrom) {
             return leadsFrom == currentLeadsFrom
@@ -105,8 +106,9 @@ public final class Archiver {
         deleter = new ObjectDeleter(context, sources.machine, names, this::graceMillis);
     }
 
-    /// Returns the longest grace period of any node. It is unlimited until the settings are known to be current,
-    /// because a node that was down may have missed an increase.
+    /// Returns the longest grace period (the delay before an unused object is deleted) configured on any node. It
+    /// is unlimited until the settings are known to be current, because a node that was down may have missed an
+    /// increase.
     private long graceMillis() {
         return sources.knowsSettings.getAsBoolean()
                 ? sources.retention.agreement().largest(ComparedSetting.ARCHIVE_GRACE)
@@ -295,8 +297,8 @@ public final class Archiver {
 
     // ---- dropping
 
-    /// Drops the archived files whose messages have all expired. Their objects are released first, so the log still
-    /// names every object even if only the first record commits.
+    /// Removes the archived files whose messages have all expired. One log record schedules their objects for
+    /// deletion and a second removes the files, so no object is leaked if only the first commits.
     private void dropUnserved() {
         var archived = sources.machine.state().archived();
         var files = sources.archive.unserved(sources.queues.topicStarts()).stream()

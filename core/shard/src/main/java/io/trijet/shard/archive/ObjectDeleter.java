@@ -43,7 +43,7 @@ final class ObjectDeleter {
         this.graceMillis = graceMillis;
     }
 
-    /// Logs that these objects may be deleted after the grace period.
+    /// Appends a record stating that these objects may be deleted after the grace period.
     void release(List<String> objects, AppendListener whenKnown) {
         machine.propose(new StateChange.ObjectsReleased(context.clock().wallMillis(), objects), whenKnown);
     }
@@ -65,8 +65,9 @@ final class ObjectDeleter {
         if (unanswered == 0) forget(done);
     }
 
-    /// Returns the released objects that can be deleted now. Checks both the committed and the latest state,
-    /// because an uncommitted drop may be rolled back and an uncommitted archival may still commit.
+    /// Returns the objects that are scheduled for deletion and can be deleted now. An object must be unused in both
+    /// the committed and the latest state, because an uncommitted removal of its file may be rolled back, and an
+    /// uncommitted addition may still commit.
     private List<String> due(Optional<String> reserved) {
         var safe = machine.safeState();
         var latest = machine.state();

@@ -17,10 +17,11 @@ record ObjectNames(String prefix) {
         return prefix + String.format(Locale.ROOT, "%020d-%020d-%016x", from, to, randomness.nextLong());
     }
 
-    /// Returns false if a name from the shard's log came from another cluster's restored backup.
+    /// Returns whether an object name found in the shard's log belongs to this cluster, rather than to a cluster
+    /// whose backup was restored here.
     ///
-    /// Valid only for logged names: the prefix alone does not prove ownership, because clusters with equal
-    /// configurations have equal ids.
+    /// Valid only for names from the log: the name's prefix alone does not prove ownership, because clusters with
+    /// equal configurations have equal ids.
     boolean isOwn(String loggedName) {
         return loggedName.startsWith(prefix);
     }

@@ -14,7 +14,8 @@ public interface Feature {
     /// Called on the shard's lane when the shard starts.
     default void start() {}
 
-    /// Called when this node loses leadership, or has gained it, scanned the log's tail and may serve requests.
+    /// Called when this node loses leadership, and when it is ready to serve requests as the new leader, after
+    /// scanning the log's tail.
     default void leadership(Leadership leadership) {}
 
     /// Called after the log was truncated or reset and the state rebuilt. The feature must discard everything

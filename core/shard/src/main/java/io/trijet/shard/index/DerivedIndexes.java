@@ -11,7 +11,7 @@ import java.util.List;
 public final class DerivedIndexes implements AutoCloseable {
     private final List<Part> parts;
 
-    /// An index and its feeder.
+    /// An index, and the component that adds the log's messages to it.
     public record Part(LogIndex index, IndexFeeder feeder) {}
 
     public DerivedIndexes(List<Part> parts) {

@@ -47,8 +47,8 @@ public final class TimerCounter {
     /// The shard components that the counter reads.
     public record Sources(TimerIndex index, Log log, ConsumeQueues queues, MessageFinder finder) {}
 
-    /// A timer's contribution to the tally. A pending message, its copies and the delivered message all yield the
-    /// same entry, so a delivery is counted without reading the log.
+    /// The destination and size under which a delayed message is counted. The pending message, its copies and the
+    /// delivered message all yield the same entry, so a delivery can be subtracted without reading the log.
     private record Entry(TimerTally.Destination destination, long bytes) {
         static Entry of(IndexedMessage message) {
             return of(message.queue().topic(), message.sysFlag(), message.size(), message.properties());
@@ -91,7 +91,7 @@ public final class TimerCounter {
         return tally;
     }
 
-    /// Starts a pending count, or resumes one that waits for a repair.
+    /// Starts counting the pending timers if a count is needed, or resumes a count that paused at corrupt messages.
     public void everySecond() {
         if (!corrupt.isEmpty() && sources.log.isOpen()) countRepaired();
         if (!isStepDue) step();
@@ -103,8 +103,9 @@ public final class TimerCounter {
         tally.add(entry.destination, entry.bytes);
     }
 
-    /// Removes a finished timer from the tally. `ending` is the delivered message, a copy, or a recall marker; a
-    /// marker has no details, so the original message is read.
+    /// Subtracts a finished timer from the totals. `ending` is the message that finished it: the delivered message,
+    /// a re-appended copy, or a recall marker. A marker lacks the destination and size, so the original is then
+    /// read.
     void done(TimerKey timer, IndexedMessage ending) {
         if (corrupt.remove(timer)) {
             if (cursor == null) complete();
@@ -120,8 +121,8 @@ public final class TimerCounter {
         return isForDeletedTopic(timer, entry) || tally.remove(entry.destination, entry.bytes);
     }
 
-    /// Removes a deleted topic's timers from the tally. Recounts during a replay, where the index may be ahead of
-    /// the record and hold timers for a new topic of the same name.
+    /// Subtracts a deleted topic's timers from the totals. During a log replay, recounts all timers instead,
+    /// because the index may be past the deletion record and hold timers for a new topic of the same name.
     void topicDeleted(String topic, long record) {
         if (record < sources.index.position() || !tally.removeAll(topic)) recount();
     }
@@ -181,7 +182,7 @@ public final class TimerCounter {
         }
     }
 
-    /// Adds one timer to the tally. Returns false if its message is corrupt.
+    /// Adds one timer to the totals of pending delayed messages. Returns false if its message is corrupt.
     private boolean count(TimerKey timer) {
         if (!isInLog(timer)) return true;
         var found = read(timer);

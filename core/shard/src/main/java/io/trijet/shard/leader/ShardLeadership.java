@@ -28,8 +28,8 @@ public final class ShardLeadership {
 
     private final ArrayDeque<PendingCheck> queries = new ArrayDeque<>();
 
-    /// A `whenCertain` call that waits for the indexes to reach `position`, the safe end when leadership in `term`
-    /// was confirmed.
+    /// A `whenCertain` call that waits for the indexes to reach `position`, the high watermark at the time when
+    /// leadership in `term` was confirmed.
     private record PendingCheck(long term, long position, Runnable then, Runnable otherwise) {}
 
     /// Creates the instance. `indexedEnd` supplies the position that every index has reached.
@@ -84,8 +84,8 @@ public final class ShardLeadership {
         }
     }
 
-    /// Returns whether `ack-zones = 2` is suspended for this shard, which lasts from a forced recovery until a
-    /// second zone votes again.
+    /// Returns whether the rule that two zones acknowledge each write (`ack-zones = 2`) is suspended for this
+    /// shard. It is suspended from a forced recovery until a second zone has a voter again.
     public boolean waivesZones() {
         return replication.recovery().waivesZones();
     }

@@ -24,7 +24,8 @@ public final class Checkpointer {
     /// The number of elements written before yielding the lane, which takes well under a millisecond.
     private static final Tunable STEP_ELEMENTS = new Tunable("Checkpointer.STEP_ELEMENTS", 500, 1);
 
-    /// The number of bytes buffered before they are moved to the spool.
+    /// The number of bytes buffered before they are moved to the spool (temporary storage for the encoded
+    /// checkpoint).
     private static final Tunable PIECE_BYTES = new Tunable("Checkpointer.PIECE_BYTES", 256 << 10, 1);
 
     private static final Tunable FIRST_BYTES = new Tunable("Checkpointer.FIRST_BYTES", 1024, 1);

@@ -24,10 +24,11 @@ import java.util.stream.Stream;
 /// neither toward `retention-size` nor toward early deletion, and never cause other messages to be deleted. Owned by
 /// the shard's lane.
 public final class DelayedSpace {
-    /// The divisor for the smallest worthwhile gain: pending messages are copied only to free at least 1/16 of
-    /// their size, or a whole segment.
+    /// Pending delayed messages are copied to the log's end only if that frees a whole segment, or at least their
+    /// total size divided by this value.
     private static final int WORTHWHILE_FRACTION = 16;
-    /// The divisor that limits copied messages to 1/4 of the free space until their originals are deleted.
+    /// The divisor that limits re-appended copies of delayed messages to 1/4 of the free disk space while their
+    /// originals still exist.
     private static final int COPIES_FRACTION = 4;
 
     private final ShardContext context;
@@ -64,9 +65,9 @@ public final class DelayedSpace {
         return cluster.disks().mayDeliverOnFullDisk();
     }
 
-    /// Returns the position below which pending messages are copied before the log start moves to `start`. Copying
-    /// beyond `start` saves index scans, but leaves originals that count as other data, so it is done only far from
-    /// any limit.
+    /// Returns the position below which pending delayed messages are re-appended before the log start moves to
+    /// `start`. A position above `start` saves later index scans, but the originals that stay in the log then count
+    /// toward the retention limits, so it is chosen only far from any limit.
     public long copyBelow(long start) {
         var limits = cluster.limits();
         if (limits.maxBytes() < diskBytes) return start;
@@ -82,9 +83,9 @@ public final class DelayedSpace {
         cluster.disks().measuredDelayed(context.number(), tally.counted().bytes() / total, maxBytes() / total);
     }
 
-    /// Returns an upper bound on the log bytes of pending messages; the whole log's size while they are being
-    /// counted. Allows for segment padding, which is shorter than the message that did not fit, and for corrupt
-    /// messages of any size.
+    /// Returns an upper bound on the log space that pending delayed messages take, or the whole log's size while
+    /// they are still being counted. Includes worst-case estimates for corrupt messages and for the padding at each
+    /// segment's end, which is always shorter than the message that did not fit.
     long maxBytes() {
         var uncounted = tally.uncounted();
         if (uncounted.isEmpty()) return logBytes();
@@ -95,16 +96,17 @@ public final class DelayedSpace {
         return bytes + bytes / Math.max(largest, segmentBytes() - largest) * largest + corruptBytes;
     }
 
-    /// Returns `limits` with the size limit raised by the pending messages, so that it applies only to other
-    /// messages. Records that are not indexed yet are assumed to be pending messages.
+    /// Returns `limits` with the size limit raised by the size of the pending delayed messages, so that it applies
+    /// only to other messages. Records that are not indexed yet are assumed to be pending messages.
     Retention.Limits widen(Retention.Limits limits) {
         long extra = maxBytes() + Math.max(0, log.end() - index.position());
         long max = Math.min(limits.maxBytes(), Long.MAX_VALUE - extra) + extra;
         return new Retention.Limits(limits.keep(), max, limits.earlyPercent(), limits.rejectPercent());
     }
 
-    /// Returns the position below which the log may be deleted in one step, such that the copied messages fit on
-    /// the disk. A log that consists almost entirely of pending messages is not deleted, whatever its age.
+    /// Returns the position below which the log may be deleted in one step, such that the re-appended copies of its
+    /// pending delayed messages fit on the disk. A log that consists almost entirely of pending messages is not
+    /// deleted, whatever its age.
     long deletableBelow() {
         long bytes = maxBytes();
         boolean isFutile = logBytes() - bytes < Math.min(segmentBytes(), bytes / WORTHWHILE_FRACTION);
@@ -118,9 +120,9 @@ public final class DelayedSpace {
                 log.startPosition() + roomBytes, log.segments().getFirst().end());
     }
 
-    /// Returns the position below which the log may be deleted, whatever its age, to reclaim the records of
-    /// delivered timers. Applies only while pending messages cause disk pressure, and never deletes a message of
-    /// another topic.
+    /// Returns the position below which the log may be deleted, whatever its age, to reclaim the space of delayed
+    /// messages that were already delivered. Applies only while pending delayed messages cause disk pressure, and
+    /// never deletes a message outside the internal delay topics.
     long spentBelow(long needed, boolean isDiskFull) {
         long start = log.startPosition();
         var pending = tally.counted();

@@ -35,7 +35,8 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
     private final InheritedRetention inherited;
 
     /// A request to count the messages in the records `[from, to)`, except in topics whose own retention exceeds
-    /// `logMillis`. `keepsHeirs` is true if `InheritedRetention` covers the whole log.
+    /// `logMillis`. `keepsHeirs` is true if the retention that retries and similar messages inherit from other
+    /// topics (`InheritedRetention`) covers the whole log.
     private record Query(long from, long to, long logMillis, boolean keepsHeirs, QueryCaller<Long> answer) {}
 
     public DeletionCount(

@@ -77,15 +77,15 @@ public final class Housekeeping {
     private long reclaimableBytes;
     private long retainedNanos;
     private boolean hasRetained;
-    /// The last log start appended since this node became the leader at `leadsFrom`. Earlier ones may have been
-    /// truncated.
+    /// The log start in the last `LOG_START` record that this node appended since it became the leader at position
+    /// `leadsFrom`. Records from an earlier leadership do not count, because they may have been truncated.
     private long loggedStart;
     private long leadsFrom;
     private long wantedStart;
-    /// The new log start that waits for approval by `mayBeginAt`. It is not raised meanwhile, or a busy log would
-    /// never be deleted.
+    /// The proposed log start that is waiting for approval by `mayBeginAt`. It stays fixed while it waits;
+    /// otherwise it would keep advancing on a busy log and never be approved.
     private long awaitedStart = Long.MAX_VALUE;
-    /// The log position of the state with which the shard started.
+    /// The log position of the state snapshot from which the shard started.
     private long stateFrom;
     /// True if retention could delete more once the indexes are written to disk.
     private boolean areIndexesAwaited;
@@ -116,7 +116,7 @@ public final class Housekeeping {
         return diskFreeBytes;
     }
 
-    /// Returns the size of the shard's log and kept messages, excluding indexes.
+    /// Returns the size of the shard's log and of the messages retained beyond it, excluding indexes.
     public long storedBytes() {
         return sources.log.end() - sources.log.startPosition() + sources.keeper.keptBytes();
     }
@@ -179,8 +179,8 @@ public final class Housekeeping {
         sources.keeper.close();
     }
 
-    /// Records a log start that the leader has logged. Deletion waits for the next retention pass, because the log
-    /// is being read during this call.
+    /// Records the new log start from a leader's `LOG_START` record. The segments below it are deleted at the next
+    /// retention check, because the log is being read during this call.
     public void deleteBelow(long position) {
         unsynced.replaced(wantedStart, sources.replication.safeEnd());
         wantedStart = Math.max(wantedStart, position);
@@ -194,15 +194,15 @@ public final class Housekeeping {
         unsynced.restart(position);
     }
 
-    /// Called when the log is truncated at `position`. Discards a higher log start, which is possible after data
-    /// loss and would otherwise apply to future records.
+    /// Called when the log is truncated at `position`. Discards a requested log start above `position`. Such a
+    /// start is possible after data loss, and would otherwise cause future records to be deleted.
     public void truncated(long position) {
         forgetCopies();
         unsynced.restart(position);
         if (wantedStart > position) wantedStart = sources.log.startPosition();
     }
 
-    /// Returns the highest logged log start that this member has read.
+    /// Returns the highest log start that this replica has read from a `LOG_START` record.
     long wantedStart() {
         return wantedStart;
     }
@@ -302,7 +302,7 @@ public final class Housekeeping {
     }
 
     /// Returns the highest possible new log start. If only unwritten index entries hold it back, requests that they
-    /// be written, so that a later pass can delete more.
+    /// be written, so that a later retention check can delete more.
     private long nextStart() {
         long needed = Math.min(sources.checkpoints.durablePosition(), sources.replication.lowestNeeded());
         needed = Math.min(needed, sources.indexes.oldestReferred());
@@ -364,14 +364,15 @@ public final class Housekeeping {
         }
     }
 
-    /// Abandons the copying of kept messages in progress, because the log or its indexes were truncated or
+    /// Aborts any copying of messages that must outlive the log, because the log or its indexes were truncated or
     /// replaced.
     public void forgetCopies() {
         sources.archive.forget();
         sources.keeper.forget();
     }
 
-    /// Suspends work on kept messages until a leader sends the state, which determines the topics to keep.
+    /// Suspends work on the messages retained beyond the commit log until a leader sends the replicated state,
+    /// which determines the topics to retain.
     public void awaitState() {
         sources.archive.forget();
         sources.keeper.awaitState();

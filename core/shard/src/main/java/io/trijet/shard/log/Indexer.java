@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// small steps. Each derived structure tracks its own position, so a scan may begin below it without giving it a record
 /// twice.
 public final class Indexer {
-    /// The number of bytes indexed immediately, without yielding, when the safe end advances.
+    /// The number of bytes indexed immediately, without yielding, when the safe end (high watermark) advances.
     private static final Tunable FIRST_STEP_BYTES = new Tunable("Indexer.FIRST_STEP_BYTES", 1 << 18, 64);
 
     private static final Tunable STEP_BYTES = new Tunable("Indexer.STEP_BYTES", 1 << 16, 64);
@@ -90,12 +90,14 @@ public final class Indexer {
         return walked >= safeEnd && whenScanned == null;
     }
 
-    /// Returns whether indexing has reached the safe end at least once, after which reads are up to date.
+    /// Returns whether indexing has reached the safe end (high watermark) at least once, after which reads are up
+    /// to date.
     public boolean hasCaughtUp() {
         return hasCaughtUp;
     }
 
-    /// Resets `hasCaughtUp` until indexing reaches the safe end again. Called once replication has started.
+    /// Resets `hasCaughtUp` until indexing reaches the safe end (high watermark) again. Called once replication has
+    /// started.
     public void mustCatchUp() throws IOException {
         hasCaughtUp = false;
         if (!stepPosted) step(firstStepBytes);
@@ -117,14 +119,14 @@ public final class Indexer {
         whenWalked = listener;
     }
 
-    /// Advances the safe end, and indexes the newly committed records.
+    /// Advances the safe end (high watermark), and indexes the newly committed records.
     public void safe(long newSafeEnd) throws IOException {
         safeEnd = newSafeEnd;
         if (!stepPosted) step(firstStepBytes);
     }
 
-    /// Scans the records between the safe end and the log end, then runs `whenRead`. Called when this node becomes
-    /// the leader.
+    /// Scans the records between the safe end (high watermark) and the log end, then runs `whenRead`. Called when
+    /// this node becomes the leader.
     public void readTail(Runnable whenRead) throws IOException {
         whenScanned = whenRead;
         scanned = -1;
@@ -148,8 +150,8 @@ public final class Indexer {
         }
     }
 
-    /// Suspends indexing at a corrupt record until it is repaired. Without another replica, stops the node: the log
-    /// records the corruption, and the next start prints the remedy.
+    /// Suspends indexing at a corrupt record until it is repaired. Without another replica, stops the node: the
+    /// corruption is noted on disk, and the next startup prints how to fix it.
     private void stopAt(CorruptRecordException damage) {
         stepPosted = true;
         log.suspect(damage.position());
@@ -200,8 +202,8 @@ public final class Indexer {
         fed.indexes.fedTo(walked);
     }
 
-    /// Scans the next part of the tail. The only record below `scanTo` that may still be unwritten is the term's
-    /// opening record.
+    /// Scans the next part of a new leader's uncommitted log tail. Of the records below `scanTo`, only the first
+    /// record of the new term may not have been written to the file yet.
     private void scanOn(int bytes) throws IOException {
         if (scanned < 0) scanned = walked;
         scanned = walker.walk(scanned, Math.min(scanTo, log.writtenEnd()), bytes, this::scan);

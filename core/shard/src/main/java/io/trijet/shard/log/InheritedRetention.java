@@ -40,7 +40,8 @@ final class InheritedRetention {
                 || topic.equals(Names.TRANSACTION_CHECK_TOPIC);
     }
 
-    /// Returns the topics with inherited retention that have a queue or a start position in this shard.
+    /// Returns the topics that inherit their retention from other topics, such as retry topics. Includes only those
+    /// with a queue or a start position in this shard.
     List<String> heirs() {
         return Stream.concat(
                         queues.ranges().keySet().stream().map(QueueKey::topic), queues.topicStarts().keySet().stream())
@@ -49,8 +50,9 @@ final class InheritedRetention {
                 .toList();
     }
 
-    /// Returns the position below which no message of the topic is needed. Below `logStart`, other replicas may
-    /// keep messages that this one does not serve, because their file is corrupt or still being fetched.
+    /// Returns the log position below which no message of the topic is needed. A message below `logStart` may be
+    /// needed even if this replica cannot serve it: its file may be corrupt or still being fetched here, but intact
+    /// on other replicas.
     long neededFrom(String topic, long logStart) {
         long start = queues.topicStart(topic);
         boolean isKept = start != TopicStarts.OF_THE_LOG && start < logStart;
@@ -75,8 +77,9 @@ final class InheritedRetention {
         return Names.isRetryTopic(queue.topic()) ? firstOwed(queue) : 0;
     }
 
-    /// Returns the position from which the topic's messages must not expire. A redrive marker follows its dead
-    /// letter in the log, and is retained for as long as the dead letter is served.
+    /// Returns the position from which the topic's messages must not expire. Applies only to redrive markers, which
+    /// record that a dead letter was resent. A marker lies after its dead letter in the log, and must be retained
+    /// as long as the dead letter is.
     long expiresBelow(String topic) {
         if (!topic.equals(Names.REDRIVE_TOPIC)) return NOTHING;
         return queues.topicStarts().entrySet().stream()
@@ -91,8 +94,8 @@ final class InheritedRetention {
                 .anyMatch(range -> range.minOffset() < range.maxOffset());
     }
 
-    /// Returns the first offset in a retry queue that its group has not finished. Considers unacknowledged
-    /// deliveries, because a POP group's offset moves past them.
+    /// Returns the first offset in a retry queue that its group has not finished. Considers popped but
+    /// unacknowledged messages, because a POP group's offset moves past them.
     private long firstOwed(QueueKey queue) {
         var group = Names.groupOf(queue.topic()).orElseThrow();
         long first = state.get().offset(group, queue).orElse(0);

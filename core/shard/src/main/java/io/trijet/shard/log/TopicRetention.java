@@ -51,14 +51,14 @@ import org.slf4j.LoggerFactory;
 public final class TopicRetention {
     private static final Logger logger = LoggerFactory.getLogger(TopicRetention.class);
 
-    /// The time limit of one pass; the remaining topics are checked in the next second.
+    /// The time limit for one round of retention checks; the remaining topics are checked in the next second.
     private static final long STEP_NANOS = Duration.ofMillis(1).toNanos();
     /// How long a topic keeps its start position after its own retention appears to be removed, because this node's
     /// catalog may be stale.
     private static final long PATIENCE_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /// The size up to which topic starts are appended without checking disk space. Like any small record, they fit
-    /// in the log's preallocated space on a full disk.
+    /// The size up to which records of topic start positions are appended without checking disk space. Like any
+    /// small record, they fit in the log's preallocated space on a full disk.
     private static final long UNCHECKED_BYTES = 1 << 14;
 
     private static final Tunable MAX_PER_RECORD = new Tunable("TopicRetention.MAX_PER_RECORD", 500, 1);
@@ -90,10 +90,10 @@ public final class TopicRetention {
     private long topicsVersion = -1;
     private final ArrayDeque<String> left = new ArrayDeque<>();
     private long roundNanos;
-    /// The topic starts that are appended but not yet indexed. Their records end at `loggedEnd`.
+    /// The topic start positions that are appended but not yet indexed. Their records end at `loggedEnd`.
     private final Map<String, Long> logged = new HashMap<>();
     private long loggedEnd;
-    /// The last log start that this leader logged; 0 if none.
+    /// The log start in the last `LOG_START` record that this leader appended; 0 if none.
     private long loggedBegin;
     /// The log position at which the current leadership started.
     private long leadsFrom = -1;
@@ -135,9 +135,9 @@ public final class TopicRetention {
         log(found);
     }
 
-    /// Prepares to move the log start to `position`: logs a start for each topic with a longer retention, and
-    /// clears other topics' starts below `position`. Returns false if the starts cannot be determined or logged
-    /// yet.
+    /// Prepares to move the log start to `position`. Appends a separate start position for each topic whose
+    /// retention exceeds the log's, and clears those of other topics that lie below `position`. Returns false if
+    /// these positions cannot be determined or appended yet.
     public boolean logBegins(long position) {
         if (!isReady()) return false;
         long before = logStart();
@@ -160,15 +160,17 @@ public final class TopicRetention {
         return true;
     }
 
-    /// Returns whether replicas whose logs start at `position` may keep messages below it. Returns true until that
-    /// log start is indexed, because a topic's start may be logged just before it.
+    /// Returns whether a replica whose log starts at `position` may retain older messages outside its log.
+    /// Conservatively returns true until the record that set this log start is indexed, because the record just
+    /// before it may give a topic an earlier start.
     public static boolean mayKeepBelow(ConsumeQueues queues, long position) {
         return queues.logStart() < position
                 || queues.topicStarts().values().stream().anyMatch(start -> start <= queues.logStart());
     }
 
-    /// Sets the start of a topic with inherited retention to its first needed message, if the log is about to
-    /// delete that message, and otherwise to the log start.
+    /// Chooses the start position of a topic that inherits its retention, such as a retry topic. If the log is
+    /// about to delete the topic's first needed message, the topic starts at that message; otherwise it starts with
+    /// the log.
     private void keepNeeded(String heir, long position, Map<String, Long> found) {
         if (!inherits(heir)) return;
         strays.remove(heir);
@@ -245,8 +247,8 @@ public final class TopicRetention {
         return own != null && isLongerThanTheLog(own);
     }
 
-    /// Returns the first kept offset of each queue whose messages would outlive the log. The result is the same on
-    /// the leader and on followers.
+    /// Returns the first offset to retain for each queue whose retention exceeds the log's. The result is the same
+    /// on the leader and on followers.
     public Map<QueueKey, Long> firstKeptOffsets() {
         var catalog = sources.catalog.get();
         var offsets = new TreeMap<QueueKey, Long>();
@@ -278,8 +280,8 @@ public final class TopicRetention {
         }
     }
 
-    /// Returns whether the topic's own retention disappeared so recently that the catalog may be stale. `isInLog`
-    /// is true if none of its messages is kept outside the log.
+    /// Returns whether the topic's retention setting disappeared so recently that the cause may be stale metadata
+    /// on this node. `isInLog` is true if none of its messages is kept outside the log.
     private boolean isDoubtful(String topic, boolean isInLog) {
         if (retentions.containsKey(topic) || (isInLog && sizes.isLimited(topic))) return false;
         long now = context.clock().nanos();
@@ -328,8 +330,9 @@ public final class TopicRetention {
         }
     }
 
-    /// Moves a start that lies inside an expired archived file to that file's end. The file is dropped only once
-    /// all its topics start after it, and an idle topic has no later message that would move its start there.
+    /// Returns the end of the archived file that contains a topic's `start` if that file has expired, otherwise
+    /// `start`. A file is deleted only once all its topics start after it, and an idle topic's start would
+    /// otherwise never advance that far.
     private long pastExpiredFile(long start, long keepMillis) {
         boolean isExpired = isOld(sources.archive.newestMillis(start - 1), keepMillis);
         return isExpired ? sources.archive.endOfFileAt(start - 1) : start;
@@ -365,8 +368,8 @@ public final class TopicRetention {
         return stored.isPresent() && context.clock().ageMillis(stored.getAsLong()) > keepMillis;
     }
 
-    /// Appends the topic starts. Returns false, appending nothing, if the disk is full or a topic deletion is not
-    /// yet indexed: starts computed before that could undo the deletion.
+    /// Appends the topics' new start positions to the log. Returns false, appending nothing, if the disk is full or
+    /// a topic deletion is not yet indexed: positions computed without it could undo the deletion.
     private boolean log(SortedMap<String, Long> starts) {
         if (starts.isEmpty()) return true;
         if (sources.queues.position() < sources.appender.topicDeletionEnd() || !hasRoom(starts)) return false;
@@ -379,8 +382,8 @@ public final class TopicRetention {
         return true;
     }
 
-    /// Returns whether the disk has space for the topic starts. They lead to deletions, so they may use the space
-    /// that is closed to messages. Padding can double their size.
+    /// Returns whether the disk has space to log these topic start positions. The records lead to deletions, so
+    /// they may use the reserved space that messages may not. Segment padding can double their size.
     private boolean hasRoom(SortedMap<String, Long> starts) {
         long bytes = 2L * LoggedStarts.encodedBytes(starts);
         try {

@@ -82,7 +82,8 @@ final class TopicSizes {
         step();
     }
 
-    /// Reports each topic that exceeds, or exceeded, its limit: its messages below the position must be deleted.
+    /// Calls `action` for each topic that has exceeded its size limit, passing the log position below which the
+    /// topic's messages must be deleted.
     void forEachStart(ObjLongConsumer<String> action) {
         for (var count : counts.values()) count.size().start().ifPresent(start -> action.accept(count.topic(), start));
     }

@@ -16,15 +16,15 @@ final class UnsyncedStarts {
         keptFrom.putIfAbsent(end, previous);
     }
 
-    /// Blocks all deletion until the log is fsynced up to `end`, because the current start's record may be anywhere
-    /// below it.
+    /// Blocks all deletion until the log is fsynced up to `end`, because the record that set the current log start
+    /// may be anywhere below it.
     void restart(long end) {
         keptFrom.clear();
         keptFrom.put(end, 0L);
     }
 
-    /// Removes the entries that are now fsynced, and returns the position below which the remaining ones allow
-    /// deletion.
+    /// Forgets the log start changes whose records are now fsynced. Returns the position below which the log may be
+    /// deleted, given the changes that are not.
     long advance(long persistedEnd) {
         keptFrom.headMap(persistedEnd, true).clear();
         return keptFrom.isEmpty() ? Long.MAX_VALUE : keptFrom.firstEntry().getValue();

@@ -46,7 +46,7 @@ public final class MessageFinder {
     private final int maxMessageBytes;
 
     /// Creates a finder. `isArchived` tests whether the record at a position is only in the archive; `mayBeReused`
-    /// tests whether an earlier generation may have had another message there.
+    /// tests whether a different message may have had that position before a lossy recovery or restore.
     public MessageFinder(
             ShardContext context,
             Log log,

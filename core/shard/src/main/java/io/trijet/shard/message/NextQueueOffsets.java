@@ -26,7 +26,7 @@ public final class NextQueueOffsets {
         prunedSize = minPrunedSize;
     }
 
-    /// Records the offset of a message found above the safe end.
+    /// Records the queue offset of a message found in the log's uncommitted tail.
     public void saw(QueueKey queue, long queueOffset) {
         next.merge(queue, queueOffset + 1, Math::max);
     }

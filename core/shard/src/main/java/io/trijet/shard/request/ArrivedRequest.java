@@ -101,10 +101,10 @@ public record ArrivedRequest(
         return isForwarded() ? Math.min(limitNanos, FORWARDED_HOLD_NANOS) : limitNanos;
     }
 
-    /// Returns a long poll with its request timeout restarted at `nowNanos`, because time spent waiting for
-    /// messages is not a delay. Otherwise the next leader could pop messages after this node has timed out. A
-    /// version 5 client's pop keeps its end time, which follows from the call's deadline. Other requests are
-    /// returned unchanged.
+    /// Returns a copy of a long poll whose request timeout restarts at `nowNanos`, so that time spent waiting for
+    /// messages does not count toward it. Otherwise, if the poll is forwarded to a new leader, that leader could
+    /// pop messages after this node has timed it out. A version 5 client's pop keeps its end time, which follows
+    /// from the gRPC deadline. Other requests are returned unchanged.
     public ArrivedRequest pollingFrom(long nowNanos) {
         boolean isLongPoll = switch (content) {
             case Request.Pop pop -> pop.pollMillis() > 0;
@@ -121,7 +121,8 @@ public record ArrivedRequest(
                 command, pop.after(waitedMillis), fields, body, format, connection, nowNanos, submission);
     }
 
-    /// Returns this request with its own copy of the body, so that it can be retained after the delivering call.
+    /// Returns this request with its own copy of the body, so that it can be retained after the call that delivered
+    /// it returns.
     public ArrivedRequest own() {
         if (submission != null) return this;
         // Even an empty view throws when it is copied after its buffer was freed.
@@ -133,8 +134,8 @@ public record ArrivedRequest(
         return new ArrivedRequest(command, same, fields, other, format, connection, arrivedNanos, submission);
     }
 
-    /// Returns a copy with the equivalent content `equal` and a copy of the `kept` fields, and with no reference to
-    /// the original frame, which may be large.
+    /// Returns a copy that does not reference the original frame, which may be large. Its content is `equal`, which
+    /// must be equivalent to the current content, and its header fields are copied from `kept`.
     public ArrivedRequest reducedTo(Request equal, Fields kept) {
         var own =
                 kept.bytes() == 0 ? Fields.NONE : Fields.builder().addAll(kept).build();
@@ -156,12 +157,14 @@ public record ArrivedRequest(
         return new ArrivedRequest(command, content, fields, body, format, path, arrivedNanos, submission);
     }
 
-    /// Returns a copy with a different submission.
+    /// Returns a copy with a different `Submission`, which holds the sender's identity and the callback for the
+    /// result.
     public ArrivedRequest with(Submission other) {
         return new ArrivedRequest(command, content, fields, body, format, connection, arrivedNanos, other);
     }
 
-    /// Returns a `delayed` copy of a request that was held until `nanos`. Its timeout starts at that time.
+    /// Returns a copy of a request that was queued until `nanos`, with its timeout starting at that time. The copy
+    /// is safe to execute out of order; see `delayed`.
     public ArrivedRequest heldUntil(long nanos) {
         var delayed = delayed();
         return new ArrivedRequest(

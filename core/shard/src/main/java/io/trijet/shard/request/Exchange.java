@@ -24,7 +24,8 @@ public final class Exchange {
     private boolean answered;
     /// True once the response has been sent, or the request has been abandoned or rerouted.
     private boolean isComplete;
-    /// True if a step threw. The handler may still hold the exchange; any later response is dropped.
+    /// True if processing the request threw an exception. The handler may still hold the exchange; any later
+    /// response is dropped.
     private boolean isFailed;
 
     /// The account that the request's memory is charged to; null if none.
@@ -69,7 +70,7 @@ public final class Exchange {
         whenEnded = null;
     }
 
-    /// Runs one step for several requests of a shard, at least one. If it throws, all of them fail.
+    /// Runs a processing step shared by one or more requests of the same shard. If it throws, all of them fail.
     public static void guardAll(List<Exchange> exchanges, Runnable step) {
         if (!exchanges.getFirst().guard(step)) exchanges.forEach(Exchange::fail);
     }
@@ -84,7 +85,7 @@ public final class Exchange {
         answered = true;
     }
 
-    /// Sends the response. All responses on a connection during one pass of the lane are flushed together.
+    /// Sends the response. All responses on a connection during one event loop iteration are flushed together.
     public void answer(Result result) {
         if (markAnswered() && !request.isOneWay()) answers.send(request, result);
         isComplete = true;

@@ -29,7 +29,8 @@ public final class RequestGuard {
         this.appendCount = appendCount;
     }
 
-    /// Returns a thread-safe guard for steps that append only through a shard, which has its own guard.
+    /// Returns a thread-safe guard for request processing outside a shard's executor. Such code appends to a log
+    /// only by calling a shard, which has its own guard.
     public static RequestGuard outsideShards(Lane lane) {
         return new RequestGuard(lane, () -> 0);
     }

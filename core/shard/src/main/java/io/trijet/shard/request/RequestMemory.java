@@ -27,7 +27,8 @@ public final class RequestMemory {
     /// first two, a consumer loses its queues.
     private static final int RENEWAL_BYTES = 128 << 10;
 
-    /// The usage below which a component admits every request, so that other users of the share cannot starve it.
+    /// The memory usage below which a component admits every request, so that other users of the request memory
+    /// budget cannot starve it.
     private static final int GUARANTEED_BYTES = 128 << 10;
 
     private final MemoryAccount account;
@@ -78,8 +79,9 @@ public final class RequestMemory {
                     .requestEnded(headBytes(request) + request.body().byteSize());
     }
 
-    /// Returns the heap that a request retains. A send's body in a socket buffer is not retained, but a batch
-    /// retains 8 bytes per message, and a message has at least 22 bytes.
+    /// Returns the heap bytes that a request retains. A send's body does not count if it is in an off-heap socket
+    /// buffer. A batch then counts a third of its body size, because it retains 8 bytes per message and a message
+    /// has at least 22.
     private static long heapBytes(ArrivedRequest request) {
         var body = request.body();
         if (!body.isNative() || !(request.content() instanceof Request.Send send))

@@ -19,8 +19,8 @@ public record BrokerScope(List<String> names, boolean isAll) {
                 : new BrokerScope(List.of(brokers.get(number)), false);
     }
 
-    /// Returns the catalog's view for the single broker name in scope, or the whole catalog if the scope has
-    /// several.
+    /// Returns the topic and group metadata of the shard in scope, or of the whole cluster if several shards are in
+    /// scope.
     public Catalog view(Catalog catalog) {
         return names.size() == 1 ? catalog.of(names.getFirst()) : catalog;
     }
@@ -30,8 +30,8 @@ public record BrokerScope(List<String> names, boolean isAll) {
         return names.contains(broker);
     }
 
-    /// Returns the shards on which an edit deletes: the named ones, or else all, because a shard without the config may
-    /// still have offsets.
+    /// Returns the shards from which a topic or group is deleted: those that `selection` names, or else all,
+    /// because a shard without its config may still have consumer offsets for it.
     public static BrokerScope ofDeletion(BrokerSelection selection, List<String> brokers) {
         return selection instanceof BrokerSelection.Named(var names)
                 ? new BrokerScope(names, names.containsAll(brokers))

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// costs almost nothing. `after` is total and deterministic: the same changes in the same order produce the same state
 /// on every member, byte for byte in `StateSnapshot`. The built-in topics of every broker are in `Topics`, not here.
 public final class BrokerState {
-    /// The key-value namespace that lists the broker names which an operator has closed to producers.
+    /// The key-value namespace that lists the shards which an operator has closed to producers.
     public static final String CLOSED_BROKERS = "TRIJET_CLOSED_BROKERS";
 
     private final Catalog catalog;
@@ -138,7 +138,7 @@ public final class BrokerState {
         return deliveries.of(group, queue);
     }
 
-    /// Returns the group's unacknowledged deliveries by queue, omitting queues without any.
+    /// Returns the group's popped but unacknowledged messages by queue, omitting queues without any.
     public SortedMap<QueueKey, QueueDeliveries> deliveriesOf(String group) {
         return deliveries.of(group);
     }
@@ -170,7 +170,8 @@ public final class BrokerState {
         return cluster.level();
     }
 
-    /// Returns the node list recorded for this cluster id, or `AS_FORMED`. Only the first shard's state records it.
+    /// Returns the node list recorded for this cluster id, or `AS_FORMED` (the cluster's initial nodes) if there is
+    /// none. Only the first shard's state records it.
     public NodeList nodes(String clusterId) {
         return cluster.nodes().clusterId().equals(clusterId) ? cluster.nodes().list() : NodeList.AS_FORMED;
     }
@@ -184,7 +185,8 @@ public final class BrokerState {
         return archive.files().map();
     }
 
-    /// Returns the archive objects that may be deleted after the grace period, with their release times.
+    /// Returns the archive objects that may be deleted after the grace period, with the time at which each one's
+    /// grace period began.
     public SortedMap<String, Long> releasedObjects() {
         return archive.released().map();
     }
@@ -199,7 +201,7 @@ public final class BrokerState {
         return locks.size();
     }
 
-    /// Returns the heap size of this state, including the growth that is possible without admitting new work.
+    /// Returns the heap size of this state, including the memory reserved for the growth of existing entries.
     public long bytes() {
         return catalogBytes()
                 + offsets.bytes()
@@ -221,7 +223,7 @@ public final class BrokerState {
         return catalog.bytes() + keyValues.bytes();
     }
 
-    /// Returns the heap size of the group's unacknowledged deliveries.
+    /// Returns the heap size of the group's popped but unacknowledged messages.
     long deliveryBytes(String group) {
         return deliveries.byGroup().sized(group).bytes();
     }

@@ -24,12 +24,12 @@ public record Catalog(
     static final Catalog EMPTY =
             new Catalog(ConfigTable.empty(), ConfigTable.empty(), AccessTable.EMPTY, SettingsTable.EMPTY, WHOLE);
 
-    /// Returns the view of this catalog for one broker name.
+    /// Returns the view of this catalog for one shard.
     public Catalog of(String brokerName) {
         return new Catalog(topicTable, groupTable, access, settings, brokerName);
     }
 
-    /// Returns the cluster-wide view, which combines all broker names.
+    /// Returns the cluster-wide view, which combines all shards.
     public Catalog whole() {
         return of(WHOLE);
     }
@@ -43,13 +43,13 @@ public record Catalog(
         return broker.isEmpty() ? topicTable.allAnywhere() : topicTable.allOn(broker);
     }
 
-    /// Returns the topic's config on each of the broker names, omitting those that lack the topic.
+    /// Returns the topic's config on each of the given shards, omitting those that lack the topic.
     public SortedMap<String, TopicConfig> topicOnEach(Collection<String> brokerNames, String name) {
         return topicTable.onEach(brokerNames, name);
     }
 
-    /// Returns the config to log in order to create the topic on every broker name that lacks it. `brokers` lists
-    /// all broker names.
+    /// Returns the config to log in order to create the topic on every shard that lacks it. `brokers` lists the
+    /// names of all shards.
     public TopicConfig everywhere(Collection<String> brokers, TopicConfig topic) {
         return topicTable.everywhere(brokers, topic);
     }
@@ -63,13 +63,13 @@ public record Catalog(
         return broker.isEmpty() ? groupTable.allAnywhere() : groupTable.allOn(broker);
     }
 
-    /// Returns the group's config on each of the broker names, omitting those that lack the group.
+    /// Returns the group's config on each of the given shards, omitting those that lack the group.
     public SortedMap<String, GroupConfig> groupOnEach(Collection<String> brokerNames, String name) {
         return groupTable.onEach(brokerNames, name);
     }
 
-    /// Returns the config to log in order to create the group on every broker name that lacks it. `brokers` lists
-    /// all broker names.
+    /// Returns the config to log in order to create the group on every shard that lacks it. `brokers` lists the
+    /// names of all shards.
     public GroupConfig everywhere(Collection<String> brokers, GroupConfig group) {
         return groupTable.everywhere(brokers, group);
     }

@@ -41,8 +41,8 @@ public record ConfigTable<C extends NamedConfig<C>>(
                 version);
     }
 
-    /// Returns a table without the entry. If the entry marks one broker name for deletion, it is removed only from
-    /// that broker name.
+    /// Returns a table without the named entry. If the entry is marked for deletion from a single shard, it is
+    /// removed from that shard only.
     ConfigTable<C> without(String name) {
         var each = apart.get(name);
         var left = each == null ? null : each.withoutLeaving();
@@ -55,7 +55,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
         return new ConfigTable<>(stored, apart, newVersion);
     }
 
-    /// Returns the entry's config on the first broker name that has it, or null if none does.
+    /// Returns the entry's config on the first shard that has it, or null if none does.
     @Nullable
     C anywhere(String name) {
         var each = apart.get(name);
@@ -68,7 +68,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
         return each == null ? stored.get(name) : each.on(broker);
     }
 
-    /// Returns the entry's config on each of the broker names, omitting those that lack it.
+    /// Returns the entry's config on each of the given shards, omitting those that lack it.
     public SortedMap<String, C> onEach(Collection<String> brokers, String name) {
         var found = new TreeMap<String, C>();
         for (var broker : brokers) {
@@ -86,7 +86,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
         return PerBroker.join(brokers, each).orElseThrow();
     }
 
-    /// Returns the entries that exist on any broker name, sorted by name.
+    /// Returns the entries that exist on any shard, sorted by name.
     Collection<C> allAnywhere() {
         if (apart.isEmpty()) return stored.values();
         return stored.map().keySet().stream()
@@ -95,7 +95,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
                 .toList();
     }
 
-    /// Returns the entries on one broker name, sorted by name.
+    /// Returns the entries on one shard, sorted by name.
     Collection<C> allOn(String broker) {
         if (apart.isEmpty()) return stored.values();
         return stored.map().keySet().stream()
@@ -104,7 +104,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
                 .toList();
     }
 
-    /// Returns the names of the entries whose deletion from one broker name was started but not completed.
+    /// Returns the names of the entries whose deletion from one shard was started but not completed.
     public List<String> leaving() {
         return apart.values().stream()
                 .filter(each -> each.leaving().isPresent())

@@ -42,7 +42,8 @@ record Deliveries(NestedMap<QueueKey, QueueDeliveries> byGroup, long messages, i
         return changed;
     }
 
-    /// Returns a copy without any deliveries of the listed groups and queues. The offsets in `list` are ignored.
+    /// Returns a copy without the popped but unacknowledged messages of the listed groups and queues. The offsets
+    /// in `list` are ignored.
     Deliveries withoutQueues(List<GroupOffset> list) {
         var changed = this;
         for (var each : list) changed = changed.with(each.group(), each.queue(), QueueDeliveries.NONE);
@@ -53,7 +54,7 @@ record Deliveries(NestedMap<QueueKey, QueueDeliveries> byGroup, long messages, i
         return without(of(group).values(), byGroup.without(group));
     }
 
-    /// Returns a copy without any group's deliveries in the queues `[first, end)`.
+    /// Returns a copy without any group's popped but unacknowledged messages in the queues `[first, end)`.
     Deliveries withoutRange(QueueKey first, QueueKey end) {
         if (messages == 0) return this;
         var gone = new ArrayList<QueueDeliveries>();

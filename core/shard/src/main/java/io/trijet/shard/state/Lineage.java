@@ -16,13 +16,15 @@ import java.util.stream.Collectors;
 public record Lineage(List<Entry> entries) {
     public static final String NAMESPACE = "trijet.generations";
 
-    /// The maximum number of generations recorded; older ones are discarded.
+    /// The maximum number of generations (log histories begun by a lossy recovery or restore) recorded; older ones
+    /// are discarded.
     static final int MAX_ENTRIES = 32;
 
     private static final String KEY = "all";
     private static final Pattern LINE = Pattern.compile("([A-Z]+) ([0-9]{1,18}) ([0-9]{1,18}) (-?[0-9]{1,18})");
 
-    /// A generation that begins at `position`, and that a leader logged in `term` at the time `millis`.
+    /// A generation: a new log history that began at `position` after possible data loss. A leader recorded it in
+    /// `term`, at the time `millis`.
     public record Entry(Fork.Cause cause, long term, long position, long millis) {
         private String line() {
             return cause.name() + " " + term + " " + position + " " + millis;
@@ -56,12 +58,12 @@ public record Lineage(List<Entry> entries) {
                         Long.parseLong(parts.group(4))));
     }
 
-    /// Returns the term in which the current generation was logged; 0 for the first generation.
+    /// Returns the term in which the latest lossy recovery or restore was recorded, or 0 if there was none.
     public long lastTerm() {
         return entries.isEmpty() ? 0 : entries.getLast().term;
     }
 
-    /// Returns the state change that adds a generation.
+    /// Returns the state change that records a new generation (a log history begun by a lossy recovery or restore).
     public StateChange adding(Entry entry) {
         var longer = new ArrayList<>(entries);
         longer.add(entry);

@@ -95,14 +95,14 @@ public record PerBroker<C extends NamedConfig<C>>(C common, SortedMap<String, C>
         return Json.write(all.build());
     }
 
-    /// Returns the config on this broker name, or null if it has none.
+    /// Returns the config on the given shard, or null if it has none.
     @Nullable
     C on(String broker) {
         return byBroker.isEmpty() ? common : byBroker.get(broker);
     }
 
-    /// Returns the configs that remain after the deletion from the `leaving` shard, or null if none remains. The
-    /// result keeps the `leaving` marker.
+    /// Returns the per-shard configs without that of the shard marked for deletion (`leaving`), or null if no shard
+    /// is marked or no config remains. The result keeps the marker.
     @Nullable
     PerBroker<C> withoutLeaving() {
         if (leaving.isEmpty()) return null;

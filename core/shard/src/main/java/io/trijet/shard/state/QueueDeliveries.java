@@ -20,8 +20,8 @@ public final class QueueDeliveries {
     private final long retried;
     private final long bytes;
 
-    /// The offset from which no message is in a delivery. New pops and checkpoint loading insert above it without a
-    /// search.
+    /// An offset above all popped but unacknowledged messages. Entries at or above it, from new pops or a
+    /// checkpoint, are inserted without searching for overlaps.
     private final long unusedFrom;
 
     private QueueDeliveries(
@@ -72,14 +72,15 @@ public final class QueueDeliveries {
         return byOffset.values();
     }
 
-    /// Returns the earliest time at which a delivery becomes visible again, or empty if there is none.
+    /// Returns the earliest time at which a delivery (batch of popped messages) becomes visible again, or empty if
+    /// there is none.
     public OptionalLong nextDueMillis() {
         return byDue.isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(byDue.firstKey().dueMillis());
     }
 
-    /// Returns the delivery that contains the message, or null.
+    /// Returns the delivery (batch of popped messages) that contains the message, or null.
     public @Nullable Delivery of(long queueOffset) {
         for (var delivery : near(queueOffset, queueOffset + 1)) if (delivery.contains(queueOffset)) return delivery;
         return null;
@@ -110,7 +111,8 @@ public final class QueueDeliveries {
         return map.values().stream().limit(max).toList();
     }
 
-    /// Returns a copy with this delivery added, and its messages removed from all other deliveries.
+    /// Returns a copy with this delivery (batch of popped messages) added, and its messages removed from all other
+    /// deliveries.
     QueueDeliveries with(Delivery delivery) {
         return without(delivery.firstOffset(), delivery.pending()).put(delivery);
     }

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 /// A fork applies for the duration `validate-offsets-for`, except to consumers that have been validated since. A forced
 /// recovery applies to all consumers until some time after its last voter has returned.
 public final class RecentForks {
-    /// The key-value namespace that maps each `consumerKey` to the term of the generation in which that consumer
-    /// was validated.
+    /// The key-value namespace that records which consumers' offsets were validated after possible data loss. It
+    /// maps each `consumerKey` to the term of the latest lossy recovery or restore at the time of validation.
     public static final String VALIDATED = "trijet.validated-consumers";
 
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
@@ -44,13 +44,14 @@ public final class RecentForks {
         return lineage;
     }
 
-    /// Returns the lowest position of any recent fork, or empty if there is none.
+    /// Returns the lowest position of any recent fork (a point where a lossy recovery or restore began a new log
+    /// history), or empty if there is none.
     public OptionalLong lowest() {
         return lowestAfter("");
     }
 
-    /// Returns the lowest fork position that applies to the consumers of a group and topic on the client's host.
-    /// Returns empty for tools, which may read at any offset.
+    /// Returns the lowest log position from which the group's consumers of the topic on the client's host may have
+    /// read records that were since lost. Returns empty for admin tools, which may read at any offset.
     public OptionalLong lowestFor(String group, String topic, Address client) {
         var lowest = lowest();
         if (lowest.isEmpty() || group.equals(Names.TOOLS_GROUP)) return OptionalLong.empty();
@@ -61,12 +62,14 @@ public final class RecentForks {
         return validatedIn == null ? lowest : lowestAfter(validatedIn);
     }
 
-    /// Returns whether a client may have read a different record at this position before a fork.
+    /// Returns whether a client may have read a different record at this position before a recent lossy recovery or
+    /// restore.
     public boolean mayBeReused(long position) {
         return position >= lowest().orElse(Long.MAX_VALUE);
     }
 
-    /// Returns whether every recent fork was caused by a promotion.
+    /// Returns whether every recent fork (a point where the log may have lost its tail) was caused by promoting a
+    /// slave to master.
     public boolean arePromotions() {
         return !isRecovering()
                 && lineage().entries().stream()
@@ -74,7 +77,8 @@ public final class RecentForks {
                         .allMatch(entry -> entry.cause() == Fork.Cause.PROMOTION);
     }
 
-    /// Returns true while clients may still be reading from the abandoned side of a forced recovery.
+    /// Returns true while clients may still be reading from nodes that a forced recovery excluded, whose logs may
+    /// have diverged.
     public boolean isRecovering() {
         return replication.recovery().checkedFrom().isPresent();
     }

@@ -10,7 +10,9 @@ import io.trijet.storage.index.QueueKey;
 /// retry topic is delivered, and acknowledged, under the alias in the topic that it was first sent to. Its queue offset
 /// is the one in the retry queue. An alias has deliveries, but no consumer offset.
 public final class RetryQueues {
-    /// The queue id of the alias of retry queue 0. It is stored in the log, and stays above `max-queues-per-topic`.
+    /// The first of the virtual queue ids (aliases) under which POP consumers receive retries in the original
+    /// topic; it stands for retry queue 0. The value is stored in the log, and must stay above
+    /// `max-queues-per-topic`.
     public static final int FIRST_ALIAS = 1 << 20;
 
     private RetryQueues() {}
@@ -23,7 +25,8 @@ public final class RetryQueues {
         return queue.queueId() >= FIRST_ALIAS;
     }
 
-    /// Resolves an alias to the group's retry queue that stores its messages. Returns any other queue unchanged.
+    /// Resolves an alias (a virtual queue under which POP consumers receive retries) to the group's retry queue
+    /// that stores its messages. Returns any other queue unchanged.
     public static QueueKey stored(String group, QueueKey queue) {
         return isAlias(queue) ? new QueueKey(Names.retryTopic(group), queue.queueId() - FIRST_ALIAS) : queue;
     }

@@ -50,8 +50,8 @@ public final class SharedCatalog implements StoredSettings.Source {
         return shownEnd > 0;
     }
 
-    /// Returns whether all changes are published that the cluster had committed when this node started or was last
-    /// isolated. Thread-safe.
+    /// Returns whether the published catalog includes every change that the cluster had committed when this node
+    /// started or was last isolated. Thread-safe.
     public boolean isCurrent() {
         return current;
     }
@@ -80,8 +80,8 @@ public final class SharedCatalog implements StoredSettings.Source {
         return lapses;
     }
 
-    /// Makes the catalog current once all changes below `end` are published. Ignored if the catalog was marked
-    /// stale again after `lapses` returned `asOfLapses`.
+    /// Marks the catalog as up to date once all changes below the log position `end` are published. `asOfLapses` is
+    /// an earlier result of `lapses`; the call is ignored if the catalog has been marked stale since then.
     public void require(long end, int asOfLapses) {
         if (asOfLapses != lapses) return;
         requiredEnd = Math.min(requiredEnd, end);
@@ -94,8 +94,8 @@ public final class SharedCatalog implements StoredSettings.Source {
         report();
     }
 
-    /// Registers a listener that is called on the first shard's lane when another catalog is published, or the
-    /// catalog becomes known or current. Thread-safe.
+    /// Registers a listener that is called on the first shard's lane when a new catalog is published, or `isKnown`
+    /// or `isCurrent` becomes true. Thread-safe.
     @Override
     public void listen(Runnable listener) {
         listeners.add(listener);

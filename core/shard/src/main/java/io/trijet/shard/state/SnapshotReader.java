@@ -31,8 +31,8 @@ public final class SnapshotReader {
     private int changesLeft;
     private int queuesLeft;
 
-    /// Creates a reader. After each piece, `afterPiece` receives the state so far and returns the state to continue
-    /// with.
+    /// Creates a reader. After each chunk of the checkpoint, `afterPiece` receives the state so far and returns the
+    /// state to continue with.
     SnapshotReader(MemorySegment bytes, Tuning tuning, UnaryOperator<BrokerState> afterPiece) {
         pieceElements = tuning.get(PIECE_ELEMENTS);
         this.afterPiece = afterPiece;
@@ -50,7 +50,8 @@ public final class SnapshotReader {
         return !pieces.hasNext() && changesLeft == 0 && queuesLeft == 0;
     }
 
-    /// Reads one piece of a change, or one queue: a few milliseconds at most.
+    /// Reads the next chunk of the checkpoint: a part of a state change, or one queue's entry. Takes a few
+    /// milliseconds at most.
     public void readPiece() {
         if (!pieces.hasNext() && changesLeft > 0) {
             changesLeft--;

@@ -63,7 +63,8 @@ public final class SnapshotWriter {
         return parts.isEmpty();
     }
 
-    /// Returns the number of bytes written but not yet moved to the spool.
+    /// Returns the number of bytes written but not yet moved to the spool (temporary storage for the encoded
+    /// checkpoint).
     public int bufferedBytes() {
         return out.bufferedBytes();
     }

@@ -15,12 +15,12 @@ import java.util.List;
 public final class StateAdmission {
     static final int RESERVE_FRACTION = 16;
 
-    /// The divisor of the memory share below which a backlog counts as small: about 600 messages at the default
-    /// heap.
+    /// A backlog of unacknowledged messages counts as small below the state memory limit divided by this value:
+    /// about 600 messages at the default heap size.
     private static final int SMALL_FRACTION = 1024;
 
-    /// The maximum ratio of the memory for one group's unacknowledged messages to the memory left for other large
-    /// backlogs.
+    /// A group's unacknowledged messages may use at most this many times the memory that is still free for other
+    /// groups' large backlogs.
     private static final int HELD_PER_FREE = 7;
 
     private final StateMemory memory;
@@ -44,8 +44,9 @@ public final class StateAdmission {
         return free(room, 1) > 0 || memory.backlogCount() < SMALL_FRACTION / RESERVE_FRACTION;
     }
 
-    /// Returns whether one message of the delivery may get its own invisible time. The pop has reserved memory for
-    /// this, unless it was admitted with a larger heap or without a budget.
+    /// Returns whether there is memory to split one message off a popped batch, so that it gets its own invisible
+    /// time. The pop reserved this memory, unless it was accepted when the heap was larger or no memory budget
+    /// applied.
     public boolean admitsSplit(Delivery delivery) {
         if (delivery.count() == 1) return true;
         var room = memory.room(shard);
@@ -86,12 +87,12 @@ public final class StateAdmission {
                         .allMatch(name -> Names.isDeadLetterTopic(name) || Names.isRetryTopic(name));
     }
 
-    /// Counts work that was not admitted, and returns the reason for its client.
+    /// Counts a request that was rejected for lack of state memory, and returns the error message for its client.
     public String reject() {
         return memory.reject() + " (" + describe() + ")";
     }
 
-    /// Describes the memory usage of the node that limits this shard.
+    /// Describes the memory usage of the node that has the least free state memory among this shard's replicas.
     public String describe() {
         var room = memory.room(shard);
         return "node " + room.node() + " has " + (room.limitBytes() - room.freeBytes()) + " of at most "

@@ -143,7 +143,8 @@ public sealed interface StateChange {
         }
     }
 
-    /// Records that a file of kept messages is in the archive. It supersedes the archived files that it covers.
+    /// Records that a file of messages retained beyond the commit log is in object storage. It supersedes the
+    /// archived files that it covers.
     record FileArchived(ArchivedFile file) implements StateChange {}
 
     /// Drops the archived files that end at these positions.
@@ -153,23 +154,25 @@ public sealed interface StateChange {
         }
     }
 
-    /// Marks archive objects for deletion once the grace period since `millis` has passed, unless they hold a
-    /// listed file by then.
+    /// Marks archive objects for deletion once the grace period since `millis` has passed, unless an archived file
+    /// refers to them by then.
     record ObjectsReleased(long millis, List<String> objects) implements StateChange {
         public ObjectsReleased {
             objects = List.copyOf(objects);
         }
     }
 
-    /// Stops tracking released objects that have been deleted or belong to another cluster.
+    /// Removes archive objects from the list of pending deletions, because they have been deleted or belong to
+    /// another cluster.
     record ObjectsForgotten(List<String> objects) implements StateChange {
         public ObjectsForgotten {
             objects = List.copyOf(objects);
         }
     }
 
-    /// Applies `cause`, if present, adds `drops` to the totals and sets the `watermarks` (`DropTable`). Requires
-    /// `FeatureLevel.ACCOUNTS`.
+    /// Records dropped messages. Applies `cause`, the change that drops them, if present; adds `drops` to the
+    /// totals; and sets the `watermarks`, the offsets below which no more drops are counted (see `DropTable`).
+    /// Requires `FeatureLevel.ACCOUNTS`.
     record Dropped(Optional<StateChange> cause, List<Drop> drops, List<GroupOffset> watermarks) implements StateChange {
         public Dropped {
             drops = List.copyOf(drops);
@@ -177,7 +180,8 @@ public sealed interface StateChange {
         }
     }
 
-    /// Removes the drop totals that have not grown since `untilMillis`. Requires `FeatureLevel.ACCOUNTS`.
+    /// Removes the counts of dropped messages that have not grown since `untilMillis`. Requires
+    /// `FeatureLevel.ACCOUNTS`.
     record DropsForgotten(long untilMillis) implements StateChange {}
 
     /// A group's offset in a queue; usually the offset of the next message to consume.

@@ -132,8 +132,8 @@ public final class StateChangeCodec {
         return change;
     }
 
-    /// Decodes a change of a checkpoint. One with many offsets or deliveries comes in pieces, because as a list they
-    /// take several times the memory that they take in the state.
+    /// Decodes a state change from a checkpoint. A change with many offsets or popped messages is returned in
+    /// chunks, because a full list of them takes several times the memory that they take in the state.
     static Iterator<StateChange> decodeInPieces(MemorySegment bytes, int pieceElements) {
         var in = new StateReader(bytes);
         return switch (in.int8()) {

@@ -12,7 +12,7 @@ import java.util.ArrayDeque;
 /// when many changes are uncommitted, the states after those that only record consumers' progress are skipped. Such a
 /// change enters the committed state with a later state, or when the indexer passes its record.
 final class StateHistory {
-    /// The memory for uncommitted states, beyond which intermediate states are skipped.
+    /// The memory limit for uncommitted state versions. Above it, intermediate versions are not retained.
     private static final Tunable MAX_BYTES = new Tunable("StateHistory.MAX_BYTES", 1 << 20, 1);
 
     /// The estimated fixed heap cost of a state version. `RECORD_FACTOR` times the size of its record is added.
@@ -72,8 +72,8 @@ final class StateHistory {
                 || change instanceof StateChange.QueuesUnlocked;
     }
 
-    /// Adds a committed record to the committed state if its version was skipped. Called for each committed record,
-    /// in order, after it is applied.
+    /// Applies a committed record to the committed state, if the state version after that record was not retained.
+    /// Called for each committed record, in order, after it was applied to the latest state.
     void passed(long end, MemorySegment payload) {
         if (end > safe.end) safe = new Version(end, safe.state.after(StateChangeCodec.decode(payload)), 0, false);
     }

@@ -88,8 +88,8 @@ public final class StateMachine {
         return history.latest();
     }
 
-    /// Returns the committed state, which is never rolled back. Consumers' progress in it may be as old as the
-    /// indexer's position.
+    /// Returns the committed state, which is never rolled back. It may lack consumer progress from committed
+    /// records that are not indexed yet.
     public BrokerState safeState() {
         return history.safe();
     }
@@ -124,7 +124,7 @@ public final class StateMachine {
     }
 
     /// Returns an error message if an offset reset would exceed a limit. Memory is not checked if the group already
-    /// consumes any of the queues, because the reset frees their deliveries.
+    /// consumes any of the queues, because the reset frees the memory of their unacknowledged messages.
     public Optional<String> resetFault(String group, Collection<QueueKey> queues) {
         long added = addedOffsets(group, queues);
         return added < queues.size() ? countFault(added) : fault(group, queues);
@@ -151,8 +151,8 @@ public final class StateMachine {
         return true;
     }
 
-    /// Proposes a change together with `drops`, the messages that only the caller knows it drops. One record holds
-    /// both.
+    /// Proposes a change together with `drops`, the counts of dropped messages that cannot be derived from the
+    /// change itself. One record holds both.
     public boolean propose(StateChange change, List<Drop> drops, AppendListener whenKnown) {
         return propose(new StateChange.Dropped(Optional.of(change), drops, List.of()), whenKnown);
     }

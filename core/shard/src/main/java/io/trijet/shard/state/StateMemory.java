@@ -20,11 +20,12 @@ public final class StateMemory {
     /// The key-value namespace that maps each node's name to its state limit in bytes.
     public static final String NAMESPACE = "trijet.state-limits";
 
-    /// The divisor for early reports: other nodes are notified when a shard grows by 1/64 of the smallest limit.
+    /// Other nodes are notified early when a shard's state grows by the smallest memory limit of any node divided
+    /// by this value.
     private static final int NOTIFIED_FRACTION = 64;
 
-    /// The percentage of a node's limit that rebuilding a lost replica may fill. A missing replica is worse than
-    /// rejecting new state as busy.
+    /// The percentage of a node's state memory limit that rebuilding a lost replica may fill. A missing replica is
+    /// worse than having to reject requests that add state.
     private static final int REPAIR_PERCENT = 150;
 
     /// Another node, with its state limit and a bitmap of the shards that it replicates.
@@ -101,7 +102,7 @@ public final class StateMemory {
         parts.get(shard).reportedBytes = bytes;
     }
 
-    /// Returns a warning with the recommended heap size if this node's state exceeds its share.
+    /// Returns a warning with the recommended heap size if this node's state exceeds its part of the memory budget.
     public Optional<String> warning() {
         return account.hasRoom(0) ? Optional.empty() : Optional.of(size().advice());
     }

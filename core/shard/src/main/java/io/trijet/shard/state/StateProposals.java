@@ -65,8 +65,9 @@ public final class StateProposals {
         commit(changes, changes, exchange, () -> exchange.answer(whenSafe));
     }
 
-    /// Proposes all changes or none, and runs `whenSafe` once they are committed; otherwise responds with an error. The
-    /// history shows `shown`. Without changes, waits until the catalog is committed and the leadership confirmed.
+    /// Proposes all changes or none, and runs `whenSafe` once they are committed; otherwise responds with an error.
+    /// `shown` lists the changes to report in the cluster's event history. If `changes` is empty, waits until the
+    /// catalog is committed and the leadership confirmed.
     public void commit(List<StateChange> changes, List<StateChange> shown, Exchange exchange, Runnable whenSafe) {
         if (changes.isEmpty()) {
             confirmCatalog(exchange, appender.untilServed(outcome -> report(outcome, exchange, whenSafe)));

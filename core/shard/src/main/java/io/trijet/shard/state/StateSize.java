@@ -10,12 +10,13 @@ import java.util.regex.Pattern;
 public record StateSize(long bytes, long heldBytes) {
     public static final StateSize NONE = new StateSize(0, 0);
 
-    /// The percentage of the heap that state may fill before the node stops. State admitted with a larger heap or
-    /// without a budget can far exceed its share, and the node must run so that consumers and operators can shrink
-    /// it.
+    /// The percentage of the heap that state may fill before the node stops. State that was accepted when the heap
+    /// was larger, or no memory budget applied, can far exceed the current budget, and the node must run so that
+    /// consumers and operators can shrink it.
     private static final int LOADED_PERCENT = 75;
 
-    /// The chunk size in which a checkpoint is measured. Each chunk counts one group name and one topic name again.
+    /// The chunk size in which a checkpoint is measured. The result is slightly high, because a group name and a
+    /// topic name are counted twice at each chunk boundary.
     private static final long MEASURED_BYTES = 1 << 20;
 
     private static final Pattern ADVISED = Pattern.compile("TRIJET_NODE_HEAP=([0-9]{1,9})m");

@@ -79,12 +79,13 @@ public final class StateSizes {
         return ENTRY + SMALL + text(topic) + LOCKS.values().applyAsLong(client);
     }
 
-    /// Returns the size of a drop total and its key, which share their strings.
+    /// Returns the heap size of a count of dropped messages and its key, which share their strings.
     public static long drop(DropTable.Key key) {
         return ENTRY + 24 + 40 + text(key.group()) + text(key.topic());
     }
 
-    /// Returns the size of a group's first watermark.
+    /// Returns the heap size of a group's first `DropTable` watermark (the queue offset below which no more
+    /// messages are counted as dropped).
     public static long watermark(StateChange.GroupOffset watermark) {
         return ENTRY
                 + MAP
@@ -93,7 +94,8 @@ public final class StateSizes {
                 + text(watermark.queue().topic());
     }
 
-    /// Returns the worst-case size of a delivery, in which each of its messages gets its own invisible time.
+    /// Returns the worst-case heap size of a batch of popped messages, in which each of its messages gets its own
+    /// invisible time.
     static long delivery(Delivery delivery) {
         return delivery.count() * (DELIVERY + text(delivery.attemptId()));
     }

@@ -15,8 +15,8 @@ final class StateWriter {
     private byte[] bytes;
     private int length;
 
-    /// The number of bytes moved to a spool. `lateLengths` holds the block lengths still to be patched there, by
-    /// position.
+    /// The number of bytes already moved from this buffer to temporary storage (a `Spool`). `lateLengths` holds the
+    /// block lengths still to be patched there, by position.
     private int moved;
 
     private final Map<Integer, Integer> lateLengths = new TreeMap<>();

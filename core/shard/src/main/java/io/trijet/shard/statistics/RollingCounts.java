@@ -22,8 +22,8 @@ public final class RollingCounts {
     public record Sums(long calls, long messages, long bytes, long millis, double seconds) {}
 
     private final SampleRing[] samples = {SampleRing.NONE, SampleRing.NONE, SampleRing.NONE};
-    /// The current, incomplete sample of each window, excluding counts that are still in a shorter window's current
-    /// sample.
+    /// The counts of the unfinished sample period of each window (minute, hour, day). A longer window's counts
+    /// exclude those that a shorter window has not yet rolled up into it.
     private final long[] open = new long[WINDOWS.length * COUNTS];
     private int beat;
     private int activeBeat;
@@ -73,7 +73,8 @@ public final class RollingCounts {
         beat = now;
     }
 
-    /// Closes the window's current sample, and appends empty samples for the rest of the `ended` elapsed periods.
+    /// Completes the window's current sample after `ended` sample periods have elapsed, and appends an empty sample
+    /// for each period after the first.
     private void close(Window window, int ended) {
         int number = window.number();
         int from = number * COUNTS;

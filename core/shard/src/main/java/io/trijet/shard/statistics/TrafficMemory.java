@@ -29,8 +29,8 @@ public final class TrafficMemory {
         return account;
     }
 
-    /// Returns whether a table of this size must evict entries. A tenth of the share is kept free, as headroom
-    /// until the other shards evict.
+    /// Returns whether a table of this size must evict entries. A tenth of the statistics' memory budget is kept
+    /// free, as headroom until the other shards evict.
     boolean mustShrink(long tableBytes) {
         return !account.hasRoom(shareBytes / 10)
                 && tableBytes > shareBytes / 5 / TABLES_PER_SHARD / shardCount.getAsInt();

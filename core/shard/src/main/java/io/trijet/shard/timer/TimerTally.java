@@ -47,7 +47,7 @@ public final class TimerTally {
         }
     }
 
-    /// The amounts by destination at one moment. Immutable and thread-safe.
+    /// The counts and sizes of pending delayed messages by destination at one moment. Immutable and thread-safe.
     public record Snapshot(PersistentMap<Destination, Amount> amounts, boolean isKnown) {
         /// Returns the amount of delayed messages for a topic; for a retry topic, all pending retries of its group.
         public Optional<Amount> to(String topic) {
@@ -77,8 +77,7 @@ public final class TimerTally {
     private boolean isVisited;
 
     private int unreadableCount;
-    /// The timer count at which the per-destination amounts were discarded for lack of memory; 0 while they are
-    /// kept.
+    /// The timer count at which the per-topic counts were discarded for lack of memory; 0 while they are kept.
     private long overflowCount;
 
     public TimerTally(MemoryAccount memory, LongSupplier maxHeapBytes) {
@@ -86,7 +85,7 @@ public final class TimerTally {
         this.maxHeapBytes = maxHeapBytes;
     }
 
-    /// Returns whether both the total and the per-destination amounts are known.
+    /// Returns whether both the total and the per-topic counts are known.
     public boolean isKnown() {
         return total().isPresent() && overflowCount == 0;
     }
@@ -153,8 +152,8 @@ public final class TimerTally {
         return overflowCount == 0 || total.count > overflowCount / 2;
     }
 
-    /// Removes the timers for a topic. Returns false if a recount is needed, because the per-destination amounts
-    /// were discarded.
+    /// Removes the timers for a topic. Returns false if a recount is needed, because the per-topic counts were
+    /// discarded.
     public boolean removeAll(String topic) {
         snapshot().of(topic).forEach((destination, amount) -> change(destination, amount.negated()));
         return overflowCount == 0;

@@ -112,7 +112,8 @@ public final class WaitingMessage {
         return due(properties).map(due -> new TimerKey(due, position));
     }
 
-    /// Returns the timer that a message ends, if any. `reference` is the pending message's position, or 0 for none.
+    /// Returns the timer that a message completes by delivering, recalling or replacing a pending delayed message,
+    /// if any. `reference` is the pending message's position, or 0 for none.
     public static Optional<TimerKey> ended(int sysFlag, long reference, MessageProperties properties) {
         boolean isTransaction = (sysFlag & MessageSysFlag.TRANSACTION_MASK) != 0;
         if (reference <= 0 || isTransaction) return Optional.empty();

@@ -22,7 +22,8 @@ import java.util.TreeSet;
 /// `KeyPlacement` needs to leave the other keys where they are. Nothing is recorded below `FeatureLevel.OWNERSHIP`:
 /// nodes of earlier versions would place keys differently.
 public record FifoQueues(NodeConfig config, BrokerState state) {
-    /// The key-value namespace that holds each topic's original queue set. Clients do not change it.
+    /// The key-value namespace that holds each FIFO topic's original queue set (its queues before an operator first
+    /// changed them). Clients do not change it.
     public static final String NAMESPACE = "TRIJET_ORIGINAL_QUEUES";
 
     /// Returns whether the topic is a FIFO topic on any shard.
@@ -54,8 +55,9 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
                         .noneMatch(shard -> shard.name().equals(broker) && shard.stage() != Stage.COMING);
     }
 
-    /// Returns whether the shard is closed to FIFO producers. The one-minute wait before other producers use a new
-    /// shard does not apply once queue sets are recorded, because its end would move keys.
+    /// Returns whether the shard is closed to FIFO producers. Other producers wait a minute before they use a new
+    /// shard. Once the feature level supports recorded queue sets, FIFO producers do not wait, because the end of
+    /// the wait would remap message keys to other queues.
     private boolean isClosed(String broker) {
         return state.keyValues(BrokerState.CLOSED_BROKERS).containsKey(broker)
                 || (!isSupported()
@@ -66,8 +68,9 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return state.level() >= FeatureLevel.OWNERSHIP;
     }
 
-    /// Returns the topic's recorded original queue set, or else the set that would be recorded. Returns empty for a
-    /// topic whose keys are placed by plain modulo.
+    /// Returns the topic's queues as recorded before an operator first changed them or, if there is no such record,
+    /// the queues that would be recorded now. Returns empty if the topic's keys are mapped to queues by plain
+    /// modulo.
     public Optional<QueueSet> original(String topic) {
         return recorded(topic).or(() -> isFifo(topic) ? toRecord(topic) : Optional.empty());
     }
@@ -77,8 +80,8 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return Optional.ofNullable(state.keyValues(NAMESPACE).get(topic)).flatMap(QueueSet::parse);
     }
 
-    /// Returns the queue set to record. A topic without any writable queue counts as paused, so its keys keep their
-    /// previous placement.
+    /// Returns the queues to record as the basis for mapping the topic's message keys to queues. A topic without
+    /// any writable queue counts as paused, so its keys keep their previous mapping.
     private Optional<QueueSet> toRecord(String topic) {
         if (!isSupported()) return Optional.empty();
         var queues = queues(topic);
@@ -91,8 +94,9 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return paused.isEmpty() ? Optional.empty() : Optional.of(new QueueSet(paused));
     }
 
-    /// Returns the changes, preceded by the records of original queue sets and followed by cleanup records. Every
-    /// prefix of the result is consistent, so the leader may fail at any point.
+    /// Returns the changes, preceded by changes that save the affected FIFO topics' original queue sets, and
+    /// followed by changes that remove the saved sets of deleted topics. Every prefix of the result is consistent,
+    /// so the leader may fail at any point.
     public List<StateChange> guarded(List<StateChange> changes) {
         var next = state;
         for (var change : changes) next = next.after(change);
@@ -117,8 +121,7 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return toRecord(topic).map(set -> new StateChange.KeyValuePut(NAMESPACE, topic, set.toString()));
     }
 
-    /// Returns the topics that the changes name. Other changes, which close or open a broker name, affect all FIFO
-    /// topics.
+    /// Returns the topics that the changes affect. A change that closes or opens a shard affects all FIFO topics.
     private List<String> affected(List<StateChange> changes) {
         var topics = new TreeSet<String>();
         for (var change : changes) {

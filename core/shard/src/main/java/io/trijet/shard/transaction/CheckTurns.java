@@ -33,7 +33,8 @@ public record CheckTurns(long low, long high, long last, long horizon, boolean h
         return unasked(others, spread).or(() -> Optional.of(ofOther(following)));
     }
 
-    /// Returns an extra check for a producer that the regular checks missed, or empty once all have been checked.
+    /// Returns an extra transaction status check for a producer that the regular checks missed, or empty once all
+    /// have been checked.
     public Optional<Turn> owed(NavigableSet<Long> producers, OptionalLong sender, long spread) {
         if (producers.isEmpty()) return Optional.empty();
         long newest = Math.min(horizon, producers.last());

@@ -27,10 +27,12 @@ public final class HalfMessages {
     /// The single queue that holds all half messages of a shard.
     public static final QueueKey QUEUE = new QueueKey(Names.HALF_TOPIC, 0);
 
-    /// The queue that holds copies of the half messages that were given up.
+    /// The queue that holds copies of the half messages that were given up because no producer committed or rolled
+    /// them back.
     public static final QueueKey GIVEN_UP = new QueueKey(Names.TRANSACTION_CHECK_TOPIC, 0);
-    /// The queue that holds operators' decisions. A topic's queues expire together, so a decision outlives the
-    /// given-up copy that it refers to. Consumers see only the topic's first queue.
+    /// The queue that holds operators' manual commits and rollbacks. A topic's queues expire together, so a
+    /// decision outlives the copy of the abandoned half message that it refers to. Consumers see only the topic's
+    /// first queue.
     public static final QueueKey VERDICTS = new QueueKey(Names.TRANSACTION_CHECK_TOPIC, 1);
 
     private HalfMessages() {}
@@ -100,7 +102,8 @@ public final class HalfMessages {
                 Response.NO_BODY);
     }
 
-    /// Builds the copy of a given-up half message, in the topic where operators can find it.
+    /// Builds the copy of a half message that no producer committed or rolled back, in the topic where operators
+    /// can find it.
     public static MessageDraft undecided(StoredMessage half, int checks) {
         return copy(
                 half.toDraft(),
@@ -111,8 +114,9 @@ public final class HalfMessages {
                 counted(half, checks).properties());
     }
 
-    /// Builds the record of an operator's decision from a half message or its given-up copy. A commit decision
-    /// stays pending like a half message, until the delivered message refers to it.
+    /// Builds the message that records an operator's commit or rollback. `message` is the half message, or the copy
+    /// saved when the broker gave up checking it. A commit stays pending like a half message, until the message
+    /// delivered to the real topic refers to it.
     public static MessageDraft verdict(StoredMessage message, long halfPhysicalOffset, boolean isCommit) {
         int type = isCommit ? MessageSysFlag.TRANSACTION_COMMIT : MessageSysFlag.TRANSACTION_ROLLBACK;
         return copy(

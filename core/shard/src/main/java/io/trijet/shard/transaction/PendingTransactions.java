@@ -41,8 +41,8 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
     private final Checkpoints files;
     private final Supplier<Settings> settings;
     private final FirstHalfMessage first;
-    /// The positions of the half messages for which the leader has appended a decision that is still above the safe
-    /// end.
+    /// The positions of the half messages for which the leader has appended a commit or rollback that is still
+    /// above the high watermark.
     private final Set<Long> decidedAbove = new HashSet<>();
 
     private PersistentMap<Long, PendingTransaction> pending = PersistentMap.empty();
@@ -181,8 +181,8 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         return decidedAbove.contains(halfPosition) ? null : pending.get(halfPosition);
     }
 
-    /// Returns the first pending transaction at or after this position, even if it has a decision above the safe
-    /// end.
+    /// Returns the first pending transaction at or after this position, even if a commit or rollback for it lies
+    /// above the high watermark.
     public Optional<PendingTransaction> firstFrom(long halfPosition) {
         return Optional.ofNullable(pending.ceilingKey(halfPosition)).map(pending::get);
     }
@@ -203,7 +203,8 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         put(transaction.due(nextDueNanos()));
     }
 
-    /// Clears the decisions above the safe end when a new term starts: each is either in the log or lost.
+    /// Clears the in-memory set of commits and rollbacks above the high watermark when a new term starts: each is
+    /// either in the log or lost.
     public void forgetUnsafe() {
         decidedAbove.clear();
     }
@@ -272,8 +273,8 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         }
     }
 
-    /// Returns when a newly added transaction is due for a check: after the rest of its initial delay, clamped
-    /// against wall-clock jumps, or after a full interval if it was checked before a restart.
+    /// Returns the time of a newly added transaction's next check. This is the end of its initial delay, clamped
+    /// against wall-clock jumps. If it was already checked before a restart, it is one check interval from now.
     private long firstDueNanos(PendingTransaction transaction) {
         if (transaction.checks() > 0) return nextDueNanos();
         long wait = transaction.immunitySeconds() > 0

@@ -69,8 +69,9 @@ public record NodeView(
 
     /// One shard on this node. Everything below `indexedEnd` is in the queues and, on a follower, in the state; the
     /// leader's state reflects the end of the log. Only the first shard's state has topics and subscription groups.
-    /// `damage` is what is currently corrupt in this node's log and kept files, which were scrubbed in full
-    /// `scrubPasses` times since startup. `rejections` are what the shard currently rejects or cannot serve.
+    /// `damage` is what is currently corrupt in this node's log and in the files of messages retained beyond it;
+    /// both were scrubbed in full `scrubPasses` times since startup. `rejections` are what the shard currently
+    /// rejects or cannot serve.
     ///
     /// `state` and `ranges` are the shard's own objects, not copies; lists are built on demand by the caller.
     /// `messageBytes`, the average message size of each topic, is computed only while it is being requested.

@@ -170,7 +170,7 @@ public final class Checkpoints {
         return true;
     }
 
-    /// Creates a spool into which a checkpoint's state can be encoded.
+    /// Creates a spool (a buffer that spills to a temporary file) into which a checkpoint's state can be encoded.
     public Spool newSpool() {
         return new Spool(context.disk(), context.tuning());
     }

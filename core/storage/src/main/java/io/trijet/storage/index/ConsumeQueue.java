@@ -15,21 +15,21 @@ final class ConsumeQueue {
     private final int number;
     private EntryBuffer pending = EntryBuffer.NONE;
 
-    /// The first offset whose record is in the log. Unless stated otherwise, the members of this class ignore kept
-    /// messages.
+    /// The first offset whose record is in the log. Unless stated otherwise, the members of this class ignore
+    /// messages retained beyond the commit log.
     private long minOffset;
-    /// The offset of the first kept message below the log's start, or `OlderMessages.NOTHING`.
+    /// The offset of the first message retained in separate files below the log's start, or
+    /// `OlderMessages.NOTHING`.
     private long olderFrom = OlderMessages.NOTHING;
 
     private long pendingFirst;
     private boolean isNoted;
 
-    /// The range of log positions that contains the records of the entries stored in runs. Both bounds are 0 if no
-    /// entry is stored.
+    /// The log range covered by this queue's entries in index files. Both bounds are 0 if no entry is on disk.
     private long storedFrom;
 
     private long storedTo;
-    /// The offset of the first entry that is stored in a run.
+    /// The offset of the first entry that is stored in an index file.
     private long storedFirst;
 
     ConsumeQueue(QueueKey key, int number, long nextOffset) {
@@ -48,7 +48,7 @@ final class ConsumeQueue {
         return number;
     }
 
-    /// Returns the first readable offset, including kept messages.
+    /// Returns the first readable offset, including messages retained beyond the commit log.
     long minOffset() {
         return Math.min(minOffset, olderFrom);
     }
@@ -93,8 +93,8 @@ final class ConsumeQueue {
         pending.add(entry);
     }
 
-    /// Sets the first offset of an empty queue, which is needed because a replica's log may start before its
-    /// checkpoint. Throws if the queue is not empty.
+    /// Sets the first offset of an empty queue. A replica's log may start before its checkpoint, so the first
+    /// message indexed may not have the offset that the checkpoint gave. Throws if the queue is not empty.
     private void beginAt(long queueOffset) {
         boolean empty = minOffset == maxOffset();
         if (!empty)
@@ -120,8 +120,8 @@ final class ConsumeQueue {
         return storedTo > 0;
     }
 
-    /// Returns true if the run overlaps this queue's stored range. Only then does the run's table line for this key
-    /// describe an extent (possibly empty) of this queue.
+    /// Returns true if the index file `run` overlaps the log range of this queue's on-disk entries. Only then do
+    /// the file's entries (possibly none) under this queue's key belong to this queue.
     boolean spans(RunFile run) {
         return run.to() > storedFrom && run.from() < storedTo;
     }
@@ -155,7 +155,7 @@ final class ConsumeQueue {
         pending.writeTo(out, first, end, pendingFirst, checksum);
     }
 
-    /// Returns the queue's `maxOffset` at the start of `run`. Reads only older runs.
+    /// Returns the queue's `maxOffset` at the start of the index file `run`. Reads only older files.
     long offsetBefore(RunFile run, QueueRuns runs) throws DamagedRunException {
         if (run.from() >= storedTo) return pendingFirst;
         return run.from() <= storedFrom
@@ -217,8 +217,8 @@ final class ConsumeQueue {
         minOffset = Math.min(minOffset, maxOffset());
     }
 
-    /// Drops the extent of the newest run, which is being deleted. Its messages in records below `position` become
-    /// pending again.
+    /// Drops this queue's entries in the newest index file, which is being deleted. Entries for records below
+    /// `position` are loaded back into memory.
     void dropExtent(RunFile run, long position, QueueRuns runs, RowBlocks blocks) throws IOException {
         cutPendingTo(0);
         if (!spans(run)) return;
@@ -230,8 +230,8 @@ final class ConsumeQueue {
         minOffset = Math.min(minOffset, maxOffset());
     }
 
-    /// Called when the newest run, which this queue spans, was replaced by a truncated run. `extent` is the queue's
-    /// extent in the new run.
+    /// Called when the newest index file, which covers this queue, was replaced by a truncated copy. `extent` is
+    /// the queue's range of entries in the new file.
     void shortened(QueueExtent extent) {
         storedBetween(storedFrom, Math.min(storedTo, extent.run().to()));
         pendingFirst = extent.end();

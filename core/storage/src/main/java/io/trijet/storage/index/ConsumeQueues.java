@@ -46,7 +46,7 @@ public final class ConsumeQueues extends RunIndex {
     private TablePages mergedPages = new TablePages();
 
     private long keptFrom;
-    /// The number of entries that have not been written to a run yet.
+    /// The number of entries that have not been written to an index file yet.
     private int pending;
 
     private ConsumeQueues(
@@ -64,8 +64,8 @@ public final class ConsumeQueues extends RunIndex {
         account();
     }
 
-    /// Opens the index on the disk and drops incomplete runs. `failed` is called once if the disk fails: the node
-    /// must then stop.
+    /// Opens the index on the disk and drops incomplete index files. `failed` is called once if the disk fails: the
+    /// node must then stop.
     public static ConsumeQueues open(
             StorageContext context, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
@@ -102,13 +102,14 @@ public final class ConsumeQueues extends RunIndex {
         queues.forgetExpected();
     }
 
-    /// Sets the index of the kept messages below the log's start.
+    /// Sets the index of the messages retained in separate files below the log's start.
     public void continueInto(OlderMessages messages) {
         older.from(messages);
         older.lookAgain(queues.values());
     }
 
-    /// Updates the first offsets of the given topics' queues after their kept messages have changed.
+    /// Updates the first offsets of the given topics' queues after their messages retained beyond the commit log
+    /// have changed.
     public void olderChanged(Collection<String> topics) {
         topics.forEach(older::lookAgain);
     }
@@ -136,8 +137,9 @@ public final class ConsumeQueues extends RunIndex {
         return queues.create(key, queueOffset);
     }
 
-    /// Returns true if the leader dropped the queue before this replica did, so that its offsets jump to the floor
-    /// (see `DeletedQueues`). This can happen if the leader's index is damaged or the leader runs another version.
+    /// Returns true if the leader discarded a deleted queue before this replica did, so that the recreated queue
+    /// starts at a higher offset than expected here (see `DeletedQueues`). This can happen if the leader's index is
+    /// damaged or the leader runs another version.
     private boolean isForgottenByLeader(ConsumeQueue queue, long queueOffset) throws IOException {
         return queueOffset > queue.maxOffset() && isEmptyFrom(queue, forgotten.logStart());
     }
@@ -182,9 +184,10 @@ public final class ConsumeQueues extends RunIndex {
     }
 
     /// Applies a topic's new `start` from the record at `at`, and hides its messages below `start`.
-    /// `TopicStarts.OF_THE_LOG` means that the topic starts where the log does. Also reveals messages that were
-    /// hidden by a higher start whose record was truncated: hidden messages are not copied out of the log, so the
-    /// kept messages would otherwise have a gap.
+    /// `TopicStarts.OF_THE_LOG` means that the topic starts where the log does.
+    ///
+    /// If a record that set a higher start was truncated, the messages that it hid become visible again. Otherwise
+    /// they would be missing when the topic's messages are copied out of the log for longer retention.
     public void topicBegins(String topic, long start, long at) throws IOException {
         if (at < position) return;
         long before = topicStart(topic);
@@ -220,7 +223,7 @@ public final class ConsumeQueues extends RunIndex {
     }
 
     /// Returns false if the `LOG_START` record that allowed the last segment deletion is not indexed yet, as after
-    /// a crash. `minOffset` may then skip kept messages.
+    /// a crash. `minOffset` may then skip messages retained beyond the commit log.
     public boolean knowsLogStart() {
         return logStart() >= keptFrom;
     }
@@ -231,7 +234,8 @@ public final class ConsumeQueues extends RunIndex {
     }
 
     /// Applies the `LOG_START` record at `at`, which allows deleting the log below `start`. Drops the queues of
-    /// deleted topics that have no messages above the previous start, because no replica still has their messages.
+    /// deleted topics that have no messages above the previous log start, because no replica still has their
+    /// messages.
     public void logBegins(long start, long at) throws IOException {
         if (at < position) return;
         next.settle();
@@ -293,7 +297,8 @@ public final class ConsumeQueues extends RunIndex {
         assert pending >= 0 : pending + " entries in memory after a run of " + next.entries();
     }
 
-    /// Returns the queue's first available offset, including kept messages, or `maxOffset` if the queue is empty.
+    /// Returns the queue's first available offset, including messages retained beyond the commit log, or
+    /// `maxOffset` if the queue is empty.
     public long minOffset(QueueKey key) {
         var queue = queues.get(key);
         return queue == null ? forgotten.floor(key) : queue.minOffset();
@@ -306,7 +311,8 @@ public final class ConsumeQueues extends RunIndex {
         return queue == null ? forgotten.floor(key) : queue.maxOffset();
     }
 
-    /// Returns the offset after the queue's last message; 0 if it had none, or was forgotten long ago.
+    /// Returns the offset after the queue's last message; 0 if it had none, or was deleted so long ago that its end
+    /// is no longer known.
     public long usedEnd(QueueKey key) {
         var queue = queues.get(key);
         return queue == null ? forgotten.recentEnd(key) : queue.maxOffset();
@@ -331,8 +337,8 @@ public final class ConsumeQueues extends RunIndex {
         return offsets;
     }
 
-    /// Returns the entry at `queueOffset`, or empty if the offset is outside `[minOffset, maxOffset)` or its entry
-    /// in a kept file is corrupt.
+    /// Returns the entry at `queueOffset`, or empty if the offset is outside `[minOffset, maxOffset)` or the
+    /// message is retained beyond the commit log and its entry is corrupt.
     public Optional<QueueEntry> get(QueueKey key, long queueOffset) throws IOException {
         var queue = queues.get(key);
         if (queue == null) return Optional.empty();
@@ -350,7 +356,7 @@ public final class ConsumeQueues extends RunIndex {
     }
 
     /// Returns up to `maxCount` entries starting at `queueOffset`, or none if that is outside `[minOffset,
-    /// maxOffset)`. Stops before a corrupt entry of a kept file.
+    /// maxOffset)`. Stops before a corrupt entry of a message retained beyond the commit log.
     public List<QueueEntry> get(QueueKey key, long queueOffset, int maxCount) throws IOException {
         var queue = queues.get(key);
         if (queue == null || queueOffset < queue.minOffset()) return List.of();
@@ -385,8 +391,8 @@ public final class ConsumeQueues extends RunIndex {
         runs.dropClosed();
     }
 
-    /// Marks the damaged run and all later ones to be rebuilt at the next startup. The end of each queue at the
-    /// run's beginning stays known, because offsets are never reused.
+    /// Marks the damaged index file and all later ones to be rebuilt at the next startup. Preserves each queue's
+    /// end offset as of the start of that file, because offsets must never be reused.
     private IOException discard(DamagedRunException damage) throws IOException {
         LOG.error("{}", damage.getMessage());
         merger.giveUp();

@@ -28,8 +28,8 @@ final class DeletedQueues {
     private static final int MAX_RECENT_ENDS = 1024;
     private static final String DELETED = "!";
     private static final QueueKey LOG_START = new QueueKey("", -1);
-    /// A key that sorts after all bookkeeping keys and before all real queues, because no topic name starts with a
-    /// space, `!` or `"`.
+    /// A key that sorts after all pseudo-queues that hold this class's bookkeeping, and before all real queues,
+    /// because no topic name starts with a space, `!` or `"`.
     private static final QueueKey FIRST_QUEUE = new QueueKey("\"", Integer.MIN_VALUE);
 
     private final KnownQueues all;
@@ -114,7 +114,8 @@ final class DeletedQueues {
 
     /// Records the log's new start, and returns the queues of topics that were deleted below the previous start.
     /// The caller drops those that have no later message. A topic for which `isKept` is true may have been
-    /// recreated and have messages only in kept files, so its last deletion is retained until `isKept` is false.
+    /// recreated and have messages only in files retained beyond the commit log, so its last deletion is retained
+    /// until `isKept` is false.
     List<ConsumeQueue> logBegins(long start, Predicate<String> isKept) {
         long before = logStart();
         all.remember(LOG_START, start);
@@ -132,7 +133,8 @@ final class DeletedQueues {
                 .toList();
     }
 
-    /// Forgets the topic's deletions below `position`, so that its queues raise no floor until it is deleted again.
+    /// Forgets the topic's deletions below `position`, so that its queues do not raise the initial offset of
+    /// recreated queues until the topic is deleted again.
     void forgetDeletions(String topic, long position) {
         all(DELETED + topic).forEach((key, deletion) -> {
             if (deletion.maxOffset() < position) all.remove(key);

@@ -24,7 +24,7 @@ final class EntryCache {
     private long bytes;
     private int evicted;
 
-    /// A cached block of entries or, if `number` is negative, a page of the run's table.
+    /// A cached block of entries or, if `number` is negative, a page of the index file's table of queues.
     private record Block(RunFile run, long number, MemorySegment content) {}
 
     EntryCache(LongSupplier maxBytes, Tuning tuning) {
@@ -37,7 +37,8 @@ final class EntryCache {
         return blockEntries;
     }
 
-    /// Returns the block that starts at entry `number * blockEntries` of the run, reading it on a cache miss.
+    /// Returns the block that starts at entry `number * blockEntries` of the index file, reading it on a cache
+    /// miss.
     MemorySegment block(RunFile run, long number) throws IOException {
         var known = find(run, number);
         if (known != null) return known;
@@ -83,7 +84,7 @@ final class EntryCache {
         blocks[slot] = null;
     }
 
-    /// Drops everything, so that closed runs do not stay in memory.
+    /// Drops everything, so that closed index files do not stay in memory.
     void clear() {
         Arrays.fill(blocks, null);
         bytes = 0;

@@ -20,7 +20,7 @@ public record IndexConfig(int pendingEntries, long pendingLogBytes) {
                     "the pending log bytes of an index must be positive, was " + pendingLogBytes);
     }
 
-    /// Returns the number of entries processed in one step of writing a run.
+    /// Returns the number of entries processed in one step of writing an index file.
     int stepEntries() {
         return Math.clamp(pendingEntries / STEPS, 1, MAX_STEP_ENTRIES);
     }

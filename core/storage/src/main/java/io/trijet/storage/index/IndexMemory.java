@@ -35,7 +35,7 @@ public final class IndexMemory {
     }
 
     /// Returns the maximum number of keys per record that both this node and a replica with the given heap size can
-    /// index. A run ends only between records, so all keys of a record must fit in memory.
+    /// index. An index file ends only between records, so all keys of a record must fit in memory.
     public long maxKeysPerRecord(long heapBytes) {
         return Math.min(shareBytes, MemoryShare.INDEXES.reservedBytes(heapBytes)) / 4 / KeyEntries.BYTES;
     }
@@ -55,12 +55,14 @@ public final class IndexMemory {
             return (shareBytes - Math.min(allResidentBytes.get(), maxResidentBytes)) / Math.max(1, activeCount.get());
         }
 
-        /// Returns true if a node with the given heap size could hold this node's resident memory plus `bytes`.
+        /// Returns true if a node with the given heap size could hold this node's non-evictable index data plus
+        /// `bytes`.
         boolean hasResidentRoom(long bytes, long heapBytes) {
             return allResidentBytes.get() + bytes <= maxResidentBytes(heapBytes);
         }
 
-        /// Updates the index's memory usage. Only `working` counts toward its allowance.
+        /// Updates the index's memory usage. `resident` bytes cannot be evicted; only the `working` bytes count
+        /// toward this index's own limit.
         void set(long resident, long working) {
             if (resident != residentBytes) allResidentBytes.addAndGet(resident - residentBytes);
             residentBytes = resident;

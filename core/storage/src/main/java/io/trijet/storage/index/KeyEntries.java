@@ -16,8 +16,8 @@ import java.lang.foreign.MemorySegment;
 final class KeyEntries {
     static final int BYTES = 32;
 
-    /// The number of 64-bit words in an entry, in memory and on disk: hash, position, store time and distance. On
-    /// disk the distance shares its word with the checksum.
+    /// The number of 64-bit words in an entry, in memory and on disk: hash, position, store time and the message's
+    /// distance from the start of its record. On disk the distance shares its word with the checksum.
     static final int WORDS = 4;
 
     private static final int POSITION = 8;

@@ -43,7 +43,7 @@ public final class KeyIndex extends RunIndex {
     private final Meter meter;
     private final ArrayList<KeyRun> runs = new ArrayList<>();
     private final RowBlocks blocks = new RowBlocks(KeyEntries.WORDS, tuning);
-    /// The entries that have not been written to a run yet.
+    /// The entries that have not been written to an index file yet.
     private final KeyEntries pending = new KeyEntries(blocks);
 
     private int mergeBufferBytes;
@@ -62,8 +62,8 @@ public final class KeyIndex extends RunIndex {
         for (var file : files.runs()) runs.add(new KeyRun(file, tuning));
     }
 
-    /// Opens the index on the disk and drops incomplete runs. `failed` is called once if the disk fails: the node
-    /// must then stop.
+    /// Opens the index on the disk and drops incomplete index files. `failed` is called once if the disk fails: the
+    /// node must then stop.
     public static KeyIndex open(
             StorageContext context, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
@@ -124,12 +124,13 @@ public final class KeyIndex extends RunIndex {
         return found;
     }
 
-    /// Sets the key index of the kept messages below the log's start.
+    /// Sets the key index of the messages retained in separate files below the log's start.
     public void continueInto(OlderKeys keys) {
         older = keys;
     }
 
-    /// Starts an incremental search of both the log and the kept messages, limited to records at or above `start`.
+    /// Starts an incremental search of both the log and the messages retained beyond it, limited to records at or
+    /// above `start`.
     public KeySearch search(String key, int maxCount, long beginMillis, long endMillis, long start) {
         return new KeySearch(this, older, new Query(hash(key), maxCount, beginMillis, endMillis, start));
     }

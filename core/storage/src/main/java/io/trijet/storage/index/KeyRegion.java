@@ -45,7 +45,7 @@ final class KeyRegion {
         return regions;
     }
 
-    /// Starts the next bucket by adding its first slot to the directory.
+    /// Starts the next hash bucket by adding the index of its first entry to the file's bucket directory.
     void nextBucket() throws IOException {
         if (bucketCount == firstSlots.length) putSlots();
         firstSlots[bucketCount++] = slot;

@@ -64,7 +64,8 @@ final class KeySource {
         loadedUntil = slot + count;
     }
 
-    /// Reads from the run. Reports an I/O error as damage to this run, so that the other runs can still be merged.
+    /// Reads from the index file. Reports an I/O error as damage to this file, so that the other files can still be
+    /// merged.
     private MemorySegment read(long offset, int length) throws DamagedRunException {
         try {
             var target = bytes.asSlice(0, length);

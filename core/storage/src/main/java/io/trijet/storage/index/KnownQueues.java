@@ -60,7 +60,8 @@ final class KnownQueues {
         return queue;
     }
 
-    /// Stores a bookkeeping value as the end offset of an empty queue; see `DeletedQueues`.
+    /// Stores a bookkeeping value of `DeletedQueues` as the end offset of an empty pseudo-queue, so that it is
+    /// saved with the real queues.
     void remember(QueueKey key, long value) {
         var known = queues.get(key);
         if (known == null) known = create(key, value);
@@ -88,7 +89,7 @@ final class KnownQueues {
         if (expected.put(key, true) == null) heapBytes += heapBytes(key);
     }
 
-    /// Releases the memory reserved for a deleted topic's expected queues, which will receive no message.
+    /// Releases the memory reserved for a deleted topic's queues that were still waiting for their first message.
     void topicDeleted(String topic) {
         forget(QueueKey.ofTopic(expected, topic));
     }

@@ -17,8 +17,8 @@ final class MergedKeys implements RunFile.Content {
     /// The number of entries or empty buckets processed in one step.
     private static final Tunable PIECE_ENTRIES = new Tunable("MergedKeys.PIECE_ENTRIES", 512, 1);
 
-    /// The number of buffers per source run: three to read it, and two to write a region. There are about as many
-    /// regions as source runs.
+    /// The number of buffers per input file of a merge: three to read it, and two to write a region (a range of
+    /// hash buckets) of the output. There are about as many regions as input files.
     static final int BUFFERS_PER_RUN = 5;
 
     private static final Tunable MAX_BUFFER_BYTES =
@@ -28,7 +28,8 @@ final class MergedKeys implements RunFile.Content {
     private final List<KeySource> sources;
     private final int buckets;
     private final int pieceEntries;
-    /// The number of buckets per region, which equals the bucket count of the largest source run.
+    /// The number of hash buckets in each separately written region of the merged file, which equals the bucket
+    /// count of the largest input file.
     private final int width;
     private final long minMillis;
     private final long maxMillis;
@@ -42,7 +43,7 @@ final class MergedKeys implements RunFile.Content {
     private int end;
     private long unread;
 
-    /// Returns the buffer size with which a merge of `runCount` runs uses about `totalBytes`.
+    /// Returns the buffer size with which a merge of `runCount` index files uses about `totalBytes`.
     static int bufferBytes(int runCount, long totalBytes, Tuning tuning) {
         return Integer.highestOneBit(Math.clamp(
                 totalBytes / runCount / BUFFERS_PER_RUN, KeyRegion.MIN_PIECE_BYTES, tuning.get(MAX_BUFFER_BYTES)));
@@ -121,7 +122,7 @@ final class MergedKeys implements RunFile.Content {
         }
     }
 
-    /// Writes the directory's final element, the end slot of the last bucket.
+    /// Writes the final element of the hash bucket directory: the entry index at which the last bucket ends.
     private void endDirectory(RunWriter last) throws IOException {
         last.next(4).set(RunFile.INT, 0, count());
         last.end();

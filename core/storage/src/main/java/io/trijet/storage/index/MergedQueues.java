@@ -25,8 +25,8 @@ final class MergedQueues implements RunFile.Content {
     private final TablePages newest;
     private final TableWriter table;
     private final int pieceEntries;
-    /// The table lines of the newest run that were read from the pages before `nextPage` and have not been copied
-    /// yet.
+    /// The queues still to be copied, as rows of the newest input file's queue table. Holds only rows from the
+    /// pages before `nextPage`.
     private final ArrayDeque<QueueTable.Line> left = new ArrayDeque<>();
 
     private int nextPage;
@@ -53,7 +53,7 @@ final class MergedQueues implements RunFile.Content {
         return table.endPage();
     }
 
-    /// Returns the page index of the new table, which is complete once the run is written.
+    /// Returns the page index of the merged file's queue table, which is complete once the file is written.
     TablePages pages() {
         return table.pages();
     }
@@ -83,7 +83,7 @@ final class MergedQueues implements RunFile.Content {
         private final CRC32C extentSum = new CRC32C();
         private long next;
 
-        /// Prepares to copy a queue, given its table line in the newest run.
+        /// Prepares to copy a queue, given its row in the queue table of the newest input file.
         Copy(QueueTable.Line youngest) throws DamagedRunException {
             key = youngest.key();
             var queue = queues.get(key);

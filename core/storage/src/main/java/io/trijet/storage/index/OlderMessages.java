@@ -7,10 +7,10 @@ import java.util.List;
 ///
 /// Owned by the shard's lane.
 public interface OlderMessages {
-    /// The result of `firstOffset` for a queue without kept messages.
+    /// The result of `firstOffset` for a queue without messages retained beyond the commit log.
     long NOTHING = Long.MAX_VALUE;
 
-    /// The implementation for a log without kept messages.
+    /// The implementation for a log that retains no messages below its start.
     OlderMessages NONE = new OlderMessages() {
         @Override
         public boolean isEmpty() {
@@ -33,7 +33,7 @@ public interface OlderMessages {
     /// Returns the first offset whose record lies at or above `start`; `NOTHING` if there is none.
     long firstOffset(QueueKey queue, long start);
 
-    /// Returns up to `maxCount` entries starting at `queueOffset`. Stops at the end of the kept messages or at a
-    /// corrupt entry.
+    /// Returns up to `maxCount` entries starting at `queueOffset`. Stops at the end of the messages retained beyond
+    /// the commit log, or at a corrupt entry.
     List<QueueEntry> get(QueueKey queue, long queueOffset, int maxCount);
 }

@@ -23,7 +23,8 @@ final class OlderOffsets {
         messages = source;
     }
 
-    /// Recomputes the first kept offset of each queue of a topic whose start may have moved.
+    /// Recomputes, for each of the topic's queues, the first offset retained beyond the commit log. Called when the
+    /// topic's start position may have moved.
     void lookAgain(String topic) {
         lookAgain(queues.queuesOf(topic));
     }

@@ -25,7 +25,8 @@ final class PendingKeys implements RunFile.Content {
     private int ordered;
     private int written;
 
-    /// Creates the content of a run. Each call of `write` processes up to `step` entries or directory slots.
+    /// Creates the content of an index file. Each call of `write` processes up to `step` entries or directory
+    /// slots.
     PendingKeys(KeyEntries from, int step) {
         this.from = from;
         this.step = step;

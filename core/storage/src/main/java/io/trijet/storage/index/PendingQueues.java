@@ -22,7 +22,7 @@ final class PendingQueues implements RunFile.Content {
     private long firstEntry;
     private int written;
 
-    /// Creates the content of a run. Each call of `write` writes up to `step` entries or empty queues.
+    /// Creates the content of an index file. Each call of `write` writes up to `step` entries or empty queues.
     PendingQueues(Collection<ConsumeQueue> known, int step, Tuning tuning) {
         this.step = step;
         queues = known.toArray(ConsumeQueue[]::new);
@@ -73,7 +73,7 @@ final class PendingQueues implements RunFile.Content {
         return table.endPage();
     }
 
-    /// Switches the queues from their in-memory entries to the completed `run`.
+    /// Switches the queues from their in-memory entries to the completed index file `run`.
     void moveTo(RunFile run, QueueRuns runs) {
         runs.added(run, table.pages());
         for (int i = 0; i < queues.length; i++) queues[i].stored(run, counts[i]);

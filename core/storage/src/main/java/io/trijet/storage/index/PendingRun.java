@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// Its entries stay in memory until the run is complete, so abandoning it loses only the work done. Owned by the
 /// shard's lane.
 final class PendingRun {
-    /// The number of entries processed for each newly added one, so that a run completes before the next is due.
+    /// The number of entries processed for each newly added one, so that an index file is complete before the next
+    /// is due.
     private static final int PACE = 8;
 
     private final RunIndex index;
@@ -26,12 +27,12 @@ final class PendingRun {
         return draft != null;
     }
 
-    /// Returns the number of entries in the run, which are the oldest of those in memory.
+    /// Returns the number of entries in the index file being written, which are the oldest of those in memory.
     int entries() {
         return entries;
     }
 
-    /// Begins the run that covers the log up to `to`. `content` has `count` entries.
+    /// Begins the index file that covers the log up to `to`. `content` has `count` entries.
     void begin(long to, int count, RunFile.Content content) throws IOException {
         assert draft == null : "run up to " + to + " started while one of " + entries + " entries is being written";
         draft = index.files.begin(to, content);
@@ -40,7 +41,7 @@ final class PendingRun {
     }
 
     /// Continues writing, in proportion to the growth of `count`, the number of entries in memory. Returns true if
-    /// this completed the run.
+    /// this completed the index file.
     boolean advance(int count) throws IOException {
         var begun = draft;
         if (begun == null) return false;
@@ -51,13 +52,13 @@ final class PendingRun {
         return isWritten;
     }
 
-    /// Completes the run, or aborts it if the disk is too full. Called before its entries change.
+    /// Completes the index file, or aborts it if the disk is too full. Called before its entries change.
     void settle() throws IOException {
         if (draft != null && write(draft, Integer.MAX_VALUE)) finish();
     }
 
-    /// Writes up to `steps` chunks, and returns true once all are written. Aborts the run if the disk is too full,
-    /// because the log needs the remaining space.
+    /// Writes up to `steps` chunks, and returns true once all are written. Aborts the index file if the disk is too
+    /// full, because the log needs the remaining space.
     private boolean write(RunDraft begun, int steps) throws IOException {
         boolean hasMore = true;
         try {
@@ -70,7 +71,7 @@ final class PendingRun {
         return false;
     }
 
-    /// Writes the rest of the run at once and adds it to the index.
+    /// Writes the rest of the index file at once and adds it to the index.
     void finish() throws IOException {
         var begun = draft;
         if (begun == null) return;
@@ -78,7 +79,7 @@ final class PendingRun {
         index.written(index.files.add(begun));
     }
 
-    /// Aborts the run and deletes its file, for example because its range of the log is truncated.
+    /// Aborts and deletes the unfinished index file, for example because its range of the log is truncated.
     void giveUp() throws IOException {
         var begun = draft;
         draft = null;

@@ -28,7 +28,7 @@ final class QueueRuns {
     private final int pageLines;
     private long tableHeapBytes;
 
-    /// The extent that the queue with this number was last read from.
+    /// The range of index file entries from which the queue with this number was last read.
     private record Recent(int number, QueueExtent extent) {}
 
     QueueRuns(RunFiles files, EntryCache cache, Tuning tuning) {
@@ -38,8 +38,8 @@ final class QueueRuns {
         recent = new Recent[tuning.get(RECENT_EXTENTS)];
     }
 
-    /// Fills the empty `queues` from the runs. The newest run lists all known queues. A queue that the previous run
-    /// does not list is a new one, even if older runs have one of the same name: that queue was dropped.
+    /// Fills the empty `queues` from the index files. Each file lists all queues known when it was written. So a
+    /// queue that is missing from one file was deleted, and a queue of the same name in a later file is a new one.
     void load(KnownQueues queues) throws IOException {
         if (files.runs().isEmpty()) return;
         for (var page : pagesOf(files.runs().getLast()))
@@ -48,7 +48,7 @@ final class QueueRuns {
         for (var run : files.runs()) listed = load(run, queues, listed);
     }
 
-    /// Loads one run's table, and returns the numbers of the queues that it lists.
+    /// Loads one index file's table of queues, and returns the numbers of the queues that it lists.
     private BitSet load(RunFile run, KnownQueues queues, BitSet listedBefore) throws IOException {
         var listed = new BitSet();
         var pages = new TablePages();
@@ -82,7 +82,7 @@ final class QueueRuns {
         tableHeapBytes += pages.heapBytes();
     }
 
-    /// Forgets the runs that were deleted or replaced.
+    /// Forgets the index files that were deleted or replaced.
     void dropClosed() {
         if (!tables.keySet().retainAll(new HashSet<>(files.runs()))) return;
         tableHeapBytes =
@@ -99,7 +99,7 @@ final class QueueRuns {
         return Objects.requireNonNull(tables.get(run));
     }
 
-    /// Returns the first run that ends above `position`, which must exist.
+    /// Returns the first index file that ends above `position`, which must exist.
     RunFile at(long position) {
         return files.runs().get(indexAt(position));
     }
@@ -108,7 +108,7 @@ final class QueueRuns {
         return Bisection.first(files.runs(), run -> run.to() > position);
     }
 
-    /// Returns the queue's extent, possibly empty, in a run that lists the queue.
+    /// Returns the queue's range of entries, possibly empty, in an index file that lists the queue.
     QueueExtent extent(ConsumeQueue queue, RunFile run) throws DamagedRunException {
         var pages = table(run);
         for (int page = pages.next(queue.number(), 0);
@@ -120,8 +120,8 @@ final class QueueRuns {
         throw run.damagedTable("it lacks the queue " + queue.key());
     }
 
-    /// Returns the extent that contains `queueOffset`. It must be in one of the runs that cover the log range
-    /// `[from, to)`.
+    /// Returns the extent (the queue's entries in one index file) that contains `queueOffset`. It must be in one of
+    /// the files that cover the log range `[from, to)`.
     QueueExtent extentWith(ConsumeQueue queue, long queueOffset, long from, long to) throws DamagedRunException {
         int slot = Math.floorMod(queue.number(), recent.length);
         var known = recent[slot];
@@ -134,7 +134,8 @@ final class QueueRuns {
         return found;
     }
 
-    /// Finds the extent by binary search. Tries the newest run first, because most consumers are close to the end.
+    /// Finds the range of entries that contains `queueOffset` by binary search. Tries the newest index file first,
+    /// because most consumers are close to the end.
     private QueueExtent search(ConsumeQueue queue, long queueOffset, int oldest, int newest)
             throws DamagedRunException {
         int low = oldest;

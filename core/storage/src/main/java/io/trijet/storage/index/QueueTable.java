@@ -20,7 +20,7 @@ public final class QueueTable {
 
     private QueueTable() {}
 
-    /// Returns the encoded size of a queue's line.
+    /// Returns the encoded size of a queue's table row.
     static int bytes(QueueKey queue) {
         return FIXED_BYTES + queue.topic().getBytes(StandardCharsets.UTF_8).length;
     }

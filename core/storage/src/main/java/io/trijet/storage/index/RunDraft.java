@@ -40,7 +40,7 @@ final class RunDraft {
         return content.write(out);
     }
 
-    /// Writes the remaining data and returns the complete run, which is not durable yet.
+    /// Writes the remaining data and returns the complete index file, which is not durable yet.
     RunFile end() throws IOException {
         boolean hasMore = true;
         while (hasMore) hasMore = content.write(out);

@@ -42,19 +42,19 @@ final class RunFile {
         long dataBytes(MemorySegment table);
     }
 
-    /// The content of a new run.
+    /// The content of a new run (sorted index file).
     interface Content {
         int tableBytes();
 
         /// Writes the next chunk of data to `out`. Returns false once all data is written.
         boolean write(RunWriter out) throws IOException;
 
-        /// Returns the table for the written data, except for the parts that `write` already passed to
-        /// `RunWriter.putTable`. Called once.
+        /// Returns the file's table of contents for the written data, except for the parts that `write` already
+        /// passed to `RunWriter.putTable`. Called once.
         MemorySegment table();
     }
 
-    /// A run's sequence number and range of the log, as stored in its header.
+    /// An index file's sequence number and range of the log, as stored in its header.
     record Span(long sequence, long from, long to) {}
 
     private final Span span;
@@ -84,7 +84,7 @@ final class RunFile {
         return header;
     }
 
-    /// Durably replaces this file with a run that has no data and an empty range. All later files are then dropped
+    /// Durably replaces this file with one that has no data and an empty range. All later files are then dropped
     /// when the index is next opened.
     void emptyOnDisk(Disk disk, int magic, MemorySegment emptyTable) throws IOException {
         var empty = new Span(span.sequence(), span.from(), span.from());

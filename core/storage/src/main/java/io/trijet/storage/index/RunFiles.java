@@ -114,12 +114,12 @@ final class RunFiles implements AutoCloseable {
         return runs;
     }
 
-    /// Returns the log position up to which the runs cover the log.
+    /// Returns the log position up to which the index files cover the log.
     long position() {
         return runs.isEmpty() ? 0 : runs.getLast().to();
     }
 
-    /// Returns the log position up to which all runs are durable.
+    /// Returns the log position up to which all index files are durable.
     long durablePosition() {
         long position = 0;
         for (var run : runs) {
@@ -135,8 +135,8 @@ final class RunFiles implements AutoCloseable {
         return disk.usableBytes() >= bytes + LEFT_FOR_THE_LOG_BYTES;
     }
 
-    /// Starts a run for the log from `position` to `to`, which `add` makes part of the index. Only one may be in
-    /// progress.
+    /// Starts an index file for the log from `position` to `to`, which `add` makes part of the index. Only one may
+    /// be in progress.
     RunDraft begin(long to, RunFile.Content content) throws IOException {
         return begin(position(), to, content);
     }
@@ -145,8 +145,8 @@ final class RunFiles implements AutoCloseable {
         return new RunDraft(disk, NEXT, magic, new RunFile.Span(nextSequence, from, to), content);
     }
 
-    /// Writes the rest of the run and adds it. Waits for the fsync of an older file only if that takes as long as
-    /// accumulating a whole run.
+    /// Writes the rest of the index file and adds it to the index. Blocks on an older file's fsync only if that
+    /// fsync has lasted as long as it took to collect a whole file's entries.
     RunFile add(RunDraft draft) throws IOException {
         if (runs.size() == 1) fsyncNow(runs.getFirst());
         if (runs.size() >= MAX_UNSYNCED) fsyncNow(runs.get(runs.size() - MAX_UNSYNCED));
@@ -162,7 +162,7 @@ final class RunFiles implements AutoCloseable {
         return run;
     }
 
-    /// Returns an fsync callback that ignores the result if the run was deleted in the meantime.
+    /// Returns an fsync callback that ignores the result if the index file was deleted in the meantime.
     private Fsynced settling(RunFile run, Fsynced.Next next) {
         return Fsynced.then(
                 () -> {
@@ -184,13 +184,13 @@ final class RunFiles implements AutoCloseable {
         run.durable();
     }
 
-    /// Starts a run that will replace the consecutive runs `old`, up to the position `to`.
+    /// Starts an index file that will replace the consecutive files `old`, up to the position `to`.
     RunDraft draft(List<RunFile> old, long to, RunFile.Content content) throws IOException {
         var first = old.getFirst();
         return new RunDraft(disk, DRAFT, magic, new RunFile.Span(first.sequence(), first.from(), to), content);
     }
 
-    /// Replaces the `old` runs with the merged `run`, which must be fsynced, and closes them.
+    /// Replaces the `old` index files with the merged file `run`, which must be fsynced, and closes them.
     void replace(List<RunFile> old, RunFile run) throws IOException {
         assert Collections.indexOfSubList(runs, old) >= 0
                 : "the " + old.size() + " sources of run " + run.name() + " are no longer consecutive runs";
@@ -221,8 +221,8 @@ final class RunFiles implements AutoCloseable {
         for (var name : names) if (replaced.remove(name)) disk.delete(name);
     }
 
-    /// Durably deletes the files that a merge replaced. Called before runs are deleted at either end, so that a
-    /// leftover file cannot be mistaken for the oldest run.
+    /// Durably deletes the files that a merge replaced. Called before index files are deleted at either end, so
+    /// that a leftover file cannot be mistaken for the oldest valid one.
     private void settleNow() throws IOException {
         if (replaced.isEmpty()) return;
         disk.fsyncNames();
@@ -246,7 +246,7 @@ final class RunFiles implements AutoCloseable {
         if (changed) disk.fsyncNames();
     }
 
-    /// Makes the next startup drop this run and all newer runs.
+    /// Makes the next startup drop this index file and all newer ones.
     void discard(RunFile run, MemorySegment emptyTable) throws IOException {
         run.emptyOnDisk(disk, magic, emptyTable);
     }

@@ -44,28 +44,29 @@ abstract class RunIndex implements LogIndex {
         position = files.position();
     }
 
-    /// Returns the number of entries that have not been written to a run yet.
+    /// Returns the number of entries that have not been written to an index file yet.
     abstract int unstoredCount();
 
-    /// Returns the heap size of the entries that have not been written to a run yet.
+    /// Returns the heap size of the entries that have not been written to an index file yet.
     abstract long unstoredBytes();
 
-    /// Shrinks the caches to the allowance, and reports the index's usage to `memory`.
+    /// Shrinks the caches to this index's memory limit, and reports the index's usage to `memory`.
     abstract void account();
 
-    /// Starts writing all in-memory entries as the next run.
+    /// Starts writing all in-memory entries as the next index file.
     abstract void begin() throws IOException;
 
-    /// Called when the next run is complete, so that its entries can be removed from memory.
+    /// Called when the next index file is complete, so that its entries can be removed from memory.
     abstract void written(RunFile run) throws IOException;
 
-    /// Called when the next run is aborted, so that the effects of `begin` can be undone.
+    /// Called when the next index file is aborted, so that the effects of `begin` can be undone.
     void aborted() {}
 
-    /// Returns the content of a run that merges the `old` runs.
+    /// Returns the content of an index file that merges the `old` files.
     abstract RunFile.Content merged(List<RunFile> old) throws IOException;
 
-    /// Called when `run`, written from the last result of `merged`, is durable and has replaced the `old` runs.
+    /// Called when the index file `run`, written from the last result of `merged`, is durable and has replaced the
+    /// `old` files.
     abstract void replaced(List<RunFile> old, RunFile run) throws IOException;
 
     @Override
@@ -99,18 +100,18 @@ abstract class RunIndex implements LogIndex {
         account();
     }
 
-    /// Returns the heap size of unwritten entries above which a run is written at once instead of in steps. The
-    /// rest of the allowance is for caches and merges.
+    /// Returns the heap size of unwritten entries above which an index file is written at once instead of in steps.
+    /// The rest of the index's memory is for caches and merges.
     final long maxUnstoredBytes() {
         return memory.allowanceBytes() / 5 * 4;
     }
 
-    /// Returns true if `count` entries of a run that is being truncated can be loaded back into memory.
+    /// Returns true if `count` entries of an index file that is being truncated can be loaded back into memory.
     final boolean fitsInMemory(long count) {
         return count <= 2L * config.pendingEntries() && count * entryBytes <= maxUnstoredBytes() / 2;
     }
 
-    /// Returns the total buffer size of the runs that are being written.
+    /// Returns the total buffer size of the index files that are being written.
     final long writerBytes() {
         return (next.isBegun() ? RunWriter.PIECE_BYTES : 0L) + (merger.sourceCount() > 0 ? RunWriter.PIECE_BYTES : 0L);
     }
@@ -122,7 +123,8 @@ abstract class RunIndex implements LogIndex {
         if (next.advance(unstoredCount())) merger.look();
     }
 
-    /// Returns true if enough entries or log bytes have accumulated for a run, and the disk has room for it.
+    /// Returns true if enough entries or log bytes have accumulated for an index file, and the disk has room for
+    /// it.
     final boolean isRunDue() throws IOException {
         int count = unstoredCount();
         boolean isEnough = count >= config.pendingEntries() || position - files.position() >= config.pendingLogBytes();

@@ -26,7 +26,8 @@ final class RunMerger {
     private static final Logger LOG = LoggerFactory.getLogger(RunMerger.class);
     private static final long STEP_NANOS = 500_000;
     private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
-    /// The backlog of newer files above which a merge shortens its pauses to the length of a step.
+    /// The number of newer index files above which a merge speeds up, pausing between steps only as long as a step
+    /// takes.
     private static final Tunable BACKLOG_RUNS =
             new Tunable("RunMerger.BACKLOG_RUNS", 8 * MergeRule.FANOUT.standard(), 1);
 
@@ -99,7 +100,7 @@ final class RunMerger {
         return found;
     }
 
-    /// Returns the number of runs that are being merged.
+    /// Returns the number of index files that are being merged.
     int sourceCount() {
         return draft == null ? 0 : old.size();
     }
@@ -136,7 +137,7 @@ final class RunMerger {
         look();
     }
 
-    /// Aborts the current merge and deletes its file. Called before the runs are modified in any other way.
+    /// Aborts the current merge and deletes its file. Called before the index files are modified in any other way.
     void giveUp() {
         var begun = draft;
         if (begun == null) return;

@@ -13,7 +13,7 @@ import java.util.List;
 /// order of their numbers, so only one page can contain a given queue. Only a queue that was recreated can be out of
 /// order; then the ranges overlap, and several pages are read. Immutable once the table is complete.
 final class TablePages {
-    /// Lines per page.
+    /// The number of rows, one per queue, in a page of an index file's queue table.
     static final Tunable LINES = new Tunable("TablePages.LINES", 64, 1);
 
     private static final int PAGE_HEAP_BYTES = 40;
@@ -25,7 +25,8 @@ final class TablePages {
     private int highest = -1;
     private boolean isAscending = true;
 
-    /// Adds the next page. `numbers` summarizes the queue numbers in the page, omitting dropped queues.
+    /// Adds the next page. `numbers` gives the lowest and highest `ConsumeQueue.number` in the page, omitting
+    /// dropped queues.
     void add(MemorySegment page, IntSummaryStatistics numbers) {
         isAscending &= numbers.getMin() > highest;
         highest = numbers.getCount() == 0 ? highest : numbers.getMax();

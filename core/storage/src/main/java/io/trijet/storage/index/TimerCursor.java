@@ -13,7 +13,7 @@ public final class TimerCursor {
     private final TimerIndex index;
     private List<TimerRun> runs = List.of();
     private @Nullable TimerMerge merge;
-    /// The current key of `merge`; `LAST` once it is exhausted.
+    /// The current key of `merge`, the reader of the index files; `LAST` once it is exhausted.
     private TimerKey inFiles = TimerKey.FIRST;
 
     private TimerKey passed = TimerKey.FIRST;
@@ -46,7 +46,8 @@ public final class TimerCursor {
         }
     }
 
-    /// Returns the reader of the runs, recreating it if runs were written, merged or deleted since the last step.
+    /// Returns the reader of the index files, recreating it if files were written, merged or deleted since the last
+    /// step.
     private TimerMerge files() throws IOException {
         if (merge != null && runs.equals(index.runs())) return merge;
         runs = List.copyOf(index.runs());

@@ -38,7 +38,7 @@ public final class TimerIndex extends RunIndex {
     private final ArrayList<TimerRun> runs = new ArrayList<>();
     /// The timers that are only in memory and have not been taken for delivery.
     private final TreeSet<TimerKey> young = new TreeSet<>();
-    /// The unwritten completion marks of timers that are stored in runs.
+    /// The tombstones, not yet written to disk, of completed timers that are stored in index files.
     private final TreeSet<TimerKey> marks = new TreeSet<>();
 
     private final TreeSet<TimerKey> taken = new TreeSet<>();
@@ -47,12 +47,12 @@ public final class TimerIndex extends RunIndex {
     private long begin;
     private long keptFrom;
     private long pending;
-    /// The scan position in the runs: every stored timer below this key is done or taken.
+    /// The scan position in the index files: every stored timer below this key is completed or being delivered.
     private TimerKey passed = TimerKey.FIRST;
 
     private @Nullable TimerMerge merge;
-    /// The first stored timer that is neither done nor taken; `LAST` if there is none, and null if it is not known
-    /// yet.
+    /// The first stored timer that is neither completed nor being delivered; `LAST` if there is none, and null if
+    /// it is not known yet.
     private @Nullable TimerKey first;
 
     private TimerIndex(
@@ -67,8 +67,8 @@ public final class TimerIndex extends RunIndex {
         restore();
     }
 
-    /// Opens the runs on disk, dropping incomplete ones. `failed` is notified, once, if the disk fails: the node
-    /// must then stop.
+    /// Opens the index files on disk, dropping incomplete ones. `failed` is notified, once, if the disk fails: the
+    /// node must then stop.
     public static TimerIndex open(
             StorageContext context, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
@@ -94,7 +94,7 @@ public final class TimerIndex extends RunIndex {
         readAgainFrom(passed);
     }
 
-    /// Discards the in-memory state and reloads it from the runs.
+    /// Discards the in-memory state and reloads it from the index files.
     private void restore() {
         young.clear();
         marks.clear();
@@ -218,8 +218,8 @@ public final class TimerIndex extends RunIndex {
         return one.compareTo(other) <= 0 ? one : other;
     }
 
-    /// Searches the runs for the first timer that is neither done nor taken. Returns false if the search is
-    /// unfinished after `maxEntries`.
+    /// Searches the index files for the first timer that is neither completed nor being delivered. Returns false if
+    /// the search is unfinished after `maxEntries`.
     private boolean look(int maxEntries) throws IOException {
         if (first != null) return true;
         try {
@@ -241,8 +241,8 @@ public final class TimerIndex extends RunIndex {
         }
     }
 
-    /// Returns true if the reader's current entry is a timer that is neither done nor taken, and its message is
-    /// still in the log.
+    /// Returns true if the reader's current entry is a timer that is neither completed nor being delivered, and its
+    /// message is still in the log.
     boolean isWaiting(TimerMerge at) {
         return at.isLeft()
                 && !at.isMark()
@@ -266,13 +266,13 @@ public final class TimerIndex extends RunIndex {
         return due;
     }
 
-    /// Takes the given timer, whether or not it is due. Returns false if it is done or already taken.
+    /// Takes the given timer for delivery, whether or not it is due. Returns false if it is done or already taken.
     public boolean take(TimerKey key) throws IOException {
         return take(key, key.position() >= files.position() || isLeftInFiles(key));
     }
 
-    /// Takes the given timer without reading the runs. `isKnown` states whether the caller has just found it in
-    /// them.
+    /// Takes the given timer for delivery without reading the index files. `isKnown` states whether the caller has
+    /// just found it in them.
     boolean take(TimerKey key, boolean isKnown) {
         boolean isWaiting = key.position() >= files.position()
                 ? young.remove(key)
@@ -292,12 +292,13 @@ public final class TimerIndex extends RunIndex {
         }
     }
 
-    /// Returns true if the timer is in the index and not done, whether or not it is taken.
+    /// Returns true if the timer is in the index and not done, whether or not it is taken for delivery.
     public boolean isPending(TimerKey key) throws IOException {
         return taken.contains(key) || (key.position() >= files.position() ? young.contains(key) : isLeftInFiles(key));
     }
 
-    /// Returns the first timer above `key` that is taken or only in memory, or `LAST` if there is none.
+    /// Returns the first timer above `key` that is taken for delivery or only in memory, or `LAST` if there is
+    /// none.
     TimerKey inMemoryAfter(TimerKey key) {
         return min(
                 Objects.requireNonNullElse(young.higher(key), TimerKey.LAST),
@@ -309,7 +310,8 @@ public final class TimerIndex extends RunIndex {
         return taken.contains(key);
     }
 
-    /// Returns true if any timer that is taken but not done belongs to a message below the position `limit`.
+    /// Returns true if any timer that is taken for delivery but not done belongs to a message below the position
+    /// `limit`.
     public boolean hasTakenBelow(long limit) {
         return taken.stream().anyMatch(key -> key.position() < limit);
     }
@@ -320,14 +322,14 @@ public final class TimerIndex extends RunIndex {
         return next.equals(TimerKey.LAST) ? null : next;
     }
 
-    /// Returns when `take` should next be called: the due time of the next untaken timer, or an earlier time if the
-    /// search for it is unfinished.
+    /// Returns the time at which `take` should next be called: the due time of the next timer not yet taken for
+    /// delivery, or an earlier time if the search for it is unfinished.
     public OptionalLong nextDueMillis() {
         var next = next();
         return next == null ? OptionalLong.empty() : OptionalLong.of(next.dueMillis());
     }
 
-    /// Releases all timers that are taken but not done, so that they can be taken again.
+    /// Releases all timers that are taken for delivery but not done, so that they can be taken again.
     public void giveBack() {
         for (var key : List.copyOf(taken)) giveBack(key);
     }
@@ -347,7 +349,7 @@ public final class TimerIndex extends RunIndex {
         return runs;
     }
 
-    /// Returns the untaken in-memory timers whose messages are below the position `limit`.
+    /// Returns the in-memory timers, not yet taken for delivery, whose messages are below the position `limit`.
     List<TimerKey> youngBelow(long limit) {
         if (limit <= files.position()) return List.of();
         return young.stream().filter(key -> key.position() < limit).toList();
@@ -398,7 +400,7 @@ public final class TimerIndex extends RunIndex {
         restore();
     }
 
-    /// Marks the damaged run and all later runs to be rebuilt from the log at the next startup.
+    /// Marks the damaged index file and all later ones to be rebuilt from the log at the next startup.
     IOException discard(DamagedRunException damage) throws IOException {
         LOG.error("{}", damage.getMessage());
         merger.giveUp();

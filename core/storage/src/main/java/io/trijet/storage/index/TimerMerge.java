@@ -13,7 +13,7 @@ import java.util.PriorityQueue;
 final class TimerMerge {
     static final Tunable WINDOW_ENTRIES = new Tunable("TimerMerge.WINDOW_ENTRIES", 409, 1);
 
-    /// A sequential reader of one run, starting at a given slot.
+    /// A sequential reader of one index file, starting at a given entry.
     private static final class Cursor implements Comparable<Cursor> {
         private final TimerRun run;
         private final MemorySegment window;
@@ -56,12 +56,13 @@ final class TimerMerge {
     private boolean isMark;
     private boolean isLeft;
 
-    /// Creates a reader of all entries of the runs.
+    /// Creates a reader of all entries of the given index files.
     TimerMerge(List<TimerRun> runs, Tuning tuning) throws IOException {
         for (var run : runs) enter(new Cursor(run, 0, tuning));
     }
 
-    /// Creates a reader that starts in each run at `from` or at the run's floor, whichever is higher.
+    /// Creates a reader that starts at `from` in each index file, or later if the file's timers are known to be
+    /// completed up to a higher key.
     TimerMerge(List<TimerRun> runs, TimerKey from, Tuning tuning) throws IOException {
         for (var run : runs)
             enter(new Cursor(run, run.firstSlot(from.compareTo(run.floor()) > 0 ? from : run.floor()), tuning));
@@ -91,12 +92,12 @@ final class TimerMerge {
         return key;
     }
 
-    /// Returns false if the runs contain both the current timer and its completion mark, which cancel each other.
+    /// Returns false if the index files contain both the current timer and its tombstone, which cancel each other.
     boolean isLeft() {
         return isLeft;
     }
 
-    /// Returns true if the current entry is a completion mark rather than a timer.
+    /// Returns true if the current entry is the tombstone of a completed timer rather than a timer.
     boolean isMark() {
         return isMark;
     }

@@ -24,7 +24,7 @@ final class TimerRun {
     private static final int POSITION = 8;
     private static final int CHECK = 16;
 
-    /// Summary of all timers as of the run's end.
+    /// A summary of all timers as of the log position at which this index file ends.
     record Summary(long pending, long begin, TimerKey floor) {
         static final Summary NOTHING = new Summary(0, 0, TimerKey.FIRST);
     }
@@ -87,17 +87,19 @@ final class TimerRun {
         return summary;
     }
 
-    /// Returns the key below which every timer of this run is done.
+    /// Returns the key below which every timer of this index file is completed.
     TimerKey floor() {
         return floor;
     }
 
-    /// Resets the floor to this run's own value, because the newer runs that raised it may have been dropped.
+    /// Resets the floor (the key below which all timers are completed) to the value stored in this index file,
+    /// because the newer files that raised it may have been dropped.
     void lowerFloor() {
         floor = summary.floor;
     }
 
-    /// Raises the floor to `known`, the floor of a newer run, if that is higher.
+    /// Raises the floor (the key below which all timers are completed) to `known`, the floor of a newer index file,
+    /// if that is higher.
     void raiseFloor(TimerKey known) {
         if (known.compareTo(floor) > 0) floor = known;
     }
