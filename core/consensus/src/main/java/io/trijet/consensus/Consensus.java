@@ -162,9 +162,9 @@ public final class Consensus {
         return member.configuration();
     }
 
-    /// Returns the leader if it was active shortly before the last step: this member if a majority has responded to
-    /// it, or the leader from which it has received a message. In contrast, `leader` can be long stale, because
-    /// timeouts may have grown and a non-voter has none.
+    /// Returns the leader, but only with recent proof that it is alive: a message from it or, on the leader itself,
+    /// responses from a majority. In contrast, `leader` can be long stale, because election timeouts may have grown
+    /// and non-voters never time out.
     public OptionalInt workingLeader() {
         long lastContactNanos = switch (member.roleState()) {
             case Follower follower -> follower.lastContactNanos();
@@ -176,13 +176,14 @@ public final class Consensus {
                 : OptionalInt.empty();
     }
 
-    /// Returns true if leadership is stable: recently no leader was replaced early, and no member was silent for
-    /// long.
+    /// Returns true if leadership is stable: recently no leader was replaced soon after its election, and no member
+    /// was unresponsive for long.
     public boolean isCalm(long nowNanos) {
         return member.timeouts().isCalm(nowNanos);
     }
 
-    /// Returns when the driver must next call `step` with `DeadlinePassed`; `Long.MAX_VALUE` if nothing is due.
+    /// Returns the time at which the caller must next call `step` with `DeadlinePassed`; `Long.MAX_VALUE` if
+    /// nothing is due.
     public long deadlineNanos() {
         return member.isFailed() ? Long.MAX_VALUE : member.roleState().deadlineNanos();
     }

@@ -24,7 +24,7 @@ final class ElectionTimeouts {
     private boolean isExcused;
     private boolean hasOverslept;
     private long restlessUntilNanos = Long.MIN_VALUE;
-    /// The leader whose leadership ended early, apparently because of silence.
+    /// The leader that was replaced soon after its election because it seemed unresponsive, if any.
     private OptionalInt replaced = OptionalInt.empty();
 
     ElectionTimeouts(ConsensusConfig config) {
@@ -32,13 +32,14 @@ final class ElectionTimeouts {
         this.scale = new TimeoutScale(config.maxElectionNanos());
     }
 
-    /// Returns true if leadership is stable enough for optional transfers: recently no leader was replaced early,
-    /// and no member was silent for long.
+    /// Returns true if leadership is stable enough for optional transfers: recently no leader was replaced soon
+    /// after its election, and no member was unresponsive for long.
     boolean isCalm(long nowNanos) {
         return scale.factor() <= 2 && nowNanos >= restlessUntilNanos;
     }
 
-    /// Returns the current minimum election timeout. A shorter silence has no consequence.
+    /// Returns the current minimum election timeout. A leader that is unresponsive for less than this is not
+    /// replaced.
     long minNanos() {
         return scale.of(config.minElectionNanos());
     }
@@ -72,8 +73,8 @@ final class ElectionTimeouts {
         isExcused = true;
     }
 
-    /// Called when a new term ends the leadership of `leader`. Doubles the timeouts if it was replaced early
-    /// because it was silent.
+    /// Called when a new term ends the leadership of `leader`. Doubles the timeouts if that leader was replaced
+    /// soon after its election for being unresponsive.
     void replaces(int leader, boolean wasSilent, long nowNanos) {
         if (isExcused || !wasSilent || nowNanos - ledSinceNanos >= SOON_NANOS) return;
         scale.mistake(nowNanos);
@@ -88,8 +89,8 @@ final class ElectionTimeouts {
         if (unledTerms > 1) scale.mistake(nowNanos);
     }
 
-    /// Called when the connection to `member` is lost. If it is the leader that was replaced early, the replacement
-    /// was justified, so the timeout increase is reverted.
+    /// Called when the connection to `member` is lost. If the timeouts were doubled because that member seemed to
+    /// be a slow leader, reverts the increase, since it has really failed.
     void lost(int member) {
         if (replaced.isEmpty() || replaced.getAsInt() != member) return;
         scale.takeBack();
@@ -115,9 +116,9 @@ final class ElectionTimeouts {
         hasOverslept = false;
     }
 
-    /// Returns true if this member was itself paused when the deadline passed: the awaited message may have arrived
-    /// and will be read next. Returns true only once until a message from another member is received, so that a
-    /// slow member does not wait forever.
+    /// Returns true if this process was itself paused when the deadline passed, so the awaited message may have
+    /// arrived unread. Does not return true again until another member's message is received, so that a slow member
+    /// still times out.
     boolean wasAsleep(long deadlineNanos, long nowNanos) {
         if (hasOverslept || nowNanos - deadlineNanos < config.retry().minNanos()) return false;
         hasOverslept = true;

@@ -38,9 +38,9 @@ public sealed interface Event {
     /// A member sent a message that carries `term`, but does not identify its sender as the leader.
     record TermSeen(int from, long term) implements Event {}
 
-    /// A follower has reported to the leader that its log is durable up to `position` (0 if not aligned yet).
-    /// `counts` is true if it counts toward the quorum. `echoNanos` is the time at which the leader sent the
-    /// acknowledged message.
+    /// A follower has reported to the leader that its log is durable up to `position` (0 until it is known to match
+    /// the leader's). `counts` is true if the follower counts toward the quorum. `echoNanos` is the time at which
+    /// the leader sent the acknowledged message.
     record Acknowledged(int from, long term, long position, boolean counts, long echoNanos) implements Event {}
 
     /// An election message has arrived. `counts` is true if the sender is a voter with a known directory id; other
@@ -66,6 +66,7 @@ public sealed interface Event {
     /// log that is known to match the leader's.
     record CommittedTo(long position) implements Event {}
 
-    /// This member has entered a newer generation, in which previously committed records may be truncated.
+    /// This member has performed or learned of a forced recovery, after which previously committed records may be
+    /// truncated.
     record Recovered(Generation generation) implements Event {}
 }

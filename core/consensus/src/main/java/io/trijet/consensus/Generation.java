@@ -17,8 +17,9 @@ public record Generation(List<Founding> foundings) {
     /// The generation of a shard that has had no forced recovery.
     public static final Generation FIRST = new Generation(List.of());
 
-    /// The number of terms per generation. Generation `n` starts at term `n * TERMS`, plus a million times the
-    /// founder's member number, so that a term shows both, and conflicting recoveries do not use the same terms.
+    /// The number of terms reserved for each generation (the period between forced recoveries). Generation `n`
+    /// starts at term `n * TERMS`, plus a million times the number of the recovering member. A term thus identifies
+    /// both, and conflicting recoveries do not use the same terms.
     public static final long TERMS = 1_000_000_000;
 
     private static final long TERMS_OF_A_FOUNDER = 1_000_000;
@@ -26,8 +27,9 @@ public record Generation(List<Founding> foundings) {
     /// The maximum number of recoveries in the history. A member that has missed this many is treated as a `RIVAL`.
     public static final int MAX_FOUNDINGS = 64;
 
-    /// One forced recovery. Member `founder` continued alone with its log, which earlier generations share at most
-    /// up to `fork`. `id` is random, and distinguishes recoveries that were unaware of each other.
+    /// One forced recovery, in which member `founder` continued alone with its own log. Logs from before the
+    /// recovery match that log at most up to `fork`. `id` is random, and distinguishes recoveries that were unaware
+    /// of each other.
     public record Founding(long firstTerm, long id, int founder, LogEnd fork) {
         public Founding {
             if (firstTerm <= fork.term() || firstTerm < TERMS)
@@ -38,12 +40,13 @@ public record Generation(List<Founding> foundings) {
         }
     }
 
-    /// The relationship of another generation to this one.
+    /// How another history of forced recoveries relates to this one.
     public enum Kin {
         SAME,
         ANCESTOR,
         DESCENDANT,
-        /// Each generation has a recovery that the other lacks. Only an operator can decide which log to keep.
+        /// The histories conflict: each has a forced recovery that the other lacks. Only an operator can decide
+        /// which log to keep.
         RIVAL
     }
 
@@ -56,7 +59,8 @@ public record Generation(List<Founding> foundings) {
         return foundings.isEmpty();
     }
 
-    /// Returns the generation's first term, which has no leader: the founder is elected in the next term.
+    /// Returns the first term after the latest forced recovery. It has no leader: the recovering member is elected
+    /// in the next term.
     public long firstTerm() {
         return isFirst() ? 0 : foundings.getLast().firstTerm;
     }
@@ -69,14 +73,15 @@ public record Generation(List<Founding> foundings) {
         return isFirst() ? 0 : foundings.getLast().id;
     }
 
-    /// Returns the generation's initial voting configuration, in which the founder is the only voter.
+    /// Returns the voting configuration right after the latest forced recovery, in which the recovering member is
+    /// the only voter.
     public VotingConfiguration founders() {
         return VotingConfiguration.of(MemberSet.of(foundings.getLast().founder), 0);
     }
 
-    /// Returns the generation that results from a forced recovery by `founder`, whose current term is `term` and
-    /// whose log is durable up to `end`. The result also descends from the `rivals`, but continues none of their
-    /// logs.
+    /// Returns this history extended by a forced recovery on member `founder`, whose current term is `term` and
+    /// whose log is durable up to `end`. The result also supersedes the conflicting histories in `rivals`, whose
+    /// logs are discarded.
     public Generation next(long term, long id, int founder, LogEnd end, Collection<Generation> rivals) {
         var all = new LinkedHashSet<>(foundings);
         rivals.forEach(rival -> all.addAll(rival.foundings));
@@ -93,12 +98,14 @@ public record Generation(List<Founding> foundings) {
         return new Generation(longer.subList(Math.max(0, longer.size() - MAX_FOUNDINGS), longer.size()));
     }
 
-    /// Returns the position from which the log may differ from what members of other generations have served.
+    /// Returns the position from which the latest forced recovery may have replaced records that were already
+    /// served.
     public long fork() {
         return foundings.getLast().fork.position();
     }
 
-    /// Returns how `other` relates to this generation, for a member whose current term is `term`.
+    /// Returns whether the recovery history `other` equals, precedes, extends or conflicts with this one, for a
+    /// member whose current term is `term`.
     public Kin kinOf(Generation other, long term) {
         if (other.id() == id() && other.firstTerm() == firstTerm()) return Kin.SAME;
         if (descendsFrom(other)) return Kin.ANCESTOR;
@@ -115,8 +122,8 @@ public record Generation(List<Founding> foundings) {
         return after(term).mapToLong(founding -> founding.fork.position()).min().orElse(Long.MAX_VALUE);
     }
 
-    /// Returns the position up to which this generation certainly matches `log`, which has no record of this
-    /// generation; the start of the log if that cannot be determined.
+    /// Returns the position up to which `log`, written before the latest forced recovery, certainly matches the
+    /// recovered log; the start of the log if that cannot be determined.
     public long sharedWith(TermHistory log, long lastTerm, long committed) {
         assert lastTerm < firstTerm()
                 : "the log has term " + lastTerm + " of the generation that starts at " + firstTerm();

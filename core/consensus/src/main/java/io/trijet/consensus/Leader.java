@@ -13,7 +13,7 @@ final class Leader implements RoleState {
 
     private final RaftMember member;
     private long sinceNanos;
-    /// Durable end of this term's log on each member, this one included.
+    /// The position up to which each member, including this one, has persisted this leader's log.
     private final long[] positions;
     /// For each member, the local send time of the newest message that it has acknowledged in this term.
     private final long[] echoes;
@@ -84,9 +84,8 @@ final class Leader implements RoleState {
         return member.committed() >= openedEnd;
     }
 
-    /// Returns the next configuration to append in order to reach `wanted`. Changes take one step at a time, so the
-    /// result is empty while the current configuration may still be reverted, or one from an earlier leader may
-    /// still appear.
+    /// Returns the next configuration to append so that `wanted` become the voters. Changes take one step at a
+    /// time, so the result is empty until both the current configuration and a record of this term are committed.
     Optional<VotingConfiguration> towards(MemberSet wanted) {
         var now = member.configuration();
         var next = now.towards(wanted);
@@ -178,7 +177,8 @@ final class Leader implements RoleState {
         return transfer.isPresent() ? Math.min(quorum, transfer.get().untilNanos()) : quorum;
     }
 
-    /// Always returns true: a leader that reaches no member detects that itself, at its deadline.
+    /// Always returns true, since this member is the leader. If it loses its quorum, it steps down at its own
+    /// deadline.
     @Override
     public boolean isLed() {
         return true;

@@ -31,8 +31,8 @@ final class Quorum {
     }
 
     /// Returns the highest value that voters in two different zones have reached; `Long.MIN_VALUE` if all voters
-    /// are in one zone. Includes voters that currently do not count: a voter that lost its disk is readmitted by a
-    /// commit, which may need its zone.
+    /// are in one zone. Includes voters that are excluded from the quorum after a disk loss, because readmitting
+    /// one takes a commit, which may need that voter's zone.
     static long reachedInTwo(long[] values, VotingConfiguration voters, List<MemberSet> zones) {
         long first = Long.MIN_VALUE;
         long second = Long.MIN_VALUE;

@@ -23,7 +23,8 @@ final class RaftMember {
     private VotingConfiguration configuration;
     private List<MemberSet> zones = List.of();
     private LogEnd last;
-    /// A position that the log has reached since its last truncation. Ahead of `last` while `last` is stale.
+    /// A position that the log is known to have reached since its last truncation. May exceed `last`, which is not
+    /// updated on every append.
     private long reached;
     private long persisted;
     private long committed;
@@ -256,7 +257,7 @@ final class RaftMember {
         follow(leader, deadlineNanos, why);
     }
 
-    /// Enters a newer generation, in which only its founder votes at first.
+    /// Applies a forced recovery, after which the recovering member is at first the only voter.
     void enter(Generation generation) {
         configuration = generation.founders();
         committed = 0;

@@ -63,8 +63,9 @@ public final class RecoveryRule {
         return new Verdict.Possible(founder.get().member, !hasAll);
     }
 
-    /// Returns true if only the two-zone requirement kept the other voters from committing without the founder. No
-    /// survivor can know whether they have relaxed it since their last report.
+    /// Returns true if the voters other than the recovering member, `founder`, form a majority. Then only the rule
+    /// that a commit needs two zones kept them from committing without it, and no survivor can know whether they
+    /// have since relaxed that rule.
     public static boolean reliesOnZones(Survivor founder) {
         var voters = founder.voters.voters();
         return Quorum.isMajority(voters.only(voter -> voter != founder.member), voters);
@@ -79,8 +80,8 @@ public final class RecoveryRule {
                         .anyMatch(leader -> leader == survivor.member || !answering.contains(leader)));
     }
 
-    /// Returns the verdict for the case that an operator has chosen the survivors' generation over a conflicting
-    /// one, whose log is discarded.
+    /// Returns the verdict for the case that two forced recoveries conflict, and an operator has chosen to keep the
+    /// survivors' log and discard the other.
     public static Verdict overRival(List<Survivor> survivors) {
         return founder(survivors)
                 .<Verdict>map(founder -> new Verdict.Possible(founder.member, true))
@@ -101,8 +102,8 @@ public final class RecoveryRule {
                         .anyMatch(survivor -> survivor.voters.equals(voters) && survivor.committed >= voters.end());
     }
 
-    /// Returns true if the other voters cannot commit anything without the founder. Other survivors are no proof:
-    /// after responding they may reconnect to the old leader and acknowledge more records.
+    /// Returns true if the other voters cannot commit anything without the recovering member, `founder`. The other
+    /// voters include the survivors, which may still reconnect to the old leader and acknowledge more records.
     private static boolean isInEveryQuorum(
             int founder, List<Survivor> counting, MemberSet voters, IntFunction<String> zoneOf) {
         var missing = voters.only(voter -> voter != founder);

@@ -9,7 +9,7 @@ package io.trijet.consensus;
 public final class TimeoutScale {
     /// The upper limit of scaled timeouts. A longer configured timeout is left unchanged.
     public static final long LONGEST_NANOS = 10_000_000_000L;
-    /// The period after which the timeout is halved, if no silence came close to it.
+    /// The period after which the timeout is halved, if no member has come close to timing out.
     public static final long CALM_NANOS = 30_000_000_000L;
 
     private final int greatest;
@@ -41,8 +41,8 @@ public final class TimeoutScale {
         factor = Math.max(1, factor / 2);
     }
 
-    /// Adapts the timeout to a silence from which a member has recovered. Ignores a silence of `LONGEST_NANOS` or
-    /// more.
+    /// Adapts the timeout when a member responds again after `silentNanos` without a message. Ignores a gap of
+    /// `LONGEST_NANOS` or more.
     public void silenceEnded(long silentNanos, long configuredNanos, long nowNanos) {
         if (silentNanos >= LONGEST_NANOS) return;
         while (factor < greatest && silentNanos * 2 > configuredNanos * factor) mistake(nowNanos);

@@ -71,8 +71,8 @@ public interface Disk {
         /// Reads `target.byteSize()` bytes from `position`. Fails if the file is too short.
         void read(long position, MemorySegment target) throws IOException;
 
-        /// Returns when everything written before the call is durable (fsync). After a failure the file's
-        /// content is unknown: never retry the fsync and trust the result.
+        /// Blocks until everything written before the call is durable (fsync). After a failure the file's content
+        /// is unknown, even if a retried fsync succeeds.
         void fsync() throws IOException;
 
         /// Asynchronous form of `fsync()`: `fsynced` runs on `lane`. Calls complete in order.

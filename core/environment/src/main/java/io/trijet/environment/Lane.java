@@ -15,9 +15,9 @@ public interface Lane {
     /// Thread-safe.
     boolean offer(Runnable task);
 
-    /// Runs `task` once at the end of the current event loop pass, after the work that is ready now. Used to batch
-    /// writes, fsyncs, sends and responses. A task deferred by a deferred task runs in the next pass. Must be
-    /// called on the lane.
+    /// Runs `task` once at the end of the current event loop iteration, after the work that is ready now. Used to
+    /// batch writes, fsyncs, sends and responses. A task deferred by a deferred task runs in the next iteration.
+    /// Must be called on the lane.
     void defer(Runnable task);
 
     /// Runs `rest` after the lane has polled its sockets and timers and run the ready tasks. Work whose duration

@@ -16,7 +16,8 @@ public final class MemoryAccount {
         this.share = share;
     }
 
-    /// Returns whether the share, counting all its accounts, has room for `bytes` more.
+    /// Returns whether this account's category of the memory budget, which other accounts may also use, has room
+    /// for `bytes` more.
     public boolean hasRoom(long bytes) {
         return budget.hasRoom(share, bytes);
     }
@@ -41,7 +42,8 @@ public final class MemoryAccount {
         return held.get();
     }
 
-    /// Counts a rejection for this account's share, and returns the error message for the client.
+    /// Counts a rejection for lack of memory in this account's budget category, and returns the error message for
+    /// the client.
     public String reject() {
         return budget.reject(share);
     }

@@ -39,12 +39,13 @@ public final class MemoryBudget {
         return heapBytes;
     }
 
-    /// Opens an empty account in a share.
+    /// Creates an account that tracks one component's memory use, charged to the given budget category.
     public MemoryAccount open(MemoryShare share) {
         return new MemoryAccount(this, share);
     }
 
-    /// Returns the `CLIENTS` account for all connection objects. Its owner must free `overdueBytes`.
+    /// Returns the account that tracks the memory of all connection objects, in the `CLIENTS` category. Its owner
+    /// must close connections to free `overdueBytes`.
     public MemoryAccount connections() {
         return connections;
     }
@@ -53,8 +54,8 @@ public final class MemoryBudget {
         return used.get(slot(share));
     }
 
-    /// Returns the share's current limit: its own allocation plus, if it is pooled, the part of the pool that other
-    /// shares do not use.
+    /// Returns a memory category's current limit: its own allocation plus, if it may use the common pool, the part
+    /// of the pool that other categories do not use.
     public long limitBytes(MemoryShare share) {
         if (share.kind != MemoryShare.Kind.POOLED) return share.reservedBytes(heapBytes);
         long pool = poolBytes();
@@ -66,7 +67,8 @@ public final class MemoryBudget {
         return heapBytes / 100 * POOL_PERCENT;
     }
 
-    /// Returns a pooled share's allocation outside the pool, including memory borrowed from `STATE`.
+    /// Returns the memory that a category may use without drawing on the common pool, including unused memory
+    /// borrowed from `STATE`.
     private long ownBytes(MemoryShare share) {
         long reserved = share.reservedBytes(heapBytes);
         if (share == MemoryShare.REQUESTS) return reserved;
@@ -75,8 +77,8 @@ public final class MemoryBudget {
         return reserved + (share == MemoryShare.CLIENTS ? ofConnections : loan - ofConnections);
     }
 
-    /// Returns the bytes that connections must free because less memory can now be borrowed from `STATE`. Returns 0
-    /// while the heap as a whole has room.
+    /// Returns the bytes that connections must free because the replicated state (`STATE`) now needs memory that
+    /// they had borrowed. Returns 0 while the heap as a whole has room.
     public long overdueBytes() {
         long heapExcess = -(heapBytes / 100 * HEAP_PERCENT);
         for (var share : MemoryShare.values())
@@ -89,7 +91,7 @@ public final class MemoryBudget {
         return usedBytes(share) + bytes <= limitBytes(share);
     }
 
-    /// Counts work that is rejected because the share is full, and returns the reason for the client.
+    /// Counts work that is rejected because its memory category is full, and returns the reason for the client.
     public String reject(MemoryShare share) {
         rejections.incrementAndGet(slot(share));
         return "the node's memory budget for " + share.label() + " is used up; try again, or raise TRIJET_NODE_HEAP";

@@ -40,7 +40,8 @@ record AgreedSettings(long version, GroupConfig settings) {
         return source.with(new JsonObject(own));
     }
 
-    /// Returns this record with the values that the source now shares with every broker name of the destination.
+    /// Returns a copy updated with each setting that now has the same value at the source and on every shard of the
+    /// destination.
     AgreedSettings updated(GroupConfig source, Collection<GroupConfig> destination) {
         var common = new ArrayList<>(source.toJson().members());
         for (var config : destination) common.retainAll(config.toJson().members());

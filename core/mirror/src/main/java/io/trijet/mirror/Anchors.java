@@ -29,8 +29,8 @@ record Anchors(Optional<MirroredPlace> lastCopy, SortedMap<String, QueueScan.Ent
         return new Anchors(lastCopy, newest);
     }
 
-    /// Returns the anchors after a new copy was stored. The copy is newer than every anchor, so it replaces the
-    /// anchor on its broker name.
+    /// Returns the anchors (destination messages that prove the mirror's progress) after a new copy was stored. The
+    /// copy is the newest of them, so it replaces the anchor on its shard.
     Anchors after(MirroredPlace copy) {
         var others = new TreeMap<>(originals);
         others.remove(copy.brokerName());

@@ -10,7 +10,7 @@ import io.trijet.protocol.message.StoredMessage;
 record Bookmark(long nextOffset, long lastMillis, Anchors anchors) {
     private static final long NO_MESSAGE = -1;
 
-    /// Returns the bookmark of a source queue that has no message before `begin`.
+    /// Returns the initial mirroring progress for a source queue that has no message before `begin`.
     static Bookmark at(long begin) {
         return new Bookmark(begin, NO_MESSAGE, Anchors.NONE);
     }

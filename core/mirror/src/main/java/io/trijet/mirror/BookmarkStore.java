@@ -59,8 +59,8 @@ final class BookmarkStore {
         return Steps.orElse(written.thenAccept(_ -> {}), _ -> Steps.done());
     }
 
-    /// Encodes the bookmarks as key-value entries. Omits an entry if one of its queues has no bookmark yet, because
-    /// that queue still needs the stored one.
+    /// Encodes each queue's mirroring progress as key-value entries, with several queues per entry. Omits an entry
+    /// if the progress of one of its queues is unknown, so as not to overwrite that queue's stored progress.
     private static Map<String, String> values(SortedMap<MessageQueue, Optional<Bookmark>> bookmarks) {
         var values = new TreeMap<String, String>();
         var pending = new TreeSet<String>();

@@ -16,7 +16,8 @@ final class ConsumedCopies {
     record Origin(QueueScan queue, long consumedEnd, LongFunction<CompletableFuture<Long>> offsetAt) {}
 
     private final Predicate<CopyMark> isOfDestination;
-    /// The offset of the last original that was queried. Its copy is not below `searchedTo` in the source queue.
+    /// The offset of the last destination message whose copy was searched for. The source queue has no copy of it
+    /// below `searchedTo`.
     private long asked = Long.MAX_VALUE;
 
     private long searchedTo;

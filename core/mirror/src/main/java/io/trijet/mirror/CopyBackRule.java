@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 /// The messages do not distinguish a rebuilt site from a third site. So a copy goes back only if its mirror has
 /// recorded the destination as its source (`PairRegistry`), or if the operator names that mirror.
 final class CopyBackRule {
-    /// The interval between lookups of a mirror's source, which that mirror may record later, such as after an
-    /// upgrade.
+    /// The interval between lookups of another mirror's source cluster. Lookups are repeated because that mirror
+    /// may register its source later, such as after an upgrade.
     private static final long ASKS_AGAIN_NANOS = Duration.ofMinutes(5).toNanos();
     /// The maximum number of inbound mirrors that are remembered. Their names come from untrusted message
     /// properties.
@@ -46,7 +46,8 @@ final class CopyBackRule {
         return named.filter(names -> names.matches(mirror)).isPresent();
     }
 
-    /// Returns true if the copies that this mirror created are skipped without a lookup.
+    /// Returns true if messages written by the given mirror are never copied back, so their originals need not be
+    /// looked up.
     boolean ignores(String mirror) {
         return known(mirror).equals(Optional.of(false));
     }
@@ -76,14 +77,15 @@ final class CopyBackRule {
                 });
     }
 
-    /// Counts a copy that was not permitted, unless the operator has excluded it.
+    /// Counts a message written by the given mirror that was not copied back, unless the operator has excluded that
+    /// mirror.
     void skipped(String mirror) {
         var inbound = mirrors.get(mirror);
         if (inbound != null) inbound.skippedCount++;
     }
 
-    /// Warns about skipped copies. The count is an upper bound: the destination may have some originals, and a
-    /// selection is repeated after a failure.
+    /// Warns about messages written by other mirrors that were not copied back. The count is an upper bound: the
+    /// destination may have some originals, and a retry counts messages again.
     void report(boolean isLast) {
         mirrors.forEach((mirror, inbound) -> {
             if (inbound.skippedCount <= inbound.reportedCount * (isLast ? 1 : REPORTS_AT_FACTOR)) return;

@@ -12,7 +12,8 @@ import java.util.TreeMap;
 final class CopyIndex {
     static final Tunable MAX_RUNS = new Tunable("CopyIndex.MAX_RUNS", 1_000, 1);
 
-    /// The messages from `begin` up to `end` are copies of consecutive originals, the first of which has `mark`.
+    /// A range of destination offsets, from `begin` up to `end`, that holds copies of consecutive source messages.
+    /// `mark` is the source location of the first.
     record Run(long begin, long end, CopyMark mark) {
         CopyMark at(long offset) {
             return mark.plus(offset - begin);

@@ -20,7 +20,7 @@ record CopyMark(String mirror, String brokerName, int queueId, long offset) {
     private static final Pattern TEXT =
             Pattern.compile("(" + MIRROR_NAME + ")/([^/]{1,255})/([0-9]{1,9})/([0-9]{1,18})");
 
-    /// Returns the mark of a message, or empty if the message is not a copy.
+    /// Returns the source location stored in a mirrored message, or empty if no mirror wrote the message.
     static Optional<CopyMark> of(StoredMessage message) {
         var properties = message.properties();
         return properties
@@ -44,7 +44,7 @@ record CopyMark(String mirror, String brokerName, int queueId, long offset) {
         return brokerName.equals(queue.brokerName()) && queueId == queue.queueId();
     }
 
-    /// Returns the mark for the source message that is `count` offsets later.
+    /// Returns the location of the source message that is `count` offsets later.
     CopyMark plus(long count) {
         return new CopyMark(mirror, brokerName, queueId, offset + count);
     }

@@ -11,8 +11,8 @@ import java.util.Set;
 
 /// The properties of a mirrored message: keys, tag and the application's properties, plus the `Provenance`. Pure.
 final class CopyProperties {
-    /// Set on a copy whose properties exceeded the size limit with the mark added: the number of largest properties
-    /// that were dropped.
+    /// The property that holds how many of a message's properties were dropped, largest first, to fit the mirror's
+    /// own properties within the size limit.
     static final String LEFT_OUT = "MIRRORED_LEFT_OUT";
     /// The maximum size of a copy's properties, leaving room for those that the destination adds.
     static final int MAX_BYTES = MessageProperties.MAX_BYTES - 256;

@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 /// Selects, among consecutive messages of a source queue, those that the destination needs: all except the copies whose
 /// originals it has, or has deleted, and those that the `CopyBackRule` excludes. One instance per selection.
 final class CopySelection {
-    /// The result of a selection. `wanted` holds the messages to copy, by offset. `held` holds originals found at
-    /// the destination, which prove that it has those of all skipped copies. `excluded` names the mirror of each
-    /// copy that the rule excludes.
+    /// The result of a selection. `wanted` holds the messages to copy, by offset. `held` holds destination messages
+    /// that prove it still has the originals of the skipped messages. `excluded` has an entry for each message that
+    /// `CopyBackRule` excludes: the name of the mirror that wrote it.
     record Selected(SortedMap<Long, QueueScan.Entry> wanted, List<QueueScan.Entry> held, List<String> excluded) {}
 
     /// A queue that a mirror has read.
@@ -68,8 +68,8 @@ final class CopySelection {
                 && gapMillis < MirrorParts.HISTORY_CHANGE.toMillis();
     }
 
-    /// Selects from a run of copies, checking the last one first. A site that still has the last original of a run
-    /// has lost none of them, so a busy queue is not read back.
+    /// Decides which of a sequence of mirrored messages to copy back. If the destination still has the original of
+    /// the last one, it has lost none of them, so the others need no lookup.
     private CompletableFuture<Void> judgeRun(List<QueueScan.Entry> run) {
         var last = provenance(run.getLast());
         if (rule.ignores(last.mark().mirror())) return Steps.inTurn(run, this::judge);

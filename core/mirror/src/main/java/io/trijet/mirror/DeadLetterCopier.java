@@ -57,7 +57,7 @@ public final class DeadLetterCopier {
     private final Consumer<String> notes;
     private final SortedMap<String, Long> copied = new TreeMap<>();
     private final Tuning tuning;
-    /// The new cluster's topics when the pass began, by name and broker name.
+    /// The new cluster's topics when copying began, by topic and broker name.
     private final Map<String, Map<String, TopicConfig>> existing = new TreeMap<>();
 
     /// Creates a copier from cluster `old` to cluster `own`. `ours` holds the broker names of `own`, which the name

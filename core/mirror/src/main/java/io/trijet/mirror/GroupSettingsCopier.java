@@ -30,7 +30,7 @@ import java.util.stream.Gatherers;
 final class GroupSettingsCopier {
     private static final String NAMESPACE = "TRIJET_MIRROR_GROUPS";
 
-    /// A group's settings at the source, and on each broker name of the destination.
+    /// A group's settings at the source, and on each shard of the destination.
     private record Sides(GroupConfig source, SortedMap<String, GroupConfig> destination) {
         String group() {
             return source.name();
@@ -50,8 +50,8 @@ final class GroupSettingsCopier {
         destination = new SiteCatalog(parts.destination().calls());
     }
 
-    /// Copies changed settings of the given source groups. A value counts as agreed only after it was read back,
-    /// because old brokers ignore some settings.
+    /// Copies changed settings of the given source groups. A value is recorded as synchronized only after it was
+    /// read back, because old brokers ignore some settings.
     CompletableFuture<Void> copy(List<GroupConfig> groups) {
         var names = groups.stream().map(GroupConfig::name).collect(Collectors.toSet());
         handled.keySet().retainAll(names);
@@ -97,8 +97,8 @@ final class GroupSettingsCopier {
         });
     }
 
-    /// Splits the groups so that each batch fits into one request. For RocketMQ, each list of edits costs a download of
-    /// all groups.
+    /// Splits the groups into batches that each fit into one request. Batching matters with RocketMQ, where
+    /// applying any list of edits first downloads all groups.
     private static List<List<Sides>> batches(List<Sides> groups) {
         int brokers =
                 groups.stream().mapToInt(sides -> sides.destination.size()).reduce(1, Math::max);

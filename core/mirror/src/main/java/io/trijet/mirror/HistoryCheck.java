@@ -22,8 +22,8 @@ final class HistoryCheck {
     private final MessageQueue from;
     /// The start time of the last successful check of the destination.
     private long checkedNanos;
-    /// The number of calls to `backdate`. A check during which it grows saw outdated anchors, so its result is not
-    /// cached.
+    /// The number of calls to `backdate`. If it grows during a check, the messages to verify have changed, so the
+    /// result is not cached.
     private long backdateCount;
 
     private long checkedBytes;
@@ -48,8 +48,8 @@ final class HistoryCheck {
         checkedNanos = parts.timer().nanos() - MirrorParts.HISTORY_CHANGE.toNanos();
     }
 
-    /// Moves the time of the last check back to `nanos`. Called when anchors that were seen at that time are added,
-    /// because the last check did not cover them.
+    /// Moves the time of the last check back to `nanos`. Called when further destination messages must be verified,
+    /// which were last seen at that time and which the last check did not cover.
     void backdate(long nanos) {
         backdateCount++;
         if (nanos - checkedNanos < 0) checkedNanos = nanos;
@@ -81,9 +81,9 @@ final class HistoryCheck {
                 .find(from, bookmark.nextOffset() - 1, entry -> entry.storedMillis() == bookmark.lastMillis());
     }
 
-    /// Returns whether the destination still has the bookmark's anchors. To save round trips, a success is cached
-    /// for the minimum duration of a data loss (`HISTORY_CHANGE`). A deleted anchor proves nothing, so it fails the
-    /// check while the source has messages to copy again.
+    /// Returns whether the destination still has the messages that prove the progress in `bookmark`. A success is
+    /// cached for `HISTORY_CHANGE`, the shortest outage in which a cluster can lose data. If one of those messages
+    /// was deleted, the check fails as long as the source has messages to copy again.
     CompletableFuture<Boolean> holdsAtDestination(Bookmark bookmark) {
         if (ageNanos() < MirrorParts.HISTORY_CHANGE.toNanos()) return completedFuture(true);
         long beganNanos = parts.timer().nanos();
@@ -106,8 +106,8 @@ final class HistoryCheck {
                 });
     }
 
-    /// Returns the bookmark that follows a copy read at the destination. Returns empty if the source has lost the
-    /// original, or the destination one of the copy's anchors.
+    /// Returns the progress from which to resume after a copy found at the destination. Returns empty if the source
+    /// has lost the original, or if the destination has lost an earlier message that the copy refers to.
     CompletableFuture<Optional<Bookmark>> after(QueueScan.Entry copy) {
         var provenance = copy.provenance().orElseThrow();
         return lookUp(new StoredBookmark(
@@ -116,8 +116,8 @@ final class HistoryCheck {
                         found.map(bookmark -> bookmark.with(bookmark.anchors().after(copy.place()))));
     }
 
-    /// Verifies a stored bookmark at both sites. Returns empty, and sets `hasSeenLoss`, if a site has lost a
-    /// message that the bookmark refers to.
+    /// Verifies stored mirroring progress against both clusters. Returns empty, and sets `hasSeenLoss`, if either
+    /// has lost a message that it refers to.
     CompletableFuture<Optional<Bookmark>> verify(StoredBookmark stored) {
         return lookUp(stored).thenApply(found -> {
             hasSeenLoss |= found.isEmpty();

@@ -22,8 +22,8 @@ import java.util.function.ToLongFunction;
 /// letters, delayed messages and undecided transactions. If the source cannot count them, the warning says so.
 final class LeftBehind {
     private final MirrorParts parts;
-    /// Whether a request for accounts got no response, after which no more are sent. A broker may ignore a request
-    /// code that it does not know.
+    /// Whether a request for pending message counts got no response, after which no more are sent. A broker may
+    /// ignore a request code that it does not know.
     private boolean isSourceSilent;
 
     LeftBehind(MirrorParts parts) {
@@ -39,8 +39,8 @@ final class LeftBehind {
                 }));
     }
 
-    /// Warns about a group's retries and dead letters. POP retries are not counted: they stay in their own queue,
-    /// and the translated offset stays before them.
+    /// Warns about a group's retries and dead letters, which are not mirrored. POP retries are excluded: they stay
+    /// in their original queue, and the group resumes before them at the destination.
     CompletableFuture<Void> ofGroup(
             String group, Set<String> topics, Map<MessageQueue, ConsumeStats.Progress> progress) {
         boolean hasOffsets = progress.keySet().stream().anyMatch(queue -> topics.contains(queue.topic()));
@@ -77,7 +77,8 @@ final class LeftBehind {
         return completedFuture(Optional.empty());
     }
 
-    /// Returns the accounts of a topic or group on all broker names, or empty if one of them does not report any.
+    /// Returns a topic's or group's counts of pending and lost messages from all shards, or empty if a shard does
+    /// not report them.
     private CompletableFuture<Optional<List<Account>>> accounts(String field, String name) {
         var source = new SiteCatalog(parts.source().calls());
         return source.onEach(broker -> isSourceSilent

@@ -182,8 +182,9 @@ public final class Mirror {
         return translating.take(() -> progress.copy(watch.topics(), isLast));
     }
 
-    /// Commits the copiers' offsets and then stores their bookmarks. The order matters: a stored bookmark that
-    /// reveals a loss is needed until the committed offset has moved back.
+    /// Commits the copiers' offsets and then stores their bookmarks (verifiable records of progress). The order
+    /// matters: after a data loss, the old bookmark reveals the loss, so it must remain until the committed offset
+    /// is rewound.
     private CompletableFuture<Void> saveBookmarks() {
         var all = new TreeMap<MessageQueue, Optional<Bookmark>>();
         for (var topic : watch.topics()) topic.copiers().forEach((queue, copier) -> all.put(queue, copier.bookmark()));

@@ -26,7 +26,7 @@ record MirroredPlace(String brokerName, int queueId, long offset, long id) {
         return hash;
     }
 
-    /// Parses a list of at most `maxCount` places, skipping malformed ones.
+    /// Parses a list of at most `maxCount` message locations, skipping malformed ones.
     static List<MirroredPlace> parseAll(String text, int maxCount) {
         return Stream.of(text.split(";", maxCount + 1))
                 .limit(maxCount)

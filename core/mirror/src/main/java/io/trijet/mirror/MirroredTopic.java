@@ -31,7 +31,7 @@ final class MirroredTopic {
         this.name = name;
     }
 
-    /// Returns the number of read queues by broker name, omitting broker names that have none.
+    /// Returns the number of read queues on each shard, omitting shards that have none.
     static SortedMap<String, Integer> counts(SortedMap<String, TopicConfig> byBroker) {
         var counts = new TreeMap<String, Integer>();
         byBroker.forEach((broker, topic) -> {
@@ -68,13 +68,14 @@ final class MirroredTopic {
         destination = counts;
     }
 
-    /// Returns the pairs for the topic's current queues, extending those that the destination has recorded.
+    /// Returns the mapping of source queues to destination queues, extending the `recorded` one to cover all
+    /// current queues.
     QueuePairs wanted(QueuePairs recorded) {
         return (recorded.count() > pairs.count() ? recorded : pairs).extended(source, destination);
     }
 
-    /// Applies the pairs, and returns the new copiers, which the caller must start. Stops the copiers of removed
-    /// queues, but not those of an unlisted broker name, which may only be down.
+    /// Applies a mapping of source queues to destination queues, and returns the new copiers, which the caller must
+    /// start. Stops the copiers of removed queues, unless their whole shard is missing, since it may only be down.
     List<QueueCopier> pair(QueuePairs agreed, QueueCopier.Shared shared) {
         pairs = agreed;
         copiers.entrySet().removeIf(entry -> {
@@ -111,7 +112,8 @@ final class MirroredTopic {
                 .toList();
     }
 
-    /// Returns the default pairs of a mirror in the opposite direction, for one that has not recorded its pairs.
+    /// Returns the default queue mapping for the opposite direction, used if the reverse mirror has not recorded
+    /// its own.
     QueuePairs usualWayBack() {
         return QueuePairs.NONE.extended(/* source= */ destination, /* destination= */ source);
     }

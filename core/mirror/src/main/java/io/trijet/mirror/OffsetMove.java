@@ -33,7 +33,8 @@ record OffsetMove(
         });
     }
 
-    /// Fails unless the messages before `begin`, which the search did not examine, are still consumed or deleted.
+    /// Fails unless every message before `begin` is either consumed or deleted. The search for the new offset
+    /// started at `begin` on that assumption.
     private CompletableFuture<Void> confirmBegin(SiteQueues destination, long committed) {
         if (begin <= Math.max(0, committed)) return Steps.done();
         return destination.extent(target).thenAccept(extent -> {

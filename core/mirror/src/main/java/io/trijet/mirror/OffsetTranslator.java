@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 final class OffsetTranslator {
     private static final ConsumeStats.Progress NONE = new ConsumeStats.Progress(0, 0, 0, 0);
 
-    /// The state that all groups share in one round. `waysBack` holds the pairs of mirrors into the source, by
-    /// registry key.
+    /// The state that all groups share in one round of offset translation. `waysBack` holds the queue mappings of
+    /// mirrors that copy into the source, by registry key.
     record Round(
             List<MirroredTopic> topics,
             SortedMap<String, QueuePairs> waysBack,

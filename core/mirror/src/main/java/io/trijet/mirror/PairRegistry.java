@@ -33,7 +33,7 @@ record PairRegistry(SiteCalls calls) {
         return all.subMap(key(topic, ""), key(topic, "") + Character.MAX_VALUE);
     }
 
-    /// Returns all recorded pairs by key; none if this user may not read them.
+    /// Returns all recorded source-to-destination queue mappings by key; none if this user may not read them.
     CompletableFuture<SortedMap<String, QueuePairs>> read() {
         return readValues().thenApply(values -> {
             var all = new TreeMap<String, QueuePairs>();

@@ -62,8 +62,8 @@ final class PlaceLookup {
         return Optional.of(offset < extent.begin() ? new Result.Deleted() : new Result.Missing());
     }
 
-    /// Caches the page that holds the offset, or else the queue's extent. An empty pull may come from a lagging
-    /// replica, so only the extent shows that a message is missing.
+    /// Caches the page that holds the offset, or else the queue's offset range. An empty pull may come from a
+    /// lagging replica, so only the range proves that a message is missing.
     private CompletableFuture<Void> load(MessageQueue queue, long offset) {
         return site.calls().hasBroker(queue.brokerName()).thenCompose(isThere -> {
             if (!isThere) return Steps.done().thenRun(() -> extents.put(queue, NO_QUEUE));

@@ -14,9 +14,9 @@ import java.util.function.ToLongFunction;
 /// It examines every message in turn, using the `CopyIndex` where possible. A binary search would be wrong: an
 /// abandoned send may be stored after later ones.
 final class ProgressSearch {
-    /// The group's progress at the source. `wanted` is its next offset in the queue of a copy's original, which says
-    /// nothing about an original that the source has lost (`isLost`). `others` returns whether it has consumed a
-    /// copy of a message.
+    /// A consumer group's progress at the source. `wanted` returns its next offset in the queue from which a
+    /// message was mirrored; that offset does not apply if the source has lost the message (`isLost`). For other
+    /// destination messages, `others` returns whether the group has consumed a copy at the source.
     record AtSource(
             String mirror,
             ToLongFunction<CopyMark> wanted,
@@ -81,8 +81,8 @@ final class ProgressSearch {
         });
     }
 
-    /// Skips the consumed messages in a run of consecutive copies that starts with `mark` and ends before `end`.
-    /// Returns the first unconsumed one, if any.
+    /// Skips the consumed messages among consecutive copies that end before `end`; `mark` is the source location of
+    /// the first. Returns the first unconsumed one, if any.
     private Optional<Stop> pass(CopyMark mark, long end) {
         at += Math.clamp(source.wanted.applyAsLong(mark) - mark.offset(), 0, end - at);
         return at < end ? Optional.of(new Stop(at, false)) : Optional.empty();

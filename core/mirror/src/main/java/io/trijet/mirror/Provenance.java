@@ -65,7 +65,8 @@ record Provenance(CopyMark mark, long originalMillis, List<MirroredPlace> earlie
         return new MirroredPlace(mark.brokerName(), mark.queueId(), mark.offset(), id);
     }
 
-    /// Returns the places that the message has passed through, oldest first, ending with the original's.
+    /// Returns the locations through which the message was mirrored, oldest first, ending with the one it was last
+    /// copied from.
     List<MirroredPlace> path() {
         return Stream.concat(earlier.stream(), Stream.of(original())).toList();
     }

@@ -40,8 +40,8 @@ record QueuePairs(SortedMap<String, Targets> bySource) {
         return new QueuePairs(pairs);
     }
 
-    /// Returns these pairs extended to every source queue. Both arguments map broker names to queue counts. A new
-    /// source broker name is paired with the least used one of the destination.
+    /// Returns this mapping extended to every source queue. Both arguments map shard names to queue counts. A new
+    /// source shard is paired with the destination's least used shard.
     QueuePairs extended(SortedMap<String, Integer> source, SortedMap<String, Integer> destination) {
         if (destination.isEmpty()) return this;
         var pairs = new TreeMap<>(bySource);

@@ -37,7 +37,7 @@ final class QueueProgress {
         isSure = false;
     }
 
-    /// Returns the bookmark, or empty if it is not yet determined or has failed a check.
+    /// Returns how far the queue is mirrored, or empty if that is not yet determined or has failed verification.
     Optional<Bookmark> known() {
         return bookmark.filter(_ -> !isRefuted);
     }
@@ -50,7 +50,8 @@ final class QueueProgress {
         bookmark = Optional.of(next);
     }
 
-    /// Adds originals that the destination had at `sinceNanos` or later, and may have lost since.
+    /// Adds destination messages whose presence later checks must verify. They were seen at `sinceNanos` or later,
+    /// and may have been lost since.
     void addAnchors(List<QueueScan.Entry> originals, long sinceNanos) {
         advance(bookmark().with(bookmark().anchors().with(originals)));
         if (!originals.isEmpty()) history.backdate(sinceNanos);
@@ -85,7 +86,7 @@ final class QueueProgress {
         return false;
     }
 
-    /// Fails unless both sites still have the messages that the bookmark refers to.
+    /// Fails unless both clusters still have the messages that prove how far the queue is mirrored.
     CompletableFuture<Void> confirm() {
         return holds().thenAccept(QueueProgress::require);
     }
@@ -99,8 +100,8 @@ final class QueueProgress {
         return history.holdsAtDestination(bookmark()).thenApply(this::judged).thenAccept(QueueProgress::require);
     }
 
-    /// Checks the destination after a send that was stored at `offset`, no earlier than `sinceNanos`. The check
-    /// does not cover the new copies, which the destination may have lost before the acknowledgement arrived.
+    /// Verifies that the destination has lost no earlier copies, after a batch was stored at `offset`, no earlier
+    /// than `sinceNanos`. The batch itself is left to a later check, although it may already be lost.
     CompletableFuture<Void> confirmSent(long offset, long sinceNanos) {
         if (bookmark()
                 .anchors()

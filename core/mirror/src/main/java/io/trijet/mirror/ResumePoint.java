@@ -20,7 +20,8 @@ import java.util.function.Predicate;
 final class ResumePoint {
     /// How far back to search for the last copies among the messages that other producers sent to the queue.
     private static final long LOOKS_BACK = 2_000;
-    /// How far back to read to reach a stored bookmark, which is normally under a minute old.
+    /// The maximum number of messages to read backwards to reach the last stored progress, which is normally under
+    /// a minute old.
     private static final long BOOKMARK_WITHIN = 1_000_000;
     /// The number of messages before the committed offset that the first step of a backward search reads: one pull.
     private static final long ORIGINAL_WITHIN = 32;
@@ -42,7 +43,7 @@ final class ResumePoint {
         to = pair.to();
     }
 
-    /// Returns where to resume given a valid bookmark: at that bookmark, or after later copies whose
+    /// Returns where to resume, given the verified progress `known`: at that point, or after later copies whose
     /// acknowledgements were lost.
     CompletableFuture<Bookmark> from(Bookmark known) {
         long begin = known.anchors().lastCopy().map(copy -> copy.offset() + 1).orElse(0L);
@@ -68,8 +69,8 @@ final class ResumePoint {
                                         }))));
     }
 
-    /// Returns the bookmark for copying the queue from its start. It lies below the source's minimum offset if the
-    /// mirror had not reached that, so that the copier counts the missed messages.
+    /// Returns the starting point for copying the whole queue. If the source has deleted messages that were never
+    /// copied, the point lies below its minimum offset, so that the copier counts them as missed.
     private CompletableFuture<Bookmark> beginning(SiteQueues.Extent source) {
         if (source.begin() == 0) return completedFuture(Bookmark.at(0));
         return parts.source()
@@ -122,8 +123,8 @@ final class ResumePoint {
         return narrow(copies, 0, copies.size(), Optional.empty());
     }
 
-    /// Searches exponentially between `low` and `high` for the newest copy that yields a valid bookmark. `best` is
-    /// the bookmark of the copy at `high`. Resuming after any valid copy is safe.
+    /// Searches exponentially between `low` and `high` for the newest copy that passes verification against both
+    /// clusters. `best` is the resume point after the copy at `high`. Resuming after any verified copy is safe.
     private CompletableFuture<Optional<Bookmark>> narrow(
             List<QueueScan.Entry> copies, int low, int high, Optional<Bookmark> best) {
         if (low == high) return completedFuture(best);
@@ -133,9 +134,9 @@ final class ResumePoint {
                         found.isPresent() ? narrow(copies, low, index, found) : narrow(copies, index + 1, high, best));
     }
 
-    /// Searches for the resume point near the offset committed at the source. That offset is only a hint, because
-    /// the destination may have been restored or replaced. The destination must hold the copy of the last earlier
-    /// message that needed one.
+    /// Searches for the resume point near the mirror's committed offset at the source. The destination may have
+    /// been restored or replaced, so that offset is trusted only if the destination has the last message that had
+    /// to be copied before it.
     private CompletableFuture<Optional<Bookmark>> byCommitted(SiteQueues.Extent source, SiteQueues.Extent target) {
         return parts.source().committed(parts.source().reader(), from).thenCompose(committed -> {
             if (committed <= source.begin() || committed > source.end()) return completedFuture(Optional.empty());
@@ -146,9 +147,9 @@ final class ResumePoint {
         });
     }
 
-    /// Reads the source backwards from the committed offset to verify it. `known` covers the messages before it, so
-    /// the walk may end there. The source may have lost data before the walk started, so the lower end is checked
-    /// again afterwards.
+    /// Verifies the committed offset by reading the source backwards from it. The scan may stop at `known`, up to
+    /// which progress is already verified. That stopping point is checked again after the scan, in case the source
+    /// has lost data meanwhile.
     private CompletableFuture<Optional<Bookmark>> walkBack(
             long committed, Optional<Bookmark> known, SiteQueues.Extent source, SiteQueues.Extent target) {
         long begin =
@@ -178,7 +179,8 @@ final class ResumePoint {
         return true;
     }
 
-    /// Reads the source backwards to the last message that needed a copy, and collects the evidence for those after it.
+    /// A backward scan of the source to the last message that had to be copied. It collects proof that the
+    /// destination already has the later messages.
     private final class WalkBack {
         private final long begin;
         private long end;
@@ -213,8 +215,8 @@ final class ResumePoint {
         }
     }
 
-    /// Searches the destination for the copy of `original`. If there is none, resumes after this mirror's last
-    /// other copy, which may avoid repeating the whole queue.
+    /// Finds the resume point by searching the destination for the copy of `original`. If there is none, resumes
+    /// after the last message that this mirror wrote there, which may avoid copying the whole queue again.
     private CompletableFuture<Optional<Bookmark>> byCopyOf(
             QueueScan.Entry original, Bookmark committed, SiteQueues.Extent target) {
         var last = new ArrayDeque<QueueScan.Entry>();
@@ -243,9 +245,10 @@ final class ResumePoint {
                         }));
     }
 
-    /// Returns whether missing copies may be assumed to have expired, and warns if so. Copying them again would
-    /// never end if the destination has the shorter retention. A message that needs copying back also indicates a
-    /// loss, but does so permanently, so it counts only in the first search.
+    /// Returns whether copies missing at the destination may be assumed to have expired, and warns if so. Copying
+    /// them again would never end if the destination has the shorter retention. Returns false after signs of data
+    /// loss. An `original` that must be copied back is such a sign, but only in the first search, because that sign
+    /// never goes away.
     private boolean acceptsExpiry(QueueScan.Entry original) {
         if (history.hasSeenLoss() || (isFirstSearch && original.provenance().isPresent())) return false;
         parts.notes()

@@ -30,7 +30,8 @@ import java.util.function.Function;
 final class SiteCalls {
     static final long TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long NAME_SERVER_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
-    /// The maximum number of unlisted broker names that are cached. They come from untrusted message properties.
+    /// The maximum number of broker names that are cached as unknown to the name servers. They come from untrusted
+    /// message properties.
     private static final int MAX_UNLISTED = 1_000;
 
     private final MirrorSite site;
@@ -40,10 +41,11 @@ final class SiteCalls {
     private CompletableFuture<List<String>> asking = completedFuture(List.of());
     private int nameServer;
     private AdminDialect dialect = AdminDialect.VERSION_4;
-    /// Every broker name that was ever listed.
+    /// Every broker name that a name server has ever reported.
     private final Set<String> listed = new HashSet<>();
 
-    /// Broker names that a survey did not find. One that is listed later counts as listed.
+    /// Broker names that were looked up but that no name server reported. `listed` takes precedence if one appears
+    /// later.
     private final Set<String> unlisted = new HashSet<>();
 
     /// Decodes a response, and may throw the decoders' exceptions for malformed input.
@@ -64,8 +66,8 @@ final class SiteCalls {
         this.dialectOf = dialectOf;
     }
 
-    /// Returns an instance for every listed broker name except `others`. Used when two clusters share name servers.
-    /// It uses the oldest dialect, because those name servers do not tell the version of the brokers.
+    /// Returns an instance that addresses all brokers except `others`. Used when two clusters share name servers.
+    /// It uses RocketMQ 4's admin protocol, because shared name servers do not reveal the brokers' version.
     static SiteCalls toAllBut(Set<String> others, MirrorSite site) {
         return new SiteCalls(
                 site,
@@ -96,7 +98,7 @@ final class SiteCalls {
         });
     }
 
-    /// Returns the dialect of the name server that last responded to `brokerNames`.
+    /// Returns the admin protocol variant of the name server that last responded to `brokerNames`.
     AdminDialect dialect() {
         return dialect;
     }
@@ -162,7 +164,7 @@ final class SiteCalls {
                 reading);
     }
 
-    /// Sends a request without a body to the leader of a broker name, adding the field `bname`.
+    /// Sends a request without a body to a shard's leader, adding the field `bname`.
     <T> CompletableFuture<T> leader(String broker, int code, Fields.Builder fields, Reading<T> reading) {
         return leader(
                 broker,
@@ -171,13 +173,12 @@ final class SiteCalls {
                 reading);
     }
 
-    /// Sends a request to the leader of a broker name. Responses with one of the `expected` codes are decoded like
-    /// a success.
+    /// Sends a request to a shard's leader. Responses with one of the `expected` codes are decoded like a success.
     <T> CompletableFuture<T> leader(String broker, MirrorLink.Call call, Set<Integer> expected, Reading<T> reading) {
         return toLeader(broker, leader -> ask(leader, call, expected, reading));
     }
 
-    /// Sends a request to the leader of a broker name, and returns the response whatever its code.
+    /// Sends a request to a shard's leader, and returns the response whatever its code.
     CompletableFuture<Response> anyResponse(String broker, MirrorLink.Call call) {
         return toLeader(broker, leader -> site.link().ask(leader, call).thenApply(Response::of));
     }

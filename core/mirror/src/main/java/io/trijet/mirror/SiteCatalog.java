@@ -57,8 +57,8 @@ record SiteCatalog(SiteCalls calls) {
                         .map(counts -> counts.readQueues() <= queue.queueId()));
     }
 
-    /// Returns the accounts of a topic or group; `field` is `topic` or `consumerGroup`. Returns empty if the broker
-    /// does not support the request, or this user lacks the permission.
+    /// Returns a topic's or group's counts of pending and lost messages; `field` is `topic` or `consumerGroup`.
+    /// Returns empty if the broker does not support the request, or this user lacks the permission.
     CompletableFuture<Optional<Accounts>> accounts(String broker, String field, String name) {
         var call = new MirrorLink.Call(
                 RequestCode.GET_ACCOUNTS,
@@ -113,7 +113,7 @@ record SiteCatalog(SiteCalls calls) {
                 .thenApply(each -> each.stream().flatMap(List::stream).toList());
     }
 
-    /// Returns whether the group has a consumer on any broker name. Brokers respond with an error if it has none.
+    /// Returns whether the group has a consumer on any shard. Brokers respond with an error if it has none.
     CompletableFuture<Boolean> hasConsumers(String group) {
         var none = Set.of(
                 ResponseCode.SYSTEM_ERROR, ResponseCode.CONSUMER_NOT_ONLINE, ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST);

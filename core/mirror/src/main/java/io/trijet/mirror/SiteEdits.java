@@ -55,8 +55,9 @@ record SiteEdits(SiteCalls calls) implements EditTransport {
                 .thenApply(response -> code == RequestCode.APPLY_EDITS ? requireKnownOutcome(response) : response);
     }
 
-    /// Throws a transient failure for a controller's error that is not a typed rejection. The fallback's requests are
-    /// excluded, because released nodes reject them with untyped errors.
+    /// Throws a retriable exception if the controller's error has no structured rejection reason, so the edit's
+    /// outcome is unknown. Not used for RocketMQ-style fallback requests, which earlier releases reject without
+    /// such a reason.
     private static Response requireKnownOutcome(Response response) {
         if (response.code() != ResponseCode.SUCCESS
                 && EditResponses.failure(response) instanceof EditResult.Unknown unknown)

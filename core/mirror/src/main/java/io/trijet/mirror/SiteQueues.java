@@ -59,8 +59,9 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
         return pull(queue, offset, tuning.get(MAX_MESSAGES), WAIT_MILLIS);
     }
 
-    /// Pulls as `reader`, and retries as the tools' group if a valid offset is reported as moved. After a forced
-    /// recovery, nodes of earlier versions report that to every other group.
+    /// Pulls as consumer group `reader`, and retries as the admin tools' group if a valid offset gets
+    /// `PULL_OFFSET_MOVED`. After a forced recovery, nodes of earlier versions return that code to all groups
+    /// except the tools' group.
     private CompletableFuture<Pulled> pull(MessageQueue queue, long offset, int max, long waitMillis) {
         return pull(reader, queue, offset, max, waitMillis)
                 .thenCompose(pulled -> pulled.isMoved && offset >= pulled.begin && offset <= pulled.end
@@ -177,8 +178,9 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
         return queryCommitted(group, queue, answer -> SiteCalls.number(answer, "offset"));
     }
 
-    /// Returns the committed offset like `committed`, but also -1 if RocketMQ 4 reports 0. It reports 0 for a
-    /// missing offset while the first message is in memory; later such a group would start at the end.
+    /// Returns the committed offset like `committed`, but treats a 0 from RocketMQ 4 as no offset (-1). That
+    /// version reports 0 for a group without an offset while the queue's first message is in memory; later such a
+    /// group would start at the end.
     CompletableFuture<Long> surelyCommitted(String group, MessageQueue queue) {
         return queryCommitted(group, queue, answer -> {
             long offset = SiteCalls.number(answer, "offset");

@@ -31,8 +31,8 @@ final class TopicCopier {
     private static final List<String> ATTRIBUTES =
             List.of(TopicConfig.MESSAGE_TYPE, Attributes.RESERVE_TIME, Attributes.RESERVE_SIZE);
 
-    /// A topic of the source. `isStrict` is true for a priority topic on a single broker name; priorities apply
-    /// only within a broker name.
+    /// A topic of the source. `isStrict` is true for a priority topic on a single shard; priorities apply only
+    /// within a shard.
     record Model(TopicConfig config, boolean isStrict) {
         static Model of(SortedMap<String, TopicConfig> byBroker) {
             var config = byBroker.values().stream()
@@ -46,7 +46,7 @@ final class TopicCopier {
             return config.name();
         }
 
-        /// Returns the config of a new copy, without its attributes.
+        /// Returns the config with which the topic is created at the destination, without its attributes.
         private TopicConfig initial() {
             return new TopicConfig(
                     name(),
@@ -65,8 +65,8 @@ final class TopicCopier {
         }
     }
 
-    /// A topic to create with the given attributes, on the broker names that lack it. If it has `copies` already, the
-    /// values come from the first of them.
+    /// A topic to create with the given attributes, on the destination shards that lack it. `copies` holds its
+    /// configs on the other shards; the first of them, if any, is the template.
     private record Creation(Model topic, SortedMap<String, TopicConfig> copies, List<String> attributes) {
         Edit.PutTopic edit(List<String> brokers) {
             var patch = ConfigPatch.NONE;
@@ -93,8 +93,8 @@ final class TopicCopier {
     private final MirrorNotes notes;
     /// The topics whose creation has failed. RocketMQ creates a topic broker by broker, so some may lack it.
     private final Set<String> unfinished = new HashSet<>();
-    /// The topics whose type was sent but has not appeared. A broker that ignores or rejects the type is not sent
-    /// it again.
+    /// The topics whose message type was sent to the destination but has not taken effect. It is not sent again,
+    /// because the broker ignores or rejects it.
     private final Set<String> typeSent = new HashSet<>();
 
     TopicCopier(SiteCatalog destination, MirrorNotes notes) {
@@ -140,7 +140,8 @@ final class TopicCopier {
         return changes;
     }
 
-    /// Returns whether the copies may be the result of a failed creation, rather than somebody else's topic.
+    /// Returns whether the topic's configs at the destination may be left from this mirror's failed creation,
+    /// rather than belong to an unrelated topic.
     private boolean isPartlyCreated(Model topic, Map<String, TopicConfig> copies) {
         return unfinished.contains(topic.name())
                 && !topic.isStrict
@@ -148,8 +149,8 @@ final class TopicCopier {
                         .allMatch(copy -> copy.withAttributes(new TreeMap<>()).equals(topic.initial()));
     }
 
-    /// Creates the topics together, or one by one if the batch is rejected. For RocketMQ 4, each list of edits costs a
-    /// download of all topics.
+    /// Creates the topics together, or one by one if the batch is rejected. Batching matters with RocketMQ 4, where
+    /// applying any list of edits first downloads all topics.
     private CompletableFuture<Void> createBatch(List<Creation> batch) {
         var together = Steps.orElse(tryCreate(batch), failure -> {
             if (failure.isTransient()) throw failure;
@@ -187,7 +188,7 @@ final class TopicCopier {
                 });
     }
 
-    /// Returns the broker names whose copy has no type, although the source's topic has one.
+    /// Returns the destination shards on which the topic has no message type, although it has one at the source.
     private static List<String> untyped(Model topic, Map<String, TopicConfig> copies) {
         if (topic.config.messageType().isEmpty()) return List.of();
         return copies.entrySet().stream()

@@ -71,8 +71,8 @@ final class TopicPairing {
                 }));
     }
 
-    /// Warns about broker names that have recorded pairs, but that the source has not listed. RocketMQ omits a
-    /// broker that is down, so only the pairs reveal one that was down at startup.
+    /// Warns about shards that appear in the recorded queue mapping, but not in the source's broker list. RocketMQ
+    /// omits a broker that is down, so only the mapping reveals one that was down at startup.
     private void reportUnlisted(String key, String pairs) {
         if (PairRegistry.topicOf(key, parts.name()).filter(this::isWanted).isEmpty()) return;
         for (var broker : QueuePairs.parse(pairs).bySource().keySet())
@@ -112,8 +112,8 @@ final class TopicPairing {
         return written.thenRun(() -> topic.pair(pairs, shared).forEach(runner));
     }
 
-    /// Warns once that the destination rejects the pairs, and lets copying continue, because mirrors of earlier
-    /// versions needed no permission to store them.
+    /// Warns once that the destination refuses to store the queue mapping. Copying continues, because mirrors of
+    /// earlier versions did not need that permission.
     private CompletableFuture<Boolean> notRecorded(SiteException failure) {
         if (failure.isTransient()) throw failure;
         if (!isRejectionReported)

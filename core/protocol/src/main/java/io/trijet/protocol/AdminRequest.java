@@ -264,7 +264,8 @@ public sealed interface AdminRequest extends Request {
         }
     }
 
-    /// Requests the `Accounts` of a group, of a topic, or of a group in a topic.
+    /// Requests the counts of pending and lost messages (`Accounts`) of a group, of a topic, or of a group in a
+    /// topic.
     record DescribeAccounts(Optional<String> group, Optional<String> topic)
             implements AdminRequest, OperatorRequest<Accounts> {
         @Override
@@ -337,7 +338,7 @@ public sealed interface AdminRequest extends Request {
         }
     }
 
-    /// Requests the broker name's `DayTraffic` statistics.
+    /// Requests the shard's `DayTraffic` statistics.
     record DescribeDayTraffic() implements AdminRequest, OperatorRequest<DayTraffic> {
         @Override
         public WireForm<DayTraffic> wire() {
@@ -375,6 +376,6 @@ public sealed interface AdminRequest extends Request {
         }
     }
 
-    /// Requests the shard's safe end from its leader (Raft: read index).
+    /// Requests the shard's commit position from its leader (Raft: read index).
     record ReadIndex() implements AdminRequest {}
 }

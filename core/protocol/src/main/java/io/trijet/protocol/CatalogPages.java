@@ -19,8 +19,8 @@ import java.util.function.Function;
 /// and the result is the union of all passes.
 public final class CatalogPages {
     static final int PAGE = 2_000;
-    /// The number of passes after which a changing table counts as read, once the entries seen reach its reported
-    /// size.
+    /// The number of times a table that keeps changing is read in full before the combined result is accepted,
+    /// provided that it has at least the reported number of entries.
     static final int CAREFUL_PASSES = 5;
 
     static final int MAX_PASSES = 50;

@@ -16,12 +16,11 @@ import java.util.Optional;
 public record Command(String name, int code, Scope scope, By by, Reader<?> reader, RequestPermissions<?> needs) {
     /// The state that a request addresses, which determines the shard that handles it.
     public enum Scope {
-        /// The requested broker name: its messages, queues and statistics.
+        /// The addressed shard's own state: its messages, queues and statistics.
         BROKER,
-        /// Topics and subscription groups of the requested broker name. The first shard stores them for all broker
-        /// names.
+        /// The topics and subscription groups of the addressed shard. The first shard stores them for all shards.
         CATALOG,
-        /// Like `CATALOG`; the broker name's own state changes as well.
+        /// Like `CATALOG`, but the request also changes the addressed shard's own state.
         CATALOG_AND_BROKER,
         /// Cluster-wide state, held by the first shard: routes, clients and key-value entries.
         NODE,
@@ -38,8 +37,8 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
         /// The leader; without one the request is rejected. An offset commit that had waited might overwrite a
         /// newer one, and consumers repeat their commits anyway.
         PRESENT_LEADER,
-        /// The leader, once the first record of its term is committed, because the response reveals the log's safe
-        /// end.
+        /// The leader, once the first record of its term is committed, because the response reveals the log's high
+        /// watermark.
         LEADER_OF_SAFE_TERM
     }
 

@@ -48,15 +48,15 @@ final class TimerRoller {
         clearBelow = 0;
     }
 
-    /// Returns a timer that was taken in an earlier pass to the index. A scan may have skipped it meanwhile, and
-    /// must start over.
+    /// Puts back a timer that was taken from the index in an earlier event loop iteration. Abandons the current
+    /// scan if it may have missed the timer meanwhile.
     void giveBack(TimerKey timer) {
         index.giveBack(timer);
         if (timer.position() < limit) forgetScan();
     }
 
     /// Returns true if it is known that no pending delayed message is stored below `position`. Otherwise starts a
-    /// scan that copies them forward, so that a later call returns true.
+    /// scan that copies such messages to the end of the log, so that a later call returns true.
     boolean isClearBelow(long position) {
         if (position <= clearBelow || index.pendingCount() == 0) return true;
         if (scan == null) begin(position);

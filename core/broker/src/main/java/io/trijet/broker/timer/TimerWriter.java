@@ -34,7 +34,7 @@ final class TimerWriter {
     private int count;
     private long bytes;
 
-    /// Creates a writer. `whenRoom` is called when a completed append brings it back below its limits.
+    /// Creates a writer. `whenRoom` is called when the appends in flight drop below their limits again.
     TimerWriter(TimerLog log, Runnable whenRoom, Tuning tuning) {
         maxBytes = tuning.get(MAX_BYTES);
         maxCount = tuning.get(MAX_COUNT);

@@ -49,7 +49,7 @@ public final class TopicCreator {
         boolean isMade;
     }
 
-    /// Parts of the shard that topics are looked up in and created with.
+    /// The shard components used to look up and create topics.
     public record Parts(
             ShardLeadership leadership,
             StateMachine machine,
@@ -78,8 +78,8 @@ public final class TopicCreator {
         return context.isFirst() && !deletions.hasTopic(topic);
     }
 
-    /// Returns false for a FIFO topic that exists on other broker names, because adding queues would remap its
-    /// keys.
+    /// Returns whether the topic may be created on this shard. False for a FIFO topic that exists on other shards,
+    /// because adding queues would remap its keys.
     public boolean mayCreate(String topic) {
         return !TopicConfig.isAnyFifo(onEach(topic).values());
     }
@@ -88,8 +88,8 @@ public final class TopicCreator {
         return parts.catalog.get().topicOnEach(context.config().shards(), topic);
     }
 
-    /// Creates the topic in this shard's log, or returns the reason why the replicas cannot hold it. Valid only on
-    /// the first shard.
+    /// Creates the topic in this shard's log, or returns an error if the replicas lack the memory for it. Valid
+    /// only on the first shard, which stores all topics.
     public Optional<String> makeHere(TopicConfig topic) {
         var records = EditPlanner.autoCreate(context.config(), parts.machine.state(), parts.level, List.of(topic));
         var admission = parts.machine.admission();

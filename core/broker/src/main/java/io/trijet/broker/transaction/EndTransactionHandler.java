@@ -32,8 +32,8 @@ import java.util.Map;
 /// one-way: one that is rejected, or lost in a crash, is resolved by the next check. Checks are limited in number, so a
 /// decision waits instead of being rejected while too many appends are unacknowledged.
 final class EndTransactionHandler implements Feature {
-    /// The maximum number of decisions that wait for indexing or for append capacity. Further ones are rejected,
-    /// and resolved by the next transaction check.
+    /// The maximum number of commit and rollback requests that wait for indexing or for append capacity. Further
+    /// ones are rejected, and resolved by the next transaction check.
     static final Tunable MAX_WAITING = new Tunable("EndTransactionHandler.MAX_WAITING", 10_000, 1);
 
     private static final Tunable STEP = new Tunable("EndTransactionHandler.STEP", 50, 1);
@@ -46,7 +46,7 @@ final class EndTransactionHandler implements Feature {
     private final TransactionLog decisions;
     private final ShardLeadership leadership;
     private final int maxWaiting;
-    /// The waiting decisions, in arrival order.
+    /// The commit and rollback requests that wait to be appended, in arrival order.
     private final ArrayDeque<Decision> waiting = new ArrayDeque<>();
     /// The number of waiting decisions for each half message, keyed by its position.
     private final Map<Long, Integer> waitingCounts = new HashMap<>();
@@ -182,8 +182,9 @@ final class EndTransactionHandler implements Feature {
         else decision.exchange.answer(full);
     }
 
-    /// Completes a decision once its append has an outcome. If the outcome is unknown, the decision is rerouted
-    /// only in modes with elections, where the next leader is sure to have the same half message at that position.
+    /// Called when the append of a commit or rollback ends. If its outcome is unknown, the request is retried at
+    /// the next leader, but only in Raft mode: only an elected leader is sure to have the same half message at that
+    /// position.
     private void stored(Exchange exchange, AppendOutcome outcome) {
         if (outcome == AppendOutcome.UNKNOWN && context.config().electsLeaders()) exchange.askAgain();
         else

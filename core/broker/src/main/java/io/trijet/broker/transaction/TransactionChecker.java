@@ -37,9 +37,9 @@ final class TransactionChecker implements Feature {
     private static final Tunable ROUND_READ_BYTES =
             new Tunable("TransactionChecker.ROUND_READ_BYTES", 16 << 20, 65_536);
 
-    /// A transaction check that is due. `transaction` holds the producer rotation after this check. `call` is empty
-    /// if there is no producer or the half message is corrupt; in the latter case the check still counts, because
-    /// the message may never be repaired.
+    /// A transaction check that is due. `transaction` is its state after this check, including which producer to
+    /// ask next. `call` is empty if there is no producer or the half message is corrupt. A corrupt message still
+    /// uses up a check, because it may never be repaired.
     private record Check(
             PendingTransaction transaction, boolean isCounted, Optional<PushToClient> call, boolean isRepeated) {}
 
@@ -91,8 +91,8 @@ final class TransactionChecker implements Feature {
         if (left.hasNext()) context.lane().yieldThen(this::lookOn);
     }
 
-    /// Checks the next batch of due transactions. Returns false, and sends no checks, if there is no room to log
-    /// their count.
+    /// Checks the next batch of due transactions. Returns false, and sends no checks, if the updated check counts
+    /// cannot be appended to the log.
     private boolean lookAtSome() {
         long now = context.clock().nanos();
         long endCount = (long) readCount + context.tuned(STEP_READ);
@@ -145,9 +145,9 @@ final class TransactionChecker implements Feature {
                 new Check(asked, isCounted, Optional.of(call), turn.get().isRepeated()));
     }
 
-    /// Returns true if the next check goes to the version 5 client that sent the message. The sender gets the
-    /// odd-numbered checks, because the other producers of its topic may have no checker; they get the rest, in
-    /// case it is stuck. The sender also gets uncounted checks, which do not advance the number.
+    /// Returns true if the next check goes to the version 5 client that sent the message. Checks alternate between
+    /// that sender (first), which may be stuck, and the topic's other producers, which may have no transaction
+    /// checker. Checks that do not count toward the limit always go to the sender.
     private static boolean isSendersTurn(PendingTransaction transaction, ProducerRoster.Candidates candidates) {
         return transaction.checks() % 2 == 0 || !candidates.isAnswerable();
     }

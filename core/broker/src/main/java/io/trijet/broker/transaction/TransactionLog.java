@@ -75,8 +75,8 @@ final class TransactionLog {
                 .map(bytes -> MessageCodec.decode(bytes, 0));
     }
 
-    /// Commits a transaction by appending the real message, which is delivered once it is below the safe end.
-    /// Returns an error response if there is no room, and otherwise null.
+    /// Commits a transaction by appending the real message, which is delivered once it is below the high watermark.
+    /// Returns an error response if there is no room to append, and otherwise null.
     @Nullable
     Response commit(StoredMessage half, AppendListener waiter) {
         var topic = parts.topics().find(HalfMessages.realTopic(half));
@@ -133,7 +133,8 @@ final class TransactionLog {
         return full;
     }
 
-    /// Logs one more check for each of the transactions. Returns false if there is no room.
+    /// Appends a record that increments each transaction's check count. Returns false if there is no room to
+    /// append.
     boolean countChecks(List<PendingTransaction> asked) {
         var positions = asked.stream().mapToLong(PendingTransaction::position).toArray();
         var record = HalfMessages.checks(positions, clock.wallMillis(), host);

@@ -23,7 +23,7 @@ import java.util.List;
 public final class Transactions {
     private Transactions() {}
 
-    /// Parts of the shard that half messages are read from, and those that write decisions.
+    /// The shard components used to read half messages and to write commits and rollbacks.
     public record Parts(
             Log log,
             MessageFinder finder,

@@ -28,9 +28,9 @@ public record AddedShards(List<String> shards, ClusterNodes nodes) {
                 : shards.stream().filter(shard -> !coming.contains(shard)).toList();
     }
 
-    /// Returns the shards that count as open for a change appended after the node list `logged`, which may be
-    /// uncommitted. A shard that this list opens has already been given its topics and groups, and the change must
-    /// keep them.
+    /// Returns the shards that are advertised to clients now, or will be once the node list `logged` is committed.
+    /// The latter have already been given their topics and groups, so a change appended after that list must cover
+    /// them too.
     public List<String> openAfter(NodeList logged) {
         var open = open();
         return shards.stream()

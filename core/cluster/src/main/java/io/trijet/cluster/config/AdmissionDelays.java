@@ -14,9 +14,9 @@ public record AdmissionDelays(Duration shut, Duration open, Duration meet) {
         check("meet", meet);
     }
 
-    /// Returns the default delays. An isolated leader disconnects its clients after 1.35 s, including failure
-    /// detection, which is within the official client's send timeout of 3 s. A single heartbeat, which marks a
-    /// member alive for 0.35 s, has no effect.
+    /// Returns the default delays before a node stops or resumes accepting clients. An isolated leader disconnects
+    /// its clients after 1.35 s, including failure detection, which is within the official client's send timeout of
+    /// 3 s. A single heartbeat marks a member alive for only 0.35 s, too briefly to accept clients again.
     public static AdmissionDelays standard() {
         return new AdmissionDelays(Duration.ofSeconds(1), Duration.ofMillis(500), Duration.ofSeconds(5));
     }

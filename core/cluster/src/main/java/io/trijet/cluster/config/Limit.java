@@ -61,7 +61,8 @@ public enum Limit {
     MAX_PULL_HOLD(Duration.ofSeconds(20), Duration.ofSeconds(25)),
     /// The time without a heartbeat after which a client's registration expires.
     CLIENT_EXPIRY(Duration.ofMinutes(2), Duration.ofHours(1)),
-    /// How long a send may wait behind others of its connection. Official clients give up after 3 s.
+    /// How long a send may be queued behind other sends on the same connection. Official clients time out after 3
+    /// s.
     MAX_SEND_WAIT(Duration.ofMillis(1500), Duration.ofDays(3650)),
     /// How long a send waits for a leader.
     SEND_PARKING(Duration.ofSeconds(2), Duration.ofMillis(2900)),
@@ -72,13 +73,14 @@ public enum Limit {
     REPAIR_AFTER(Duration.ofMinutes(30), Duration.ofDays(3650)),
     /// How long disk usage must be uneven before replicas are moved.
     BALANCE_AFTER(Duration.ofMinutes(10), Duration.ofDays(3650)),
-    /// How long a cluster must have too few broker names for its nodes before more are added.
+    /// How long a cluster must have too few shards for its number of nodes before shards are added.
     ADD_BROKER_NAMES_AFTER(Duration.ofSeconds(30), Duration.ofDays(3650)),
     /// The longest interval at which a client refreshes its routes or rebalances its queues.
     ROUTE_REFRESH(Duration.ofSeconds(30), Duration.ofHours(1)),
     /// How long an object stays in the archive after the cluster stops using it, because backups may still need it.
     ARCHIVE_GRACE(Duration.ofDays(7), Duration.ofDays(3650)),
-    /// How long consumer offsets are validated after a new generation starts.
+    /// How long consumer offsets are validated after a forced recovery or restore, which may have lost the end of
+    /// the log.
     VALIDATE_OFFSETS_FOR(Duration.ofDays(7), Duration.ofDays(3650)),
     /// How long a route request waits for an election.
     ROUTE_HOLD(Duration.ofSeconds(2), Duration.ofMillis(2900));

@@ -252,8 +252,8 @@ public record NodeConfig(
         return IntStream.range(0, shards().size()).mapToObj(this::addressOf).toList();
     }
 
-    /// Returns the client address of a shard on this node. Falls back to the first address, at which every shard
-    /// can be reached by name.
+    /// Returns the client address of a shard on this node. A shard without its own address uses the first one,
+    /// which serves any shard that a request names.
     public Address addressOf(int shardNumber) {
         if (addresses.isEmpty()) return own().broker();
         return addresses.get(shardNumber < addresses.size() ? shardNumber : 0);
@@ -312,8 +312,8 @@ public record NodeConfig(
         return shards().indexOf(shard);
     }
 
-    /// Returns whether members elect their leader, in which case a request waits while there is none. Otherwise an
-    /// operator must promote a node, and the request is rejected with that advice.
+    /// Returns whether leaders are elected (Raft mode). If so, requests wait while there is no leader. Otherwise
+    /// they are rejected, with the advice that an operator must promote a node.
     public boolean electsLeaders() {
         return mode == ReplicationMode.RAFT;
     }

@@ -30,7 +30,8 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
     /// The maximum length of the text form, which must fit in one inter-node message or one request field.
     public static final int MAX_CHARS = 30_000;
 
-    /// The range of list numbers per generation of the first shard: generation `n` starts at `n` times this value.
+    /// The step by which list version numbers jump at a forced recovery of the first shard: after recovery `n`,
+    /// they start at `n` times this value.
     public static final long NUMBERS_PER_GENERATION = 1_000_000;
 
     public NodeList {
@@ -97,7 +98,8 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return number == 0;
     }
 
-    /// Returns the generation of the first shard in which this list was logged; 0 before any forced recovery.
+    /// Returns the number of the first shard's latest forced recovery at the time this list was logged, or 0 if
+    /// there was none.
     public long generation() {
         return number / NUMBERS_PER_GENERATION;
     }
@@ -195,9 +197,8 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
                 .fitted();
     }
 
-    /// Returns the next version of the list, in which the replica of each of `shards` moves from whichever of the
-    /// two nodes holds it to the other. Returns empty if the next change would undo the move, to spread replicas
-    /// across racks or to balance replica counts.
+    /// Returns the next version of the list, in which the replica of each of `shards` moves between the two nodes.
+    /// Returns empty if automatic placement, which balances replicas across racks and nodes, would undo the move.
     public Optional<NodeList> exchanged(NodeId one, NodeId other, List<Integer> shards) {
         var moved = placement.toggled(shards, numberOf(one), numberOf(other));
         var next = new NodeList(number + 1, nodes, added, moved);

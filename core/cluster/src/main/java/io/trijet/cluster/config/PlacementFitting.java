@@ -27,8 +27,8 @@ final class PlacementFitting {
     /// The nodes that the current path search has visited.
     private final BitSet passed = new BitSet();
 
-    /// A candidate move of one replica. `fromCrowd` is how many fewer replicas of the shard are in its new rack;
-    /// `fromLoad` is how many fewer shards its new node holds.
+    /// A candidate move of one replica, and its benefit. `fromCrowd` is the reduction in the shard's replicas that
+    /// share its rack; `fromLoad` is the reduction in shards that share its node.
     private record Move(int shard, int from, int to, int fromCrowd, int fromLoad, boolean isFree) {
         boolean beats(Optional<Move> best) {
             boolean isGain = fromCrowd > 0 || (fromCrowd == 0 && fromLoad > 0);
@@ -195,8 +195,8 @@ final class PlacementFitting {
                 .orElseThrow();
     }
 
-    /// Returns the best node outside `except` for a new replica of the shard. Ties go to the first node from the
-    /// shard's own number on, wrapping around, so that the shard stays on its leader.
+    /// Returns the best node outside `except` for a new replica of the shard. Ties are broken in circular order,
+    /// starting at the node with the same number as the shard, which is its default leader.
     private int best(int shard, MemberSet except) {
         return IntStream.concat(
                         nodes.stream().filter(node -> node >= shard),

@@ -54,7 +54,7 @@ public final class ClusterForming {
     private final Disk disk;
     private final NodeId self;
     private final List<NodeId> members;
-    /// The received node list, once the cluster has one.
+    /// The cluster's nodes, according to the latest node list that this node has received, if any.
     private final ClusterNodes nodes;
     private final String directoryId;
     private final Network network;
@@ -86,8 +86,8 @@ public final class ClusterForming {
         }
     }
 
-    /// Creates the formation process. `whenDecided` is called on the lane once a broker may run on the directory,
-    /// or with the exception if the decision could not be stored.
+    /// Creates the formation process. `whenDecided` is called on `lane` once the initial members are agreed and the
+    /// broker may start, or with the exception if they could not be stored.
     public ClusterForming(
             NodeConfig config, Environment environment, Lane lane, Consumer<Optional<IOException>> whenDecided)
             throws IOException {

@@ -40,9 +40,9 @@ public final class ClusterDisks {
         maxDelayedPermille.set(shard, (int) (max * 1000));
     }
 
-    /// Returns the reason to reject new delayed messages, or empty if the disk has space for them. Early deletion
-    /// frees no space for them, so under disk pressure they may use half of the space between the thresholds for
-    /// early deletion and for rejecting all sends.
+    /// Returns the reason to reject new delayed messages, or empty if the disk has space for them. Deleting old
+    /// segments early cannot free their space, so on a nearly full disk they have a budget: half the gap between
+    /// the threshold for early deletion and the threshold for rejecting all sends.
     public Optional<String> delayedRejection() {
         var limits = config.settings().retention();
         if (usedPermille < 10 * limits.earlyPercent()) return Optional.empty();
@@ -59,9 +59,9 @@ public final class ClusterDisks {
                 + " free up space, enlarge the disk, or lower retention or retention-size");
     }
 
-    /// Returns whether due messages may be delivered although sends are rejected. This applies if pending messages
-    /// have filled the disk, because only delivery makes their space reclaimable. Deliveries may use half of the
-    /// space above the rejection threshold.
+    /// Returns whether due delayed messages may be delivered although the disk is too full for sends. This applies
+    /// if delayed messages have filled the disk, because only delivering them makes their space reclaimable. They
+    /// may use half of the space above the threshold for rejecting sends.
     public boolean mayDeliverOnFullDisk() {
         return exceedsDelayedBudget()
                 && usedPermille < 5 * (100 + config.settings().retention().rejectPercent());
@@ -85,9 +85,9 @@ public final class ClusterDisks {
                         .toList());
     }
 
-    /// Returns whether the shard, which this node leads, must delete its oldest segment early to keep storing
-    /// messages. Without elections no other replica takes over from a leader whose disk is full, so only that disk
-    /// counts.
+    /// Returns whether the shard, which this node leads, must delete its oldest segment before it expires, to free
+    /// disk space. In Raft mode the disks of all voters are considered; in other modes only the leader's is,
+    /// because no replica takes over automatically.
     public boolean deletesEarly(int shard, Collection<NodeId> voters) {
         var needed = config.electsLeaders() ? voters : List.of(config.self());
         return DiskPressureRule.deletesEarly(

@@ -71,8 +71,8 @@ public final class ClusterRetention {
         return forecasts;
     }
 
-    /// Returns the agreement that would result from this change. Throws `IllegalArgumentException` for an invalid
-    /// key or value.
+    /// Returns the cluster-wide retention settings that would result from this change. Throws
+    /// `IllegalArgumentException` for an invalid key or value.
     public RetentionAgreement after(SettingScope scope, SettingsChange change) {
         var reader = config.live().reader();
         var removed = change.removed().stream().map(reader::key).toList();
@@ -149,8 +149,8 @@ public final class ClusterRetention {
                 : reports.fresh(node).map(NodeReport::settings);
     }
 
-    /// Returns a node's effective file settings. An increase applies as soon as it is reported, a decrease only
-    /// once it is recorded in the log.
+    /// Returns the retention settings that apply from a node's configuration file. An increase applies as soon as
+    /// the node reports it, a decrease only once it is recorded in the log.
     private Optional<FileSettings> file(NodeId node, StoredSettings settings) {
         var recorded =
                 Optional.ofNullable(settings.of(FILES_SCOPE).get(node.name())).flatMap(FileSettings::decode);

@@ -15,8 +15,8 @@ record DiskState(int usedPermille, List<Integer> reclaimablePermille) {
         return shard < reclaimablePermille.size() ? reclaimablePermille.get(shard) : 0;
     }
 
-    /// Returns the usage that would remain if every log were deleted: kept messages, indexes, open segments and
-    /// unrelated files.
+    /// Returns the disk usage that would remain if every log were deleted: messages retained beyond the commit log,
+    /// indexes, open segments and unrelated files.
     int fixedPermille() {
         return usedPermille
                 - reclaimablePermille.stream().mapToInt(Integer::intValue).sum();

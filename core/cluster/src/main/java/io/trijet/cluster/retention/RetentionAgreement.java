@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
 ///
 /// A value that is not known counts as unlimited, because unknown is not permission to delete.
 public final class RetentionAgreement {
-    /// The value of a setting while some node's value is unknown.
+    /// The value used for a retention limit while some node's setting is unknown, so that nothing is deleted.
     public static final long UNLIMITED = Long.MAX_VALUE;
 
     /// The prefix of every warning about differing settings.

@@ -118,7 +118,8 @@ public final class SecretRotations implements Feature {
         else put(user.withOneSecret(), exchange);
     }
 
-    /// Responds once the catalog is committed, because an earlier attempt's record may still be rolled back.
+    /// Acknowledges a request that changes nothing, once all earlier records are committed. The request may be a
+    /// retry whose first attempt could still be rolled back.
     private void acknowledgeUnchanged(Exchange exchange) {
         parts.changes.free(List.of(), exchange, Response.ok());
     }
@@ -143,8 +144,8 @@ public final class SecretRotations implements Feature {
         nextEndMillis = next;
     }
 
-    /// Records reported uses of secrets. Several nodes report the same user, so a record is appended only if a time
-    /// has advanced by at least `RotatedSecrets.STEP_MILLIS`.
+    /// Records when users last used their old and new secrets. Several nodes report the same user, so a record is
+    /// appended only if a timestamp has advanced by at least `RotatedSecrets.STEP_MILLIS`.
     private void note(UserRequest.ReportSecretUses request, Exchange exchange) {
         var news = request.uses().uses().stream().filter(this::isNews).toList();
         if (news.isEmpty()) exchange.answer(Response.ok());

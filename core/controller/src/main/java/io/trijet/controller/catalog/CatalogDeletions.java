@@ -60,7 +60,7 @@ public final class CatalogDeletions implements Feature {
                 .toList();
     }
 
-    /// Returns the records that delete the topic on the broker names of `scope`.
+    /// Returns the records that delete the topic on the shards in `scope`.
     public static List<StateChange> ofTopic(Catalog catalog, List<String> brokers, String name, BrokerScope scope) {
         return changes(
                 brokers,
@@ -70,7 +70,7 @@ public final class CatalogDeletions implements Feature {
                 topic -> new StateChange.TopicsPut(List.of(topic)));
     }
 
-    /// Returns the records that delete the consumer group on the broker names of `scope`.
+    /// Returns the records that delete the consumer group on the shards in `scope`.
     public static List<StateChange> ofGroup(
             Catalog catalog, List<String> brokers, StateChange.GroupDeleted deletion, BrokerScope scope) {
         return changes(

@@ -15,7 +15,8 @@ import java.util.SortedMap;
 
 /// Merges edits into the configs of topics, or of consumer groups, so that several edits of one name yield one config.
 final class ConfigMerge<C extends NamedConfig<C>> {
-    /// Limits the attributes that one edit names, which are copied for each broker name before they are validated.
+    /// The maximum number of attributes in one edit. Needed because they are copied for each shard before they are
+    /// validated.
     static final int MAX_ATTRIBUTES = 128;
 
     /// The rules that differ between topics and consumer groups.
@@ -26,7 +27,7 @@ final class ConfigMerge<C extends NamedConfig<C>> {
         Optional<String> fault(C config, SortedMap<String, String> attributesBefore, Edit.Mode mode);
     }
 
-    /// One name's configs by broker name, before the first edit and after the last.
+    /// The configs of one topic or group on each shard, before the first edit and after the last.
     record Merged<C>(String name, SortedMap<String, C> before, SortedMap<String, C> after) {
         boolean isChange() {
             return !before.equals(after);

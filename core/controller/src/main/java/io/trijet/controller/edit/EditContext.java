@@ -17,7 +17,7 @@ record EditContext(NodeConfig config, BrokerState state, FeatureLevel level, Pur
         AUTO_CREATE
     }
 
-    /// Returns the broker names to which edits apply. Operators cannot address one that is still being added.
+    /// Returns the shards to which edits apply. An operator's edits exclude shards that are still being added.
     List<String> brokers() {
         return isValidated() ? config.added().openAfter(state.nodes(config.clusterId())) : config.shards();
     }

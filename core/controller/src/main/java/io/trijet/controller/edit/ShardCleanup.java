@@ -25,7 +25,8 @@ import java.util.TreeSet;
 record ShardCleanup(ShardContext context, RequestRouter router) {
     private record Deletion(String broker, int code, Fields fields) {}
 
-    /// Responds with `whenDone` once every shard has confirmed; immediately if the edits delete nothing there.
+    /// Requests the deletions from the other shards, and responds with `whenDone` once all have confirmed, or
+    /// immediately if they have nothing to delete.
     void run(List<Edit> edits, List<String> brokers, Exchange exchange, Response whenDone) {
         var deletions = deletions(edits, brokers);
         if (deletions.isEmpty()) exchange.answer(whenDone);

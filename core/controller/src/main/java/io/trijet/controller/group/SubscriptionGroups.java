@@ -51,17 +51,17 @@ public final class SubscriptionGroups {
         return config.settings().creation().groups();
     }
 
-    /// Returns whether the group exists on this broker name.
+    /// Returns whether the group exists on this shard.
     public boolean exists(String group) {
         return catalog.get().group(group) != null;
     }
 
-    /// Returns whether the group exists on any broker name.
+    /// Returns whether the group exists on any shard.
     public boolean isKnown(String group) {
         return !onEach(group).isEmpty();
     }
 
-    /// Returns the group's config on each broker name that has it.
+    /// Returns the group's config on each shard that has it.
     SortedMap<String, GroupConfig> onEach(String group) {
         return catalog.get().groupOnEach(config.shards(), group);
     }
@@ -72,7 +72,7 @@ public final class SubscriptionGroups {
         return find(group, catalog.get());
     }
 
-    /// Returns the group's config on the broker names of `scope`, or null if it neither exists there nor may be
+    /// Returns the group's config on the shards in `scope`, or null if it neither exists there nor may be
     /// auto-created.
     @Nullable
     GroupConfig find(String group, BrokerScope scope) {
@@ -84,15 +84,15 @@ public final class SubscriptionGroups {
         return known == null && isImplied(group) ? GroupConfig.named(group) : known;
     }
 
-    /// Returns whether a group may consume without a stored config. Consuming stores its name, so the name must be
-    /// within the length limit, unless an earlier version has already stored it.
+    /// Returns whether a group may consume without a stored config. Its name is stored with its offsets, so it must
+    /// be within the length limit, unless the group already has offsets from an earlier version.
     private boolean isImplied(String group) {
         if (!mayCreate()) return group.equals(Names.TOOLS_GROUP);
         return group.length() <= config.settings().protocol().groupChars()
                 || !machine.state().offsetsOf(group).isEmpty();
     }
 
-    /// Returns the group's config on this broker name, or else on another, or RocketMQ's defaults if the group is
+    /// Returns the group's config on this shard, or else on another, or RocketMQ's defaults if the group is
     /// unknown.
     public GroupConfig config(String group) {
         var known = catalog.get().group(group);
@@ -107,7 +107,7 @@ public final class SubscriptionGroups {
         return NewGroupRule.wantsOrder(catalog.get(), consumer);
     }
 
-    /// Creates the groups that any broker name lacks, with their retry topics, if the limits allow it. Only the
+    /// Creates the groups that are missing on any shard, with their retry topics, if the limits allow it. Only the
     /// name and `orderly` of each config are used. `whenDone` runs on success and on failure, since the next
     /// heartbeat retries.
     public void createMissing(List<GroupConfig> wanted, Runnable whenDone) {
@@ -155,7 +155,8 @@ public final class SubscriptionGroups {
         return wanted.orderly() && machine.state().offsetsOf(name).isEmpty();
     }
 
-    /// Returns why the replicas cannot hold these records, and counts the rejection; empty if they can.
+    /// Returns an error, and counts the rejection, if the replicas lack the memory for these records; otherwise
+    /// empty.
     private Optional<String> memoryFault(List<StateChange> records) {
         var admission = machine.admission();
         return admission.admits(records) ? Optional.empty() : Optional.of(admission.reject());

@@ -48,8 +48,8 @@ public final class NodeListExchange implements Feature {
         network.send(member, CHANNEL, HeapBytes.of(list.toString()), MemorySegment.NULL);
     }
 
-    /// Returns whether the list conflicts with this node's list of the same generation. The numbers of two such
-    /// lists do not determine which side the operator will keep.
+    /// Returns whether the list conflicts with this node's list, although neither comes from a later forced
+    /// recovery. Version numbers cannot resolve such a conflict, because the operator may keep either side.
     private boolean isRival(NodeList list) {
         var own = context.config().nodes().list();
         return list.generation() == own.generation() && !list.continues(own);

@@ -57,8 +57,8 @@ public final class NodeListRule {
         return Optional.empty();
     }
 
-    /// Rejects a change that removes a shard, moves it to an earlier stage or alters its founders, because nodes
-    /// may already have voted in it.
+    /// Rejects a change that removes an added shard, moves it to an earlier stage or alters its initial voters,
+    /// because nodes may already have voted in it.
     private static Optional<String> shards(List<AddedShard> before, List<AddedShard> next) {
         for (int i = 0; i < before.size(); i++) {
             var was = before.get(i);

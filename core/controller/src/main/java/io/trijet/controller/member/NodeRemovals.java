@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 
 /// Completes node removals that the operator did not wait for. Owned by the first shard's lane; its leader decides.
 public final class NodeRemovals implements Feature {
-    /// The delay before a removal is completed, which lets clients learn the new routes. An operator's command that
-    /// is still running waits up to 120 s and then completes the removal itself; it must go first, because it may
-    /// be connected to a departing node, which receives nothing afterwards.
+    /// The delay before a node's removal is completed automatically, which lets clients learn the new routes. It
+    /// exceeds the 120 s after which the operator's command completes the removal itself. The command must act
+    /// first, because it may be connected to the departing node, which is cut off once removed.
     private static final long GRACE_NANOS = Duration.ofSeconds(150).toNanos();
 
     private final ShardContext context;

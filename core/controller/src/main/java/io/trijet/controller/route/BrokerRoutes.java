@@ -58,9 +58,9 @@ final class BrokerRoutes {
         return brokers;
     }
 
-    /// Builds a topic's route from its configuration on each broker name (`onEach`) and its queues in other
-    /// clusters (`elsewhere`). Broker names that are `closed`, or not yet open to producers, are read-only. `order`
-    /// is the operator's `orderTopicConf`, if any.
+    /// Builds a topic's route from its configuration on each shard (`onEach`) and its queues in other clusters
+    /// (`elsewhere`). Shards that are `closed`, or not yet open to producers, are read-only. `order` is the
+    /// operator's `orderTopicConf`, if any.
     TopicRoute of(
             SequencedMap<String, TopicConfig> onEach,
             List<QueueCounts> elsewhere,
@@ -81,7 +81,7 @@ final class BrokerRoutes {
     }
 
     /// Builds the route of a FIFO topic whose queues in this cluster are `own`. Producers keep all queues even
-    /// while a broker name has no leader.
+    /// while a shard has no leader.
     TopicRoute ofFifo(List<QueueCounts> own, List<QueueCounts> elsewhere, Set<String> closed, Optional<String> order) {
         var queues = new ArrayList<>(own);
         for (var counts : elsewhere)
@@ -94,7 +94,8 @@ final class BrokerRoutes {
         return new TopicRoute(brokers, queues, ordered);
     }
 
-    /// Returns the time at which the leadership of all shards counts as settled; empty means now.
+    /// Returns the time until which a route request should wait for unknown shard leaders, or empty if it need not
+    /// wait.
     OptionalLong settledNanos(long holdNanos) {
         var settled = OptionalLong.empty();
         if (config.publicAddress().isPresent()) return settled;

@@ -24,7 +24,7 @@ import java.util.Set;
 /// Owned by the first shard's lane. Stored in the key-value table, so that it applies on every node until it is
 /// reverted; in RocketMQ each name server keeps it in memory.
 final class ClosedBrokers {
-    /// The key-value namespace of the closed broker names. Clients cannot write to it directly.
+    /// The key-value namespace that lists the shards closed to producers. Clients cannot write to it directly.
     static final String NAMESPACE = BrokerState.CLOSED_BROKERS;
 
     private final StateMachine machine;
@@ -50,7 +50,7 @@ final class ClosedBrokers {
         return machine.state().keyValues(NAMESPACE).keySet();
     }
 
-    /// Closes a broker name to producers. Rejects closing the last open one, which would stop all sends.
+    /// Closes a shard to producers. Rejects closing the last open one, which would stop all sends.
     void wipe(CatalogRequest.WipeWritePermission request, Exchange exchange) {
         var broker = request.brokerName();
         var brokers = config.shards();
@@ -72,7 +72,7 @@ final class ClosedBrokers {
         change(broker, "addTopicCount", new StateChange.KeyValueDeleted(NAMESPACE, broker), exchange);
     }
 
-    /// Responds with the number of topics on the broker name, which is 0 for an unknown one.
+    /// Applies the change, and responds with the number of topics on the shard, which is 0 for an unknown one.
     private void change(String broker, String countName, StateChange change, Exchange exchange) {
         boolean isOwn = config.shards().contains(broker);
         boolean isKnown = isOwn || foreign.names().contains(broker) || names().contains(broker);

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 final class OrderedQueues {
     private OrderedQueues() {}
 
-    /// Returns an explicit list of the writable queues, in producers' sort order, if any of their broker names has
-    /// no leader. Producers would otherwise drop that broker name, and a queue selector would hash every key over
-    /// fewer queues.
+    /// Returns an explicit list of the writable queues, in producers' sort order, if any of their shards has no
+    /// leader. Producers would otherwise drop that shard, and a queue selector would hash every key over fewer
+    /// queues.
     static Optional<String> whileLeaderless(List<QueueCounts> queues, List<BrokerAddresses> brokers) {
         var writable = QueueSet.of(queues);
         boolean areLed = brokers.stream()

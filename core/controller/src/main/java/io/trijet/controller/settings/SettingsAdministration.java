@@ -57,8 +57,8 @@ public final class SettingsAdministration implements Feature {
         return machine.state().catalog().settings();
     }
 
-    /// Applies RocketMQ's `updateBrokerConfig` to the whole cluster, whichever broker received it, because a broker
-    /// name's leader can change.
+    /// Applies RocketMQ's `updateBrokerConfig` to the whole cluster, whichever broker received it, because a
+    /// shard's leader can change.
     private void update(UpdateBrokerConfig request, Exchange exchange) {
         var problems = new ArrayList<String>();
         try {

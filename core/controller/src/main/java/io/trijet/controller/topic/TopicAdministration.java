@@ -109,8 +109,8 @@ public final class TopicAdministration implements Feature {
         else deletions.afterTopic(topic.name(), () -> exchange.guard(() -> putWhereMissing(topic, exchange)));
     }
 
-    /// Auto-creates a topic for a send, on the broker names that lack it. An existing FIFO topic never gains queues
-    /// this way.
+    /// Auto-creates a topic for a send, on the shards that lack it. An existing FIFO topic never gains queues this
+    /// way.
     private void putWhereMissing(TopicConfig topic, Exchange exchange) {
         var without = new ArrayList<>(openBrokers());
         without.removeAll(cluster.onEach(topic.name()).keySet());

@@ -107,8 +107,8 @@ public final class AccessControl implements MessageAccess {
     }
 
     /// Returns whether the user table is current enough to use; a node that was offline would otherwise admit
-    /// revoked users. No users exist before the upgrade is finished, but a node with an empty disk learns the
-    /// feature level only from the log.
+    /// revoked users. A node need not catch up if the cluster's feature level does not support users yet, unless
+    /// its log is empty, in which case it does not know the level.
     private boolean knowsUsers() {
         boolean isAwaited = settings.mode() != AccessMode.DISABLED
                 && (level.rejection("users").isEmpty() || !catalog.showsAnyRecord());

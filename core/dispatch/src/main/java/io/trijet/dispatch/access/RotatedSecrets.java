@@ -33,14 +33,15 @@ public final class RotatedSecrets {
         byUser.merge(user.name(), use, SecretUse::and);
     }
 
-    /// Returns the uses that the cluster has not recorded yet, at most `MAX_REPORTED`.
+    /// Returns the uses of secrets seen on this node that are not yet recorded in the cluster's log, at most
+    /// `MAX_REPORTED`.
     public List<SecretUse> unreported() {
         return byUser.isEmpty()
                 ? List.of()
                 : byUser.values().stream().limit(MAX_REPORTED).toList();
     }
 
-    /// Removes uses that the cluster has recorded.
+    /// Forgets the given uses of secrets, which are now recorded in the cluster's log.
     public void reported(Collection<SecretUse> uses) {
         for (var use : uses) byUser.remove(use.user(), use);
     }

@@ -65,8 +65,8 @@ public final class RegistrationMemory {
         ceilingBytes = budget.heapBytes() / 4;
     }
 
-    /// Returns the reason if memory is too short to add or replace a local client's registration; otherwise empty.
-    /// A registration that does not grow needs no room in the share.
+    /// Returns an error if there is not enough memory to add or replace a local client's registration; otherwise
+    /// empty. A registration that does not grow may exceed the memory budget for clients, up to a hard ceiling.
     Optional<String> rejection(@Nullable Client before, Client after) {
         if (after.equals(before)) return Optional.empty();
         boolean grows = before == null || unsharedBytes(after) > unsharedBytes(before);

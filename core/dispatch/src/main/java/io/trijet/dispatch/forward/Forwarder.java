@@ -68,7 +68,8 @@ public final class Forwarder {
     private final boolean electsLeaders;
     private volatile List<ShardEndpoint> shards = List.of();
     private long nextId;
-    /// The last time a request was forwarded or, during `whenQuiet`, clients were still using this node.
+    /// The last time a request was forwarded. While `whenQuiet` is waiting, any client activity on this node also
+    /// updates it.
     private long busyNanos;
 
     public Forwarder(NodeConfig config, Environment environment) {
@@ -162,8 +163,9 @@ public final class Forwarder {
         meter.set(BrokerMetric.FORWARDED_WAITING, waiting.size());
     }
 
-    /// Runs `then` on the lane once no forwarded or adopted request awaits a response. Used for shutdown. This
-    /// takes at most the request budget, unless more requests are forwarded meanwhile. Thread-safe.
+    /// Runs `then` on the lane once no request awaits a leader's response, including one-way requests that this
+    /// node tracks for its clients. Used for shutdown. This takes at most `Limit.REQUEST_BUDGET`, unless more
+    /// requests are forwarded meanwhile. Thread-safe.
     public void whenAnswered(Runnable then) {
         oneWay.close();
         lane.post(() -> {

@@ -37,8 +37,9 @@ public final class OneWayRequests {
                 "forwarded", limits.count(Limit.MAX_FORWARDED) / 2, limits.get(Limit.MAX_FORWARDED_BYTES) / 2);
     }
 
-    /// Adopts a one-way request that needs the leader, and returns any other request unchanged. Offset commits are
-    /// not adopted, because a retry could undo a later commit.
+    /// Converts a one-way request that needs the leader into a two-way request, so that this node can retry it
+    /// after a leader change. Returns other requests unchanged, including offset commits, whose retry could undo a
+    /// later commit.
     public ArrivedRequest adopt(ArrivedRequest request) {
         var command = request.command();
         boolean isEligible = request.isOneWay() && command.needsLeader() && command.by() != By.PRESENT_LEADER;
@@ -56,7 +57,7 @@ public final class OneWayRequests {
         return request.connection() instanceof Adoption;
     }
 
-    /// Adopts no more requests, so that a steady stream of them cannot delay a shutdown.
+    /// Stops tracking new one-way requests, so that a steady stream of them cannot delay a shutdown.
     void close() {
         isClosed = true;
     }
@@ -75,8 +76,9 @@ public final class OneWayRequests {
         };
     }
 
-    /// The connection of one adopted request. It discards the response, but counts a rejected send: the leader does not
-    /// know that the send was one-way.
+    /// The stand-in connection for a one-way request that this node has converted to two-way. It discards the
+    /// response, but counts a rejected send in the metrics, because the leader does not know that the send was
+    /// one-way.
     private final class Adoption implements Connection {
         private final Connection client;
         private final long bytes;

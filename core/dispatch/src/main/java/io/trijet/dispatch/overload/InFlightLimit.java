@@ -16,12 +16,13 @@ import java.util.concurrent.atomic.AtomicLong;
 /// the limit, several get equal parts, and some is always left for the next (dynamic thresholds; Choudhury and Hahne,
 /// 1998). Thread-safe.
 public final class InFlightLimit {
-    /// The maximum number of requests in flight. The sum for both protocols is below the defaults of
-    /// `max-forwarded`, `max-parked` and `lane-limit`.
+    /// The maximum number of requests in flight per protocol. The total for remoting and gRPC is below the defaults
+    /// of `max-forwarded`, `max-parked` and `lane-limit`.
     static final Tunable MAX_COUNT = new Tunable("InFlightLimit.MAX_COUNT", 4096, 16);
     static final Tunable MIN_BYTES = new Tunable("InFlightLimit.MIN_BYTES", 2 << 20, 4096);
     static final long MAX_BYTES = 16 << 20;
-    /// The bytes that a connection may have in flight even at the limit, which a single large message can exceed.
+    /// The bytes that each connection may have in flight even when the node-wide limit is reached, since a single
+    /// large message can exhaust that limit.
     static final Tunable LIGHT_BYTES = new Tunable("InFlightLimit.LIGHT_BYTES", 64 << 10, 1024);
     static final long PERIOD_NANOS = 250_000_000L;
     private static final int TIMES_FREE = 4;

@@ -17,11 +17,11 @@ final class OneWayBacklog {
     /// The tolerated backlog, in units of `MARK_REQUESTS`. It leaves a quarter of the client's queue free.
     private static final int WAITING_MARKS = 6;
 
-    /// The minimum number of one-way sends between two marks. Request ids count all requests of the client's
-    /// process, and a few one-way sends among them do not fill its queue.
+    /// The minimum number of one-way sends between two timestamp samples. Request ids alone would overestimate the
+    /// client's queue, because they count all requests of its process.
     private static final int MIN_MARK_SENDS = 128;
 
-    /// The born timestamps at the most recent marks, oldest first.
+    /// The born timestamps of the most recently sampled sends, oldest first.
     private final List<Long> markMillis = new ArrayList<>(MARKS + 1);
 
     private int markOpaque;
@@ -46,8 +46,9 @@ final class OneWayBacklog {
         return isExcess;
     }
 
-    /// Returns the longest tolerated wait, or 0 until there are enough marks. The two estimates are equal at a
-    /// steady rate; the second includes the pause before a burst.
+    /// Returns how long a one-way send may have waited before it is dropped, or 0 until there are enough samples.
+    /// This is the time the client takes to issue the tolerated backlog, estimated from the recent samples and from
+    /// all samples, whichever is longer. The latter includes the pause before a burst.
     private long maxWaitMillis(long bornMillis) {
         if (markMillis.size() <= MARKS) return 0;
         return Math.max(

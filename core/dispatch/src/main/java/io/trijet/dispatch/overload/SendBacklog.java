@@ -11,20 +11,20 @@ import org.jspecify.annotations.Nullable;
 public final class SendBacklog {
     static final long STANDING_NANOS = 1_000_000_000L;
 
-    /// The timeout that ends a backlog if reading has not paused, or if all sends have been late with implausible
-    /// timestamps.
+    /// The time after which a backlog is considered over if the node has not paused reading. Also applies if every
+    /// send has seemed late for this long and the client's timestamps are implausible.
     static final long PATIENCE_NANOS = 3_000_000_000L;
 
-    /// The timeout that ends a backlog if all sends have been late, even with plausible timestamps, because clocks
-    /// drift.
+    /// The time after which the backlog estimate is reset if every send has seemed late, even with plausible
+    /// timestamps, because clock drift may be the cause.
     static final long MAX_ALL_LATE_NANOS = 30_000_000_000L;
 
     /// The tolerance for out-of-order timestamps from a client's threads. A real clock advances by more than this
     /// during `PATIENCE_NANOS`.
     static final long SLACK_MILLIS = 500;
 
-    /// The number of sends that are shed unparsed within `UNREAD_NANOS` of a shed send, since they have waited
-    /// about as long.
+    /// The number of further sends that are rejected without parsing, within `UNREAD_NANOS` after one is rejected
+    /// as late. They have waited about as long.
     static final int UNREAD_SENDS = 63;
 
     static final long UNREAD_NANOS = 50_000_000L;
@@ -76,8 +76,8 @@ public final class SendBacklog {
         hasPaused = true;
     }
 
-    /// Called when the node has read all available input. This does not end a standing backlog, which is mostly
-    /// queued in the client.
+    /// Called when the node has read all available input. Ends a new backlog, but not a persistent one, most of
+    /// which is queued in the client.
     public void drained() {
         if (state == State.GROWING) state = State.NONE;
     }
@@ -147,8 +147,8 @@ public final class SendBacklog {
         hasGoneBack = false;
     }
 
-    /// Returns whether the backlog has ended. Ending it too early would hide the current delay, which becomes the
-    /// next backlog's baseline.
+    /// Returns whether the backlog has ended. Delays are measured from the start of a backlog, so ending one too
+    /// early would hide the delay accumulated so far.
     private boolean isOver(long bornMillis, long nowNanos) {
         boolean isDoubtful = hasGoneBack || bornMillis < inTimeBornMillis + SLACK_MILLIS;
         return nowNanos - pausedNanos > PATIENCE_NANOS

@@ -75,7 +75,8 @@ public final class QuotaViolations {
         log(violation, tally, nowNanos);
     }
 
-    /// Updates and returns the violation's tally, or returns null if `MAX` others are already tracked.
+    /// Updates and returns the counters for the violated quota, or returns null if `MAX` others are already
+    /// tracked.
     private @Nullable Tally tally(QuotaEntities.Violation violation, long nowNanos) {
         var key = new Key(violation.who(), violation.kind());
         var known = tallies.get(key);

@@ -18,7 +18,7 @@ final class ThrottleQueue {
     private static final Tunable MAX_BYTES = new Tunable("ThrottleQueue.MAX_BYTES", 16 << 20, 4096);
     /// The estimated heap size of a task and its timer.
     private static final long TASK_BYTES = 200;
-    /// The bytes that may be queued even if the memory share is exhausted, because quotas matter most under
+    /// The bytes that may be queued even if the memory budget is exhausted, because quotas matter most under
     /// overload.
     private static final long ASSURED_BYTES = 2 << 20;
 

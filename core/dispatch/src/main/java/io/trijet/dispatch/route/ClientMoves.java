@@ -25,12 +25,12 @@ import java.util.function.BooleanSupplier;
 /// give up at a second such response, so a new connection is always served. A connection is tracked from its first
 /// heartbeat; tools send none and are never moved. See decision 87.
 public final class ClientMoves {
-    /// The minimum age of a connection before it is moved. If a client reconnects to this node, this gives the load
-    /// balancer time to learn that the node should be avoided.
+    /// The minimum age of a connection before its client is asked to reconnect elsewhere. If a client reaches this
+    /// node again, this gives the load balancer time to learn that the node should be avoided.
     static final long AVOIDED_NANOS = 2_000_000_000L;
 
-    /// The minimum age of a connection before it is moved only because its leader is elsewhere. Shorter than the
-    /// clients' heartbeat interval.
+    /// The minimum age of a connection before its client is asked to reconnect merely because the shard's leader is
+    /// on another node. Shorter than the clients' heartbeat interval.
     static final long FORWARDING_NANOS = 20_000_000_000L;
 
     /// The delay before this node closes a moved client's old connection, which the client leaves open. Longer than

@@ -45,9 +45,9 @@ public final class KnownLeaders {
         return counts ? reported(shard, own) : Optional.empty();
     }
 
-    /// Returns the time at which a shard's leadership counts as settled. Empty means now, because this node is in
-    /// contact with the leader. The time is soon if another member reports a leader, and otherwise `holdNanos`
-    /// after the leader was lost, when any election is over.
+    /// Returns the time until which a route request should wait for the shard's leader, or empty if this node is in
+    /// contact with the leader. The wait ends `holdNanos` after the leader was lost, which allows for an election,
+    /// or sooner if another member reports a leader.
     public OptionalLong settledNanos(int shard, long holdNanos) {
         var own = leads.of(shard);
         if (own.leader().isPresent()) return OptionalLong.empty();
