@@ -61,7 +61,8 @@ public final class DeletedStateCleaner implements Feature {
         }
     }
 
-    /// Applies the deletion, unless the request is limited to other broker names, or the name is in use again.
+    /// Deletes this shard's state of a topic or group, unless the request applies only to other shards, or the name
+    /// is in use again.
     private void delete(StateChange change, Predicate<Catalog> isAbsent, Exchange exchange) {
         if (!BrokerScope.of(exchange, context.config().shards()).contains(context.name())) {
             exchange.answer(Response.ok());

@@ -76,7 +76,8 @@ public final class KnownNodes {
         else recovering.add(shard);
     }
 
-    /// Returns the intended voters that were left out of a shard's forced recovery and do not vote again yet.
+    /// Returns the intended voters that were left out of a shard's forced recovery and have not yet become voters
+    /// again.
     public Set<NodeId> givenUp() {
         var found = new TreeSet<NodeId>();
         for (int shard : recovering) {

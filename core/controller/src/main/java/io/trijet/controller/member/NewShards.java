@@ -119,8 +119,8 @@ public final class NewShards implements Feature {
         machine.propose(change, AppendListener.NOBODY);
     }
 
-    /// Returns the configuration to write, or empty if it is unchanged. It covers the new shards only if `mayBe` is
-    /// set and all other shards have it.
+    /// Returns a topic's or group's config adjusted for the new shards, or empty if it is unchanged. The new shards
+    /// get it only if `mayBe` is set and all existing shards have it.
     private <C extends NamedConfig<C>> Optional<C> with(List<String> coming, SortedMap<String, C> each, boolean mayBe) {
         var shards = context.config().shards();
         var next = new TreeMap<>(each);

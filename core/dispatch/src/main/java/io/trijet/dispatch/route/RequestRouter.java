@@ -171,9 +171,9 @@ public final class RequestRouter {
         else request.connection().close(NOT_YET);
     }
 
-    /// Applies a request to the catalog first, and then to any other shards that it affects. A shard thus deletes
-    /// its own state only once nothing can be added to it. From feature level 5 on, every controller asks the other
-    /// shards itself.
+    /// Sends a topic or group request to the first shard, which holds the catalog, and then to any other shards
+    /// that it affects. In a deletion, a shard thus removes its data only after the catalog has stopped new writes.
+    /// From feature level 5 on, the controller contacts the other shards itself.
     private void askCatalog(ArrivedRequest request, int address) {
         var meant = addressing.shardsOf(request, address);
         var named = meant.size() == 1 ? addressing.naming(request, meant.getFirst()) : request;
