@@ -37,9 +37,13 @@ final class PlanDraft {
 
     /// Appends records that the history shows as one `event`.
     void append(List<StateChange> more, StateChange event) {
+        appendWithoutEvent(more);
+        events.add(event);
+    }
+
+    void appendWithoutEvent(List<StateChange> more) {
         for (var record : more) state = state.after(record);
         records.addAll(more);
-        events.add(event);
     }
 
     void describe(Difference difference) {

@@ -71,9 +71,9 @@ final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
         var before = draft.catalog().topicOnEach(context.brokers(), name);
         draft.describe(new Difference.OfTopic(name, before, edit.applyTo(before, context.brokers())));
         var scope = BrokerScope.ofDeletion(edit.brokers(), context.brokers());
-        append(
-                CatalogDeletions.ofTopic(draft.catalog(), config.shards(), name, scope),
-                new StateChange.TopicsDeleted(List.of(name)));
+        var records = CatalogDeletions.ofTopic(draft.catalog(), config.shards(), name, scope);
+        if (before.isEmpty()) draft.appendWithoutEvent(new FifoQueues(config, draft.state()).guarded(records));
+        else append(records, new StateChange.TopicsDeleted(List.of(name)));
         return Optional.empty();
     }
 

@@ -126,6 +126,17 @@ final class EditPlannerTest {
     }
 
     @Test
+    void deleting_a_missing_topic_has_no_event_and_spares_one_created_since() {
+        var edit = new Edit.DeleteTopic("T", BrokerSelection.ALL);
+        var missing = preview(edit).expected();
+        assertThat(((EditPlan.Accepted) plan(missing, edit)).events()).isEmpty();
+
+        apply(topic("T", NONE));
+        assertRejected(EditRejection.Conflict.class, missing, edit);
+        assertThat(((EditPlan.Accepted) plan(ExpectedState.ANY, edit)).events()).hasSize(1);
+    }
+
+    @Test
     void creating_a_group_again_keeps_its_settings() {
         assertThat(apply(group(NONE.with("consumeMessageOrderly", true).with("retryMaxTimes", 100))))
                 .hasExactlyElementsOfTypes(StateChange.TopicsPut.class, StateChange.GroupsPut.class);
