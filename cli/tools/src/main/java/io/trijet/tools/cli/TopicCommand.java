@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.tools.wire.ErrorResponse;
+import io.trijet.protocol.ResponseCode;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
@@ -178,15 +180,27 @@ public final class TopicCommand {
             throws Failure {
         var cluster = context.admin();
         var edit = new Edit.DeleteTopic(topic, BrokerSelection.ALL);
-        var preview = cluster.editor().preview(edit);
+        Preview preview;
+        try {
+            preview = cluster.editor().preview(edit);
+        } catch (ErrorResponse e) {
+            // The controller rejects a reserved name whether or not its topic exists.
+            if (e.responseCode() != ResponseCode.INVALID_PARAMETER
+                    || !TopicAdmin.onEach(topic, cluster.topicsByBroker()).isEmpty()) throw e;
+            return reportMissing(context, topic, mayLack);
+        }
         if (preview.differences().stream().noneMatch(Difference::isChange)) {
             cluster.editor().completeDeletion(edit, preview.expected());
-            context.done(new Deletion(topic, false), "topic " + topic + " does not exist; nothing was deleted");
-            return mayLack ? ExitCode.DONE : ExitCode.NO;
+            return reportMissing(context, topic, mayLack);
         }
         confirmation.ask(TopicWarnings.of(preview, cluster), context.output::report);
         cluster.editor().apply(List.of(edit), preview.expected());
         return context.done(new Deletion(topic, true), "topic " + topic + " deleted");
+    }
+
+    private static int reportMissing(CommandContext context, String topic, boolean mayLack) {
+        context.done(new Deletion(topic, false), "topic " + topic + " does not exist; nothing was deleted");
+        return mayLack ? ExitCode.DONE : ExitCode.NO;
     }
 
     /// The result of `delete`.

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.Fields;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.protocol.EditResponses;
@@ -328,6 +331,22 @@ final class TopicCommandTest {
                     .isEqualTo(outcome == ResponseCode.SERVICE_NOT_AVAILABLE ? ExitCode.TRY_AGAIN : ExitCode.NO);
         }
         assertThat(codes).containsExactly(RequestCode.PREVIEW_EDITS, RequestCode.APPLY_EDITS);
+    }
+
+    @Test
+    void a_reserved_name_is_rejected_only_if_its_topic_exists() throws IOException {
+        var topics = JsonObject.builder().put("TBW102", TopicConfig.of("TBW102", 1, 6).toJson());
+        var table = Json.writeBytes(JsonObject.builder().put("topicConfigTable", topics.build()).build());
+        try (var controller = new AnsweringBroker(request -> request.code() == RequestCode.GET_ALL_TOPIC_CONFIG
+                ? Response.ok(Fields.NONE, table)
+                : Response.reject(ResponseCode.INVALID_PARAMETER, "it is a system topic"))) {
+            controller.leadOnlyTheController();
+            var output = new PrintWriter(new StringWriter());
+            var codes = List.of("rmq_sys_missing", "TBW102").stream()
+                    .map(name -> CommandLineProgram.parserOf(new TopicCommand()).setOut(output).setErr(output)
+                            .execute("delete", name, "--if-exists", "--namesrv", controller.address()));
+            assertThat(codes).containsExactly(ExitCode.DONE, ExitCode.REJECTED);
+        }
     }
 
     @Test
