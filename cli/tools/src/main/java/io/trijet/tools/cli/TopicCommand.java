@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.tools.wire.ErrorResponse;
-import io.trijet.protocol.ResponseCode;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.protocol.Permission;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.edit.BrokerSelection;
 import io.trijet.protocol.edit.ConfigPatch;
@@ -20,6 +19,7 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
 import io.trijet.tools.wire.ConflictFailure;
+import io.trijet.tools.wire.ErrorResponse;
 import io.trijet.tools.wire.TopicAdmin;
 import java.util.List;
 import java.util.Optional;

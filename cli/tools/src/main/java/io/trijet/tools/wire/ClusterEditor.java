@@ -51,7 +51,7 @@ public record ClusterEditor(ClusterAdmin cluster) {
         for (var batch : batches(edits)) {
             // A deletion that missed a broker name would leave its messages and offsets behind.
             if (hasDeletion(batch)) cluster.leaders();
-            send(BlockingTransport.to(cluster), batch, expected);
+            send(transportFor(batch, expected), batch, expected);
             for (var edit : batch) if (edit instanceof Edit.DeleteTopic topic) deleteRoute(topic.name());
         }
     }
@@ -78,6 +78,17 @@ public record ClusterEditor(ClusterAdmin cluster) {
             boolean isFinal = result instanceof EditRejection && !(result instanceof EditRejection.Busy);
             return isFinal ? new EditResult.Applied(transport.brokerOrder(), List.of()) : result;
         }));
+    }
+
+    /// Returns the transport for a batch. A node withholds the cluster info until it knows all brokers, so
+    /// unconditional edits that need no broker name then use RocketMQ's requests.
+    private BlockingTransport transportFor(List<Edit> batch, ExpectedState expected) throws Failure {
+        try {
+            return BlockingTransport.to(cluster);
+        } catch (Failure e) {
+            if (!expected.digests().isEmpty() || batch.stream().anyMatch(Edit.OfConfig.class::isInstance)) throw e;
+            return new BlockingTransport(cluster, AdminDialect.VERSION_4, List.of(), Map.of());
+        }
     }
 
     private boolean tryApply(List<Edit> batch, long deadlineNanos) throws Failure {

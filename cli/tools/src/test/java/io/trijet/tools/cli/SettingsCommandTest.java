@@ -43,7 +43,11 @@ final class SettingsCommandTest {
             var err = new StringWriter();
             int code = CommandLineProgram.parserOf(new SettingsCommand())
                     .setErr(new PrintWriter(err, true))
-                    .execute("set", "retention=1h", "--cluster", "http://127.0.0.1:" + node.getAddress().getPort());
+                    .execute(
+                            "set",
+                            "retention=1h",
+                            "--cluster",
+                            "http://127.0.0.1:" + node.getAddress().getPort());
             assertThat(err.toString()).contains("changed since it was read");
             assertThat(code).isEqualTo(ExitCode.REJECTED);
             assertThat(changes).singleElement().asString().containsIgnoringWhitespaces("\"expected\":\"abc\"");

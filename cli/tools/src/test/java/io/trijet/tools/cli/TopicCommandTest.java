@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.protocol.json.JsonObject;
-import io.trijet.protocol.json.Json;
-import io.trijet.protocol.Fields;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.protocol.EditResponses;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Previews;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.JsonObject;
 import io.trijet.tools.apply.ReservedSize;
 import io.trijet.tools.cli.TopicCluster.Run;
 import io.trijet.tools.exit.ExitCode;
@@ -335,15 +335,19 @@ final class TopicCommandTest {
 
     @Test
     void a_reserved_name_is_rejected_only_if_its_topic_exists() throws IOException {
-        var topics = JsonObject.builder().put("TBW102", TopicConfig.of("TBW102", 1, 6).toJson());
-        var table = Json.writeBytes(JsonObject.builder().put("topicConfigTable", topics.build()).build());
+        var topics = JsonObject.builder()
+                .put("TBW102", TopicConfig.of("TBW102", 1, 6).toJson());
+        var table = Json.writeBytes(
+                JsonObject.builder().put("topicConfigTable", topics.build()).build());
         try (var controller = new AnsweringBroker(request -> request.code() == RequestCode.GET_ALL_TOPIC_CONFIG
                 ? Response.ok(Fields.NONE, table)
                 : Response.reject(ResponseCode.INVALID_PARAMETER, "it is a system topic"))) {
             controller.leadOnlyTheController();
             var output = new PrintWriter(new StringWriter());
             var codes = List.of("rmq_sys_missing", "TBW102").stream()
-                    .map(name -> CommandLineProgram.parserOf(new TopicCommand()).setOut(output).setErr(output)
+                    .map(name -> CommandLineProgram.parserOf(new TopicCommand())
+                            .setOut(output)
+                            .setErr(output)
                             .execute("delete", name, "--if-exists", "--namesrv", controller.address()));
             assertThat(codes).containsExactly(ExitCode.DONE, ExitCode.REJECTED);
         }

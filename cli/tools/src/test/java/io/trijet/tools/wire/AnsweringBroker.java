@@ -30,6 +30,7 @@ public final class AnsweringBroker implements AutoCloseable {
     private final Function<Frame, Response> answers;
     private final AtomicInteger leaderless = new AtomicInteger();
     private volatile boolean isOnlyController;
+    private volatile boolean withholdsClusterInfo;
     private volatile List<String> brokerNames = List.of("broker-a");
 
     public AnsweringBroker(Function<Frame, Response> answers) throws IOException {
@@ -61,6 +62,11 @@ public final class AnsweringBroker implements AutoCloseable {
         leaderless.set(looks);
     }
 
+    /// Closes the connection on a request for the cluster info, as a node does until it knows all brokers.
+    void withholdClusterInfo() {
+        withholdsClusterInfo = true;
+    }
+
     private void accept() {
         while (!door.isClosed()) {
             try {
@@ -81,6 +87,7 @@ public final class AnsweringBroker implements AutoCloseable {
                 ByteBuffer.wrap(bytes).putInt(length);
                 in.readFully(bytes, 4, length);
                 var request = FrameCodec.decode(MemorySegment.ofArray(bytes), Limits.DEFAULT);
+                if (withholdsClusterInfo && request.code() == RequestCode.GET_BROKER_CLUSTER_INFO) return;
                 var answer = FrameCodec.encodeResponse(request, answer(request));
                 client.getOutputStream().write(answer.toArray(ValueLayout.JAVA_BYTE));
             }
