@@ -154,8 +154,8 @@ public final class TopicCommand {
         return context.done(row, "topic " + topic + " has " + row.writeQueues() + " queues" + readable + kept + where);
     }
 
-    /// Previews, confirms and applies the edit, and returns the preview that was applied. After a conflict it
-    /// starts again only if there was nothing to confirm, as when a send has just created the topic.
+    /// Previews, confirms and applies the edit, and returns the applied preview. After a concurrent change, such as
+    /// a send that auto-creates the topic, retries only if the user had no warnings to confirm.
     private static Preview confirmAndApply(Edit edit, ClusterAdmin cluster, Confirmation confirmation, Output output)
             throws Failure {
         for (int attempt = 1; ; attempt++) {

@@ -58,8 +58,8 @@ final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
         return Optional.of(Rejections.limitReached("there would be " + count + " topics; max-topics is " + max));
     }
 
-    /// Returns the config to store. One that all open broker names share also applies to a broker name that is being
-    /// added, unless the topic is a FIFO topic.
+    /// Combines a topic's per-shard configs into the one to store. A config that all open shards have in common
+    /// also applies to shards that are being added, except for a FIFO topic.
     private TopicConfig joined(SortedMap<String, TopicConfig> each) {
         var brokers = TopicConfig.isAnyFifo(each.values()) ? config.shards() : context.brokers();
         return PerBroker.join(brokers, each).orElseThrow();
