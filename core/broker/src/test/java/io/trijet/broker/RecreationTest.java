@@ -8,7 +8,12 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.ConsumeFrom;
+import io.trijet.protocol.body.ConsumeType;
+import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.edit.BrokerSelection;
 import io.trijet.protocol.edit.ConfigPatch;
@@ -118,6 +123,91 @@ final class RecreationTest {
             assertThat(TestClient.field(client.ask(RequestCode.GET_MIN_OFFSET, QUEUE), "offset"))
                     .isEqualTo("1");
         }
+    }
+
+    @Test
+    void a_running_producer_does_not_fail_a_deletion_before_the_upgrade_is_finished() throws Exception {
+        var older =
+                new TestCluster(ReplicationMode.RAFT, 3, cluster.node(0).config.shards(), UnaryOperator.identity());
+        for (var node : older.nodes) FeatureLevel.begin(node.machine.disk(), FeatureLevel.ACCOUNTS - 1);
+        for (var node : older.nodes) node.machine.loops(16);
+        older.start();
+        var producer = new TestClient(older, older.node(2), 2);
+        var operator = new TestClient(older, older.node(1), 2);
+        assertThat(producer.sendMessage("T", "old").code()).isZero();
+        older.node(0)
+                .machine
+                .lane("broker-c")
+                .stallUntil(older.world.nanos() + Duration.ofMillis(800).toNanos());
+        int deletion = operator.send(RequestCode.DELETE_TOPIC_IN_BROKER, QUEUE);
+        older.pass(Duration.ofMillis(100));
+        // A second request for the deletion, from the operator's node, would arrive after the topic's creation.
+        older.node(1)
+                .machine
+                .lane("broker-a")
+                .stallUntil(older.world.nanos() + Duration.ofMillis(900).toNanos());
+
+        assertThat(producer.sendMessage("T", "new").code()).isZero();
+        assertThat(operator.await(deletion).code()).isZero();
+        older.pass(Duration.ofSeconds(1));
+        assertThat(TestClient.field(producer.ask(RequestCode.GET_MIN_OFFSET, QUEUE), "offset"))
+                .isEqualTo("1");
+    }
+
+    @Test
+    void a_deletion_for_each_broker_name_works_while_the_first_log_ends_with_messages() {
+        for (int shard = 2; shard >= 0; shard--) {
+            assertThat(leader(0).sendMessage("T", "more").code()).isZero();
+            var group = Fields.of("groupName", "G", "cleanOffset", "true");
+            assertThat(leader(shard)
+                            .ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, group)
+                            .code())
+                    .isZero();
+            for (var topic : List.of("%RETRY%G", "%DLQ%G", "T")) {
+                assertThat(leader(0).sendMessage("T", "more").code()).isZero();
+                assertThat(leader(shard)
+                                .ask(RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", topic))
+                                .code())
+                        .isZero();
+            }
+        }
+        apply(TOPIC);
+        assertThat(firstOffset()).isOne();
+    }
+
+    @Test
+    void a_heartbeat_creates_a_group_again_only_after_its_deletion() {
+        var operator = leader(0);
+        int deletion = deleteLate(operator, new Edit.DeleteGroup("G", true, BrokerSelection.ALL));
+        heartbeat();
+        assertThat(operator.await(deletion).code()).isZero();
+        assertThat(cluster.node(0).shard(0).state().catalog().group("G")).isNull();
+        heartbeat();
+        assertThat(cluster.node(0).shard(0).state().catalog().group("G")).isNotNull();
+    }
+
+    @Test
+    void a_deletion_works_without_elections() {
+        for (var mode : List.of(ReplicationMode.ASYNC, ReplicationMode.SYNC)) {
+            var other = new TestCluster(mode, 3, cluster.node(0).config.shards(), UnaryOperator.identity());
+            other.start();
+            var client = new TestClient(other, other.node(2), 2);
+            assertThat(client.sendMessage("T", "old").code()).isZero();
+            assertThat(client.ask(RequestCode.DELETE_TOPIC_IN_BROKER, QUEUE).code())
+                    .isZero();
+        }
+    }
+
+    private void heartbeat() {
+        var consumer = new ConsumerRegistration(
+                "G",
+                ConsumeType.CONSUME_PASSIVELY,
+                MessageModel.CLUSTERING,
+                ConsumeFrom.CONSUME_FROM_LAST_OFFSET,
+                List.of());
+        var body = new Heartbeat("c1", List.of(), List.of(consumer), 0, false).encode();
+        assertThat(leader(1).ask(RequestCode.HEART_BEAT, Fields.NONE, body).code())
+                .isZero();
     }
 
     private int deleteLate(TestClient operator, Edit edit) {

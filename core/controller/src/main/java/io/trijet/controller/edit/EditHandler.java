@@ -3,8 +3,10 @@ package io.trijet.controller.edit;
 
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.controller.log.ClusterLog;
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.protocol.EditRequest;
 import io.trijet.protocol.EditResponses;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Previews;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -12,6 +14,7 @@ import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditResult;
 import io.trijet.protocol.edit.ExpectedState;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
@@ -55,8 +58,17 @@ public final class EditHandler implements Feature {
         switch (EditPlanner.plan(context, edits, ExpectedState.ANY)) {
             case EditPlan.Rejected(var rejection) -> exchange.answer(EditResponses.write(rejection));
             case EditPlan.Accepted plan ->
-                propose(edits, plan, exchange, () -> cleanup.run(edits, context.brokers(), exchange, Response.ok()));
+                propose(edits, plan, exchange, () -> cleanup.run(edits, context.brokers(), exchange, success(edits)));
         }
+    }
+
+    /// Returns the response to translated edits. Below feature level 5, it stops the router from repeating a deletion
+    /// on the other shards, which would reject it if a client has created the topic or group again.
+    private Response success(List<Edit> edits) {
+        boolean deletes = edits.stream().anyMatch(edit -> edit instanceof Edit.Delete<?>);
+        return deletes && log.level().current() < FeatureLevel.ACCOUNTS
+                ? Response.ok(Fields.of(RequestRouter.DELETION_COMPLETE, "true"))
+                : Response.ok();
     }
 
     private void preview(EditRequest.PreviewEdits request, Exchange exchange) {

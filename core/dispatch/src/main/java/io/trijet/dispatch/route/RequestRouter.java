@@ -38,6 +38,9 @@ import java.util.function.Consumer;
 
 /// Routes each authorized request to its shard. Thread-safe.
 public final class RequestRouter {
+    /// A response header field with which the first shard reports that the other shards have completed a deletion too.
+    public static final String DELETION_COMPLETE = "trijetDeletionComplete";
+
     private static final String NOT_YET = "this node has not opened that broker name yet: use another node";
 
     private final ShardSelector addressing;
@@ -194,7 +197,8 @@ public final class RequestRouter {
         // Intercept the response, to continue with the next shard when this one is done.
         var catcher = catcher(own.remote(), lane, answer -> {
             if (answer.isEmpty()) own.connection().close("unknown outcome of " + own.command());
-            else if (answer.get().code() == ResponseCode.SUCCESS)
+            else if (answer.get().code() == ResponseCode.SUCCESS
+                    && answer.get().fields().get(DELETION_COMPLETE) == null)
                 askInTurn(others.getFirst(), others.subList(1, others.size()), own);
             else own.answer(Response.of(answer.get()));
         });
