@@ -215,7 +215,7 @@ public final class MetadataCopy {
         Thread.sleep(wait);
         here.editor()
                 .applyWithRetries(later.stream()
-                        .map(topic -> Permissions.edit(topic.permission(), topic, Edit.Mode.ALTER))
+                        .map(topic -> Permissions.edit(topic.permission(), topic, Edit.Mode.CREATE_OR_ALTER))
                         .toList());
     }
 

@@ -90,7 +90,7 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
         own.admin()
                 .editor()
                 .applyWithRetries(topics.stream()
-                        .map(topic -> Permissions.edit(permission, topic, Edit.Mode.ALTER))
+                        .map(topic -> Permissions.edit(permission, topic, Edit.Mode.CREATE_OR_ALTER))
                         .toList());
     }
 
