@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab.api;
 
+import io.trijet.api.answer.DeletionPreview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
@@ -63,6 +64,7 @@ final class WebContractTest {
             Map.entry("UserList", AccessPages.UserList.class),
             Map.entry("QuotaList", AccessPages.QuotaList.class),
             Map.entry("NodeSettings", NodeSettings.class),
+            Map.entry("DeletionPreview", DeletionPreview.class),
             Map.entry("LabState", State.class),
             Map.entry("History", LiveApi.History.class),
             Map.entry("Faults", LiveApi.FaultsPage.class),
