@@ -94,14 +94,14 @@ public final class BrokerNode implements AutoCloseable {
     /// Creates a node that opens each shard's replication with `opener`.
     BrokerNode(NodeConfig configured, Environment outside, ReplicationOpener opener) throws IOException {
         var initialMembers = InitialMembers.read(outside.disk());
-        StoredNodes.follow(configured, outside.disk(), initialMembers.keySet());
+        StoredNodes.applyTo(configured, outside.disk(), initialMembers.keySet());
         var present = DataDirectory.identity(outside.disk())
                 .map(DataDirectory.Identity::shards)
                 .orElse(List.of());
         // A new shard that no client knows yet must not prevent startup, so it is opened later.
-        config = configured.grown(shard -> shard.stage() != AddedShard.Stage.COMING || present.contains(shard.name()));
+        config = configured.withAddedShards(shard -> shard.stage() != AddedShard.Stage.COMING || present.contains(shard.name()));
         var directory = new NodeDirectory(config, outside);
-        var found = directory.take();
+        var found = directory.claim();
         clock = new NodeClock(outside, () -> config.members().size());
         var environment = clock.environment();
         startedWallMillis = clock.wallMillis();
@@ -128,16 +128,16 @@ public final class BrokerNode implements AutoCloseable {
         var first = environment.lanes().apply(config.shards().getFirst());
         requests = new OperatorRequests(config, router, forwarder, node.routes().addresses(), first);
         admission.onChange(why -> {
-            if (why.isPresent()) first.post(node.cluster().catalog()::lapse);
-            first.post(node.routes().foreign()::lapse);
+            if (why.isPresent()) first.post(node.cluster().catalog()::markStale);
+            first.post(node.routes().foreign()::awaitReregistration);
         });
     }
 
     /// Returns the distinct voting configurations of the shards, as known to this node.
     private List<VotersView> voting() {
         var kept = replicas.all().stream()
-                .filter(shard -> config.nodes().keeps(shard.number(), config.self()))
-                .flatMap(shard -> shard.picture().stream())
+                .filter(shard -> config.nodes().hasReplica(shard.number(), config.self()))
+                .flatMap(shard -> shard.status().stream())
                 .map(status -> status.shard().replication())
                 .toList();
         boolean areAsFormed = config.nodes().list().isAsFormed()
@@ -253,9 +253,9 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Reports why `changeNodes` would reject the list, on the first shard's lane; empty if it would not. Changes
     /// nothing.
-    public void judgeNodes(NodeList next, QueryCaller<Optional<String>> rejection) {
+    public void validateNodes(NodeList next, QueryCaller<Optional<String>> rejection) {
         var needed = stillNeeded(next);
-        replicas.first().judgeNodes(next, rejection.through(why -> needed.or(() -> why)));
+        replicas.first().validateNodes(next, rejection.through(why -> needed.or(() -> why)));
     }
 
     private Optional<String> stillNeeded(NodeList next) {
@@ -298,7 +298,7 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Returns the cluster's committed topics and groups, as known to this node.
     public Catalog catalog() {
-        return cluster.catalog().shown();
+        return cluster.catalog().published();
     }
 
     /// Returns the node's last published status, which is at most half a second old.
@@ -306,18 +306,18 @@ public final class BrokerNode implements AutoCloseable {
         return ShardStatus.join(
                 config,
                 startedWallMillis,
-                admission.shutBecause().or(access()::tooEarly),
+                admission.rejectionReason().or(access()::tooEarly),
                 shutdown.isDrained(),
                 replicas.all().stream()
                         .filter(shard -> !config.added().isComing(shard.number()))
-                        .map(ReplicaHandle::picture)
+                        .map(ReplicaHandle::status)
                         .flatMap(Optional::stream)
                         .toList());
     }
 
     /// Returns the last published status of one shard, or empty if the node's view does not include it yet.
     public Optional<NodeView.ShardView> view(String shardName) {
-        return visible(shardName).flatMap(ReplicaHandle::picture).map(ShardStatus::shard);
+        return visible(shardName).flatMap(ReplicaHandle::status).map(ShardStatus::shard);
     }
 
     /// Returns a reader of the shard's current state, for use on its lane, or empty if `view` does not include the
@@ -333,9 +333,9 @@ public final class BrokerNode implements AutoCloseable {
         return Optional.of(all.get(number));
     }
 
-    /// Returns the shards for which this node has known no leader for longer than `patience`.
-    public Set<String> leaderless(Duration patience) {
-        return leads.leaderless(config, clock.nanos() - patience.toNanos());
+    /// Returns the shards for which this node has known no leader for longer than `timeout`.
+    public Set<String> leaderless(Duration timeout) {
+        return leads.leaderless(config, clock.nanos() - timeout.toNanos());
     }
 
     /// Returns this node's problems that do not prevent it from serving, each with a remedy. Thread-safe.
@@ -343,7 +343,7 @@ public final class BrokerNode implements AutoCloseable {
         var troubles = Stream.of(
                         clock.trouble(),
                         nodes.trouble(),
-                        newShards.trouble(),
+                        newShards.warning(),
                         cluster.memory().warning())
                 .flatMap(Optional::stream);
         return Stream.of(
@@ -363,8 +363,8 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Refreshes the status of every shard, and passes the resulting view to the callback on the lane of the shard
     /// that finishes last.
-    public void look(Consumer<NodeView> whenSeen) {
-        replicas.forAll(ReplicaHandle::look, () -> whenSeen.accept(view()));
+    public void refreshView(Consumer<NodeView> whenSeen) {
+        replicas.forAll(ReplicaHandle::refreshStatus, () -> whenSeen.accept(view()));
     }
 
     /// Computes a checksum of the committed bytes in the log range `[from, to)`, for comparing replicas. The range
@@ -383,12 +383,12 @@ public final class BrokerNode implements AutoCloseable {
     /// Returns the nodes that store the shard's messages, or an empty set if this node is one of them.
     public Set<NodeId> keptElsewhere(String shardName) {
         int number = config.shardNumber(shardName);
-        if (number < 0 || config.nodes().keeps(number, config.self())) return Set.of();
+        if (number < 0 || config.nodes().hasReplica(number, config.self())) return Set.of();
         return config.nodes().list().votersOf(number);
     }
 
     /// Reads a page of a queue's messages from the local replica.
-    public void queuePage(String shardName, QueuePage.Wanted wanted, QueryCaller<QueuePage> whenRead) {
+    public void queuePage(String shardName, QueuePage.Range wanted, QueryCaller<QueuePage> whenRead) {
         replicas.named(shardName).queuePage(wanted, whenRead);
     }
 
@@ -408,8 +408,8 @@ public final class BrokerNode implements AutoCloseable {
     }
 
     /// Reads the next chunk, about 1 MiB, of the shard's kept messages (those retained beyond the commit log).
-    public void kept(String shardName, KeptFetchRequest ask, QueryCaller<KeptFetchResponse> whenRead) {
-        replicas.named(shardName).kept(ask, whenRead);
+    public void kept(String shardName, KeptFetchRequest request, QueryCaller<KeptFetchResponse> whenRead) {
+        replicas.named(shardName).kept(request, whenRead);
     }
 
     /// Reads the shard's latest checkpoint, if it has one. Each replica takes its own checkpoints, at different

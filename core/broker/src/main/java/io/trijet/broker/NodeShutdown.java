@@ -43,7 +43,7 @@ final class NodeShutdown {
         var moves = parts.requests().moves();
         forwarder.whenQuiet(() -> leads.isNoneHere() && !moves.hasProducers(), deadlineNanos, () -> {
             boolean isSteppedDown = leads.isNoneHere();
-            if (!isSteppedDown) detector.stay();
+            if (!isSteppedDown) detector.cancelYield();
             whenSteppedDown.accept(isSteppedDown);
         });
     }

@@ -480,7 +480,7 @@ final class AccessTest {
             var answers = new ArrayList<Optional<Frame>>();
             node.broker()
                     .requests()
-                    .ask(
+                    .send(
                             TestCluster.SHARD,
                             RequestCode.AUTH_UPDATE_USER,
                             Fields.of("username", "admin"),
@@ -529,7 +529,7 @@ final class AccessTest {
     }
 
     private static void wantSuperUser(TestCluster.Node node, Credentials user) throws Exception {
-        write(node, new SuperUserFile.Wanted(user).text());
+        write(node, new SuperUserFile.Requested(user).text());
     }
 
     private static void write(TestCluster.Node node, String text) throws Exception {

@@ -191,8 +191,8 @@ final class CopiesTest {
         var requests = without.broker().requests();
         var queue = new QueueKey("T", 0);
         for (var wanted : List.of(
-                new QueuePage.Wanted(queue, new Start.Offset(1), false, 1),
-                new QueuePage.Wanted(queue, new Start.Time(Long.MAX_VALUE), true, 2))) {
+                new QueuePage.Range(queue, new Start.Offset(1), false, 1),
+                new QueuePage.Range(queue, new Start.Time(Long.MAX_VALUE), true, 2))) {
             var request = QueuePageHandler.request(wanted);
             var result = heard(reply -> requests.submit(
                     NAMES.get(SHARD), request, without.config.own().broker(), reply));
@@ -246,7 +246,7 @@ final class CopiesTest {
         change(listed().after(Set.of(new NodeId("n0"), new NodeId("n1"), neverStarted), coming, Set.of()));
         cluster.pass(Duration.ofSeconds(3));
         assertThat(cluster.node(2).leads(shard)).isTrue();
-        assertThat(listed().keeps(shard, new NodeId("n2"))).isFalse();
+        assertThat(listed().hasReplica(shard, new NodeId("n2"))).isFalse();
 
         var client = new TestClient(cluster, cluster.node(2), shard);
         assertThat(client.sendMessage("T", "direct").code()).isZero();

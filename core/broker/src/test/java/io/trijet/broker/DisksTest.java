@@ -57,7 +57,7 @@ final class DisksTest {
     }
 
     private static void use(TestCluster.Node node, int percent) {
-        node.machine.disk().leave(DISK_BYTES / 100 * (100 - percent));
+        node.machine.disk().limitFreeSpace(DISK_BYTES / 100 * (100 - percent));
     }
 
     private List<Integer> keeping() {
@@ -81,7 +81,7 @@ final class DisksTest {
 
     private Optional<String> dryRun(NodeList list) {
         var rejections = new ArrayList<Optional<String>>();
-        cluster.node(0).broker().judgeNodes(list, rejections::add);
+        cluster.node(0).broker().validateNodes(list, rejections::add);
         cluster.until(() -> !rejections.isEmpty());
         return rejections.getFirst();
     }

@@ -43,7 +43,7 @@ class EveryCommandTest {
         cluster.node(0)
                 .broker()
                 .requests()
-                .ask(brokerName, command.code(), fields.build(), TestClient.bytes(BODY), OPERATOR, heard::add);
+                .send(brokerName, command.code(), fields.build(), TestClient.bytes(BODY), OPERATOR, heard::add);
         cluster.pass(Duration.ofMillis(10));
         return heard.isEmpty() ? Optional.empty() : heard.getFirst();
     }

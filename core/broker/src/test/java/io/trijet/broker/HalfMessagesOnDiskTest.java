@@ -206,11 +206,11 @@ class HalfMessagesOnDiskTest {
         var sent = sendHalf(client, "half");
         var disk = cluster.node(0).machine.disk();
         disk.capacity(100 << 20);
-        disk.leave(4 << 20);
+        disk.limitFreeSpace(4 << 20);
         cluster.pass(Duration.ofSeconds(2));
         assertThat(commit(client, sent)).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
 
-        disk.leave(90 << 20);
+        disk.limitFreeSpace(90 << 20);
         cluster.pass(Duration.ofSeconds(2));
         assertThat(commit(client, sent)).isZero();
         assertThat(delivered(0)).containsExactly("half");

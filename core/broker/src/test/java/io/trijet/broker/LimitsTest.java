@@ -257,9 +257,9 @@ class LimitsTest {
         assertThatThrownBy(() -> config(ReplicationMode.SYNC, "n7", 2)).hasMessageContaining("n7 is not one of");
         assertThatThrownBy(() -> config(ReplicationMode.SINGLE, "n0", 2))
                 .hasMessageContaining("SINGLE allows one member");
-        assertThatThrownBy(() -> config(ReplicationMode.ASYNC, "n0", NodeConfig.MAX_FORMED + 1))
+        assertThatThrownBy(() -> config(ReplicationMode.ASYNC, "n0", NodeConfig.MAX_INITIAL_MEMBERS + 1))
                 .hasMessageContaining("members must be 1 to 9");
-        assertThat(config(ReplicationMode.ASYNC, "n1", NodeConfig.MAX_FORMED).numberOf(new NodeId("n8")))
+        assertThat(config(ReplicationMode.ASYNC, "n1", NodeConfig.MAX_INITIAL_MEMBERS).numberOf(new NodeId("n8")))
                 .isEqualTo(8);
     }
 

@@ -241,7 +241,7 @@ final class NewShardsTest {
         restart(2);
         assertThat(rejection(NEW)).isEmpty();
         cluster.until(() -> has(2, Stage.COMING));
-        failing.machine.disk().leave(0);
+        failing.machine.disk().limitFreeSpace(0);
         failing.openNewShards();
         cluster.pass(Duration.ofSeconds(5));
         assertThat(failing.broker().warnings())
@@ -252,7 +252,7 @@ final class NewShardsTest {
         assertThat(permissions(0, "plain")).containsOnlyKeys("broker-a", "broker-b", "broker-c");
         assertThat(cluster.node(0).broker().newShards().nodesWithout(3)).containsExactly(failing.config.self());
 
-        failing.machine.disk().leaveAll();
+        failing.machine.disk().restoreFreeSpace();
         failing.opensNewShards = true;
         restart(2);
         cluster.until(() -> has(2, Stage.READABLE));

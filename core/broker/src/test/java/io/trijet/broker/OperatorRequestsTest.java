@@ -75,7 +75,7 @@ class OperatorRequestsTest {
         var read = new ArrayList<QueuePage>();
         cluster.node(node)
                 .broker()
-                .queuePage(TestCluster.SHARD, new QueuePage.Wanted(QUEUE, start, isBackwards, count), read::add);
+                .queuePage(TestCluster.SHARD, new QueuePage.Range(QUEUE, start, isBackwards, count), read::add);
         cluster.until(() -> !read.isEmpty());
         return read.getFirst();
     }

@@ -118,7 +118,7 @@ class ShardsTest {
         var config = cluster.node(0).config;
         var max = names(NodeConfig.MAX_SHARDS);
 
-        assertThat(withShards(config, max).initialMemberOf(4))
+        assertThat(withShards(config, max).preferredLeaderOf(4))
                 .isEqualTo(config.members().get(1).node());
         assertRejected(config, List.of(), "the number of broker names must be 1 to 18, was 0");
         assertRejected(config, names(NodeConfig.MAX_SHARDS + 1), "the number of broker names must be 1 to 18, was 19");

@@ -437,7 +437,7 @@ class SingleNodeTest {
         var client = started();
         var disk = cluster.node(0).machine.disk();
         disk.capacity(100 << 20);
-        disk.leave(4 << 20);
+        disk.limitFreeSpace(4 << 20);
         cluster.pass(Duration.ofSeconds(2));
 
         var answer = client.sendMessage("BenchmarkTest", "hello");
@@ -449,7 +449,7 @@ class SingleNodeTest {
                 .singleElement()
                 .satisfies(rejection -> assertThat(rejection.kind()).isEqualTo(Rejection.Kind.SENDS))
                 .satisfies(rejection -> assertThat(rejection.why()).isEqualTo(answer.remark()));
-        disk.leaveAll();
+        disk.restoreFreeSpace();
         cluster.pass(Duration.ofSeconds(2));
         assertThat(cluster.node(0).view().shards().getFirst().rejections()).isEmpty();
     }
@@ -460,7 +460,7 @@ class SingleNodeTest {
         var client = started();
         client.sendMessage("T", "hello");
         var disk = cluster.node(0).machine.disk();
-        disk.leave(0);
+        disk.limitFreeSpace(0);
         var body = "x".repeat(100_000);
         int taken = 0;
         while (client.sendMessage("T", body).code() == ResponseCode.SUCCESS) taken++;
@@ -470,7 +470,7 @@ class SingleNodeTest {
         assertThat(rejected.remark())
                 .startsWith("the disk of node n0 is 100 % full")
                 .contains("free up space");
-        disk.leaveAll();
+        disk.restoreFreeSpace();
         cluster.pass(Duration.ofSeconds(2));
         assertThat(client.sendMessage("T", body).code()).isEqualTo(ResponseCode.SUCCESS);
         assertThat(taken).isPositive();

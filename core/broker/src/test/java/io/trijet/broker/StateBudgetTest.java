@@ -163,7 +163,7 @@ final class StateBudgetTest {
         cluster = cluster(4);
         var list = threeReplicas();
         var small = cluster.nodes.stream()
-                .filter(node -> !list.keeps(1, node.config.self()))
+                .filter(node -> !list.hasReplica(1, node.config.self()))
                 .findFirst()
                 .orElseThrow();
         small.machine.heap(SMALL_HEAP);
@@ -316,7 +316,7 @@ final class StateBudgetTest {
         for (var node : cluster.nodes) node.machine.heap(16 * SMALL_HEAP);
         var list = threeReplicas();
         var both = cluster.nodes.stream()
-                .filter(node -> list.keeps(1, node.config.self()) && list.keeps(2, node.config.self()))
+                .filter(node -> list.hasReplica(1, node.config.self()) && list.hasReplica(2, node.config.self()))
                 .findFirst()
                 .orElseThrow();
         both.machine.heap(SMALL_HEAP);
@@ -326,7 +326,7 @@ final class StateBudgetTest {
         cluster.pass(Duration.ofSeconds(15));
         var clients = List.of(withBacklog(1), withBacklog(2));
         var apart = list.votersOf(2).stream()
-                .filter(node -> !list.keeps(1, node))
+                .filter(node -> !list.hasReplica(1, node))
                 .sorted()
                 .findFirst()
                 .orElseThrow();

@@ -123,7 +123,7 @@ final class TestCluster {
         /// How the node stands now.
         NodeView view() {
             var seen = new ArrayList<NodeView>();
-            broker().look(seen::add);
+            broker().refreshView(seen::add);
             until(() -> !seen.isEmpty());
             return seen.getFirst();
         }

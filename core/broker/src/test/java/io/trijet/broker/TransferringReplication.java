@@ -49,7 +49,7 @@ final class TransferringReplication implements Replication {
     public void transfer(NodeId to, Consumer<TransferOutcome> outcome) {
         var heard = listener;
         if (heard == null) throw new AssertionError("not started");
-        heard.handsOver();
+        heard.beforeTransfer();
         heard.fenced(true);
         lane.at(clock.getAsLong() + TRY.toNanos(), () -> heard.fenced(false));
     }
@@ -60,23 +60,23 @@ final class TransferringReplication implements Replication {
     }
 
     @Override
-    public void become(List<Optional<NodeId>> numbered, NodeId preferred) {
-        inner.become(numbered, preferred);
+    public void updateMembers(List<Optional<NodeId>> numbered, NodeId preferred) {
+        inner.updateMembers(numbered, preferred);
     }
 
     @Override
-    public void found(SortedMap<Integer, String> founders) {
-        inner.found(founders);
+    public void bootstrap(SortedMap<Integer, String> founders) {
+        inner.bootstrap(founders);
     }
 
     @Override
-    public boolean knows(NodeId member, int level) {
-        return inner.knows(member, level);
+    public boolean supportsLevel(NodeId member, int level) {
+        return inner.supportsLevel(member, level);
     }
 
     @Override
-    public List<String> lacking(int level) {
-        return inner.lacking(level);
+    public List<String> upgradeBlockers(int level) {
+        return inner.upgradeBlockers(level);
     }
 
     @Override

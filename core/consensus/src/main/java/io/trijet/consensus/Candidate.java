@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.consensus;
 
-/// The candidate role: requests votes, or first pre-votes (`isReal` false), to become the leader of `term`.
+/// The candidate role: requests votes, or first pre-votes (`isBinding` false), to become the leader of `term`.
 ///
 /// In the pre-vote phase the member stays in the term before `term`, so it disrupts no other member, and repeats the
 /// request until a majority has responded. A real election advances the member to `term` and is attempted once.
 final class Candidate implements RoleState {
     private final RaftMember member;
-    private final boolean isReal;
+    private final boolean isBinding;
     private final long term;
     private final boolean leaderIsGone;
     /// The members that granted their votes, this one included.
@@ -15,15 +15,15 @@ final class Candidate implements RoleState {
 
     private long deadlineNanos;
 
-    private Candidate(RaftMember member, boolean isReal, long term, boolean leaderIsGone) {
+    private Candidate(RaftMember member, boolean isBinding, long term, boolean leaderIsGone) {
         this.member = member;
-        this.isReal = isReal;
+        this.isBinding = isBinding;
         this.term = term;
         this.leaderIsGone = leaderIsGone;
         this.granted = MemberSet.of(member.self());
         // A real vote requires a disk write, which is worth waiting for once a majority has granted pre-votes.
         this.deadlineNanos = member.after(
-                isReal ? member.timeouts().election() : member.config().retry());
+                isBinding ? member.timeouts().election() : member.config().retry());
     }
 
     static Candidate forPreVotes(RaftMember member, boolean leaderIsGone) {
@@ -34,7 +34,7 @@ final class Candidate implements RoleState {
         return new Candidate(member, true, member.term(), false);
     }
 
-    RaftMessage.AskPreVote askPreVote() {
+    RaftMessage.AskPreVote preVoteRequest() {
         return new RaftMessage.AskPreVote(term, member.last(), leaderIsGone);
     }
 
@@ -42,21 +42,21 @@ final class Candidate implements RoleState {
         return leaderIsGone;
     }
 
-    boolean isReal() {
-        return isReal;
+    boolean isBinding() {
+        return isBinding;
     }
 
     long term() {
         return term;
     }
 
-    boolean hasYesOf(int other) {
+    boolean hasVoteFrom(int other) {
         return granted.contains(other);
     }
 
     /// Records a granted vote, and returns true if the granted votes form a majority.
-    boolean onYes(int from) {
-        assert term == member.term() + (isReal ? 0 : 1)
+    boolean recordGrantedVote(int from) {
+        assert term == member.term() + (isBinding ? 0 : 1)
                 : role() + " for term " + term + " counts a vote in term " + member.term();
         granted = granted.with(from);
         return isWon();
@@ -67,8 +67,8 @@ final class Candidate implements RoleState {
     }
 
     void onDeadline() {
-        if (isReal) member.askForPreVotes(leaderIsGone, "did not win the election");
-        else member.askAgain(this);
+        if (isBinding) member.startPreVote(leaderIsGone, "did not win the election");
+        else member.retryPreVote(this);
     }
 
     /// Shortens the deadline after a rejected vote, because the election may be split.
@@ -84,7 +84,7 @@ final class Candidate implements RoleState {
 
     @Override
     public RaftRole role() {
-        return isReal ? new RaftRole.Candidate() : new RaftRole.PreCandidate();
+        return isBinding ? new RaftRole.Candidate() : new RaftRole.PreCandidate();
     }
 
     @Override
@@ -93,7 +93,7 @@ final class Candidate implements RoleState {
     }
 
     @Override
-    public boolean isLed() {
+    public boolean hasLiveLeader() {
         return false;
     }
 
@@ -103,8 +103,8 @@ final class Candidate implements RoleState {
     }
 
     @Override
-    public boolean waitsLonger() {
-        if (isReal) deadlineNanos = member.after(member.config().retry());
-        return isReal;
+    public boolean extendDeadline() {
+        if (isBinding) deadlineNanos = member.after(member.config().retry());
+        return isBinding;
     }
 }

@@ -69,8 +69,8 @@ public final class Consensus {
 
     private void onDeadline() {
         if (member.nowNanos() < deadlineNanos()) return;
-        if (member.timeouts().wasAsleep(deadlineNanos(), member.nowNanos())
-                && member.roleState().waitsLonger()) return;
+        if (member.timeouts().wasPaused(deadlineNanos(), member.nowNanos())
+                && member.roleState().extendDeadline()) return;
         switch (member.roleState()) {
             case Follower follower -> follower.onDeadline();
             case Candidate candidate -> candidate.onDeadline();
@@ -121,7 +121,7 @@ public final class Consensus {
         } else if (member.roleState() instanceof Follower follower && follower.follows(from)) {
             follower.onContact();
         } else {
-            if (known.isPresent()) member.timeouts().heard(member.nowNanos());
+            if (known.isPresent()) member.timeouts().onLeaderContact(member.nowNanos());
             long deadlineNanos = member.after(member.timeouts().election());
             member.follow(OptionalInt.of(from), deadlineNanos, "member " + from + " leads");
         }
@@ -154,8 +154,8 @@ public final class Consensus {
     /// Any leader continues a change in progress, or reverts it if `wanted` is the old set. A leader that is
     /// removed from the voters remains leader until another is elected, and should transfer leadership once its
     /// removal is committed.
-    public Optional<VotingConfiguration> towards(MemberSet wanted) {
-        return member.roleState() instanceof Leader leader ? leader.towards(wanted) : Optional.empty();
+    public Optional<VotingConfiguration> nextConfiguration(MemberSet wanted) {
+        return member.roleState() instanceof Leader leader ? leader.nextConfiguration(wanted) : Optional.empty();
     }
 
     public VotingConfiguration configuration() {
@@ -169,7 +169,7 @@ public final class Consensus {
         long lastContactNanos = switch (member.roleState()) {
             case Follower follower -> follower.lastContactNanos();
             case Candidate _ -> Long.MIN_VALUE;
-            case Leader leader -> leader.answeredNanos();
+            case Leader leader -> leader.quorumAckNanos();
         };
         return lastContactNanos > member.nowNanos() - member.config().maxElectionNanos()
                 ? leader()
@@ -178,8 +178,8 @@ public final class Consensus {
 
     /// Returns true if leadership is stable: recently no leader was replaced soon after its election, and no member
     /// was unresponsive for long.
-    public boolean isCalm(long nowNanos) {
-        return member.timeouts().isCalm(nowNanos);
+    public boolean isStable(long nowNanos) {
+        return member.timeouts().isStable(nowNanos);
     }
 
     /// Returns the time at which the caller must next call `step` with `DeadlinePassed`; `Long.MAX_VALUE` if

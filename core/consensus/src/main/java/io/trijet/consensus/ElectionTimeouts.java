@@ -13,17 +13,17 @@ import java.util.OptionalInt;
 /// than candidates wait for them, for example on a slow disk. Owned by `RaftMember`.
 final class ElectionTimeouts {
     /// The minimum duration of a stable leadership. A leader that is replaced sooner counts as replaced early.
-    static final long SOON_NANOS = 30_000_000_000L;
+    static final long MIN_STABLE_NANOS = 30_000_000_000L;
 
     private final ConsensusConfig config;
     private final TimeoutScale scale;
     /// The number of consecutive terms that ended without a known leader, excluding the term at startup.
-    private int unledTerms = -1;
+    private int leaderlessTerms = -1;
     private long ledSinceNanos;
     private long lastContactNanos;
-    private boolean isExcused;
-    private boolean hasOverslept;
-    private long restlessUntilNanos = Long.MIN_VALUE;
+    private boolean isPlannedChange;
+    private boolean hasExtendedDeadline;
+    private long unstableUntilNanos = Long.MIN_VALUE;
     /// The leader that was replaced soon after its election because it seemed unresponsive, if any.
     private OptionalInt replaced = OptionalInt.empty();
 
@@ -34,8 +34,8 @@ final class ElectionTimeouts {
 
     /// Returns true if leadership is stable enough for optional transfers: recently no leader was replaced soon
     /// after its election, and no member was unresponsive for long.
-    boolean isCalm(long nowNanos) {
-        return scale.factor() <= 2 && nowNanos >= restlessUntilNanos;
+    boolean isStable(long nowNanos) {
+        return scale.factor() <= 2 && nowNanos >= unstableUntilNanos;
     }
 
     /// Returns the current minimum election timeout. A leader that is unresponsive for less than this is not
@@ -53,56 +53,56 @@ final class ElectionTimeouts {
         return scaled(config.retry());
     }
 
-    private ConsensusConfig.Range scaled(ConsensusConfig.Range calm) {
+    private ConsensusConfig.Range scaled(ConsensusConfig.Range unscaled) {
         return scale.factor() == 1
-                ? calm
-                : new ConsensusConfig.Range(scale.of(calm.minNanos()), scale.of(calm.maxNanos()));
+                ? unscaled
+                : new ConsensusConfig.Range(scale.of(unscaled.minNanos()), scale.of(unscaled.maxNanos()));
     }
 
     /// Records that the leader of the current term has become known.
-    void leads(long nowNanos) {
+    void onLeaderKnown(long nowNanos) {
         ledSinceNanos = nowNanos;
         lastContactNanos = nowNanos;
-        isExcused = false;
-        hasOverslept = false;
-        unledTerms = 0;
+        isPlannedChange = false;
+        hasExtendedDeadline = false;
+        leaderlessTerms = 0;
     }
 
     /// Records that the current leadership ends deliberately, so that its end does not increase the timeouts.
-    void excuse() {
-        isExcused = true;
+    void markPlannedChange() {
+        isPlannedChange = true;
     }
 
     /// Called when a new term ends the leadership of `leader`. Doubles the timeouts if that leader was replaced
     /// soon after its election for being unresponsive.
-    void replaces(int leader, boolean wasSilent, long nowNanos) {
-        if (isExcused || !wasSilent || nowNanos - ledSinceNanos >= SOON_NANOS) return;
-        scale.mistake(nowNanos);
-        restlessUntilNanos = nowNanos + TimeoutScale.CALM_NANOS;
+    void onLeaderReplaced(int leader, boolean wasSilent, long nowNanos) {
+        if (isPlannedChange || !wasSilent || nowNanos - ledSinceNanos >= MIN_STABLE_NANOS) return;
+        scale.increase(nowNanos);
+        unstableUntilNanos = nowNanos + TimeoutScale.STABLE_NANOS;
         replaced = OptionalInt.of(leader);
     }
 
     /// Called when a term ends without a known leader. Doubles the timeouts from the second consecutive such term
     /// on, since a single split vote is normal.
-    void nobodyLed(long nowNanos) {
-        unledTerms++;
-        if (unledTerms > 1) scale.mistake(nowNanos);
+    void onLeaderlessTerm(long nowNanos) {
+        leaderlessTerms++;
+        if (leaderlessTerms > 1) scale.increase(nowNanos);
     }
 
     /// Called when the connection to `member` is lost. If the timeouts were doubled because that member seemed to
     /// be a slow leader, reverts the increase, since it has really failed.
     void lost(int member) {
         if (replaced.isEmpty() || replaced.getAsInt() != member) return;
-        scale.takeBack();
-        restlessUntilNanos = Long.MIN_VALUE;
+        scale.revertIncrease();
+        unstableUntilNanos = Long.MIN_VALUE;
         replaced = OptionalInt.empty();
     }
 
     /// Records that a message from the leader was received.
-    void heard(long nowNanos) {
+    void onLeaderContact(long nowNanos) {
         long silentNanos = nowNanos - lastContactNanos;
         lastContactNanos = nowNanos;
-        hasOverslept = false;
+        hasExtendedDeadline = false;
         silenceEnded(silentNanos, nowNanos);
     }
 
@@ -110,18 +110,18 @@ final class ElectionTimeouts {
         scale.silenceEnded(silentNanos, config.minElectionNanos(), nowNanos);
     }
 
-    /// Allows `wasAsleep` to return true again. The leader calls this when a member responds to a message that was
+    /// Allows `wasPaused` to return true again. The leader calls this when a member responds to a message that was
     /// sent after the leader's last pause.
-    void awake() {
-        hasOverslept = false;
+    void resetPauseDetection() {
+        hasExtendedDeadline = false;
     }
 
     /// Returns true if this process was itself paused when the deadline passed, so the awaited message may have
     /// arrived unread. Does not return true again until another member's message is received, so that a slow member
     /// still times out.
-    boolean wasAsleep(long deadlineNanos, long nowNanos) {
-        if (hasOverslept || nowNanos - deadlineNanos < config.retry().minNanos()) return false;
-        hasOverslept = true;
+    boolean wasPaused(long deadlineNanos, long nowNanos) {
+        if (hasExtendedDeadline || nowNanos - deadlineNanos < config.retry().minNanos()) return false;
+        hasExtendedDeadline = true;
         return true;
     }
 }

@@ -36,7 +36,7 @@ final class Follower implements RoleState {
     void onContact() {
         lastContactNanos = member.nowNanos();
         isLost = false;
-        member.timeouts().heard(lastContactNanos);
+        member.timeouts().onLeaderContact(lastContactNanos);
         deadlineNanos = member.after(member.timeouts().election());
     }
 
@@ -57,10 +57,10 @@ final class Follower implements RoleState {
     }
 
     void onDeadline() {
-        member.askForPreVotes(isLost, whyNow());
+        member.startPreVote(isLost, electionReason());
     }
 
-    private String whyNow() {
+    private String electionReason() {
         if (leader.isEmpty()) return "no leader";
         if (isLost) return "lost the connection to the leader, member " + leader.getAsInt();
         long silentMillis = (member.nowNanos() - lastContactNanos) / 1_000_000;
@@ -78,7 +78,7 @@ final class Follower implements RoleState {
     }
 
     @Override
-    public boolean isLed() {
+    public boolean hasLiveLeader() {
         boolean isFresh =
                 member.nowNanos() - lastContactNanos < member.timeouts().minNanos();
         return leader.isPresent() && isFresh && !isLost;
@@ -90,7 +90,7 @@ final class Follower implements RoleState {
     }
 
     @Override
-    public boolean waitsLonger() {
+    public boolean extendDeadline() {
         if (leader.isEmpty() || isLost) return false;
         deadlineNanos = member.after(member.config().retry());
         return true;

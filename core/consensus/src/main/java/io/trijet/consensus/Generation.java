@@ -22,7 +22,7 @@ public record Generation(List<Founding> foundings) {
     /// both, and conflicting recoveries do not use the same terms.
     public static final long TERMS = 1_000_000_000;
 
-    private static final long TERMS_OF_A_FOUNDER = 1_000_000;
+    private static final long TERMS_PER_FOUNDER = 1_000_000;
 
     /// The maximum number of recoveries in the history. A member that has missed this many is treated as a `RIVAL`.
     public static final int MAX_FOUNDINGS = 64;
@@ -41,7 +41,7 @@ public record Generation(List<Founding> foundings) {
     }
 
     /// How another history of forced recoveries relates to this one.
-    public enum Kin {
+    public enum Relation {
         SAME,
         ANCESTOR,
         DESCENDANT,
@@ -94,7 +94,7 @@ public record Generation(List<Founding> foundings) {
             if (!isCommon && founding.fork.position() < fork.position()) fork = founding.fork;
         }
         long highest = longer.isEmpty() ? term : Math.max(term, longer.getLast().firstTerm);
-        longer.add(new Founding((highest / TERMS + 1) * TERMS + founder * TERMS_OF_A_FOUNDER, id, founder, fork));
+        longer.add(new Founding((highest / TERMS + 1) * TERMS + founder * TERMS_PER_FOUNDER, id, founder, fork));
         return new Generation(longer.subList(Math.max(0, longer.size() - MAX_FOUNDINGS), longer.size()));
     }
 
@@ -106,10 +106,10 @@ public record Generation(List<Founding> foundings) {
 
     /// Returns whether the recovery history `other` equals, precedes, extends or conflicts with this one, for a
     /// member whose current term is `term`.
-    public Kin kinOf(Generation other, long term) {
-        if (other.id() == id() && other.firstTerm() == firstTerm()) return Kin.SAME;
-        if (descendsFrom(other)) return Kin.ANCESTOR;
-        return other.descendsFrom(this) && other.firstTerm() > term ? Kin.DESCENDANT : Kin.RIVAL;
+    public Relation relationOf(Generation other, long term) {
+        if (other.id() == id() && other.firstTerm() == firstTerm()) return Relation.SAME;
+        if (descendsFrom(other)) return Relation.ANCESTOR;
+        return other.descendsFrom(this) && other.firstTerm() > term ? Relation.DESCENDANT : Relation.RIVAL;
     }
 
     private boolean descendsFrom(Generation other) {

@@ -52,7 +52,7 @@ final class Leader implements RoleState {
         positions[from] = reported.position();
         // A value from the wire must not lie in the future.
         echoes[from] = Math.max(echoes[from], Math.min(reported.echoNanos(), member.nowNanos()));
-        if (echoes[from] > sinceNanos) member.timeouts().awake();
+        if (echoes[from] > sinceNanos) member.timeouts().resetPauseDetection();
         counting = reported.counts() ? counting.with(from) : counting.without(from);
         commit();
         if (transfer.isPresent()) handOver(transfer.get());
@@ -86,7 +86,7 @@ final class Leader implements RoleState {
 
     /// Returns the next configuration to append so that `wanted` become the voters. Changes take one step at a
     /// time, so the result is empty until both the current configuration and a record of this term are committed.
-    Optional<VotingConfiguration> towards(MemberSet wanted) {
+    Optional<VotingConfiguration> nextConfiguration(MemberSet wanted) {
         var now = member.configuration();
         var next = now.towards(wanted);
         boolean isSettled = isOpen() && now.end() <= member.committed();
@@ -97,18 +97,18 @@ final class Leader implements RoleState {
     void onTransfer(int to) {
         if (transfer.isPresent()) return;
         long lastContactNanos = echoes[to];
-        boolean isHeard = lastContactNanos != Long.MIN_VALUE
+        boolean isResponsive = lastContactNanos != Long.MIN_VALUE
                 && lastContactNanos > member.nowNanos() - member.config().minElectionNanos();
         if (to == member.self()) rejectTransfer("this member is already the leader");
         else if (!counting.contains(to) || !member.configuration().contains(to))
             rejectTransfer("member " + to + " does not count as a voter");
-        else if (!isHeard) rejectTransfer("member " + to + " has not responded recently");
+        else if (!isResponsive) rejectTransfer("member " + to + " has not responded recently");
         else {
-            var begun = new LeadershipTransfer(
+            var pending = new LeadershipTransfer(
                     to, member.nowNanos() + member.config().transferNanos(), false);
-            transfer = Optional.of(begun);
+            transfer = Optional.of(pending);
             member.emit(new Effect.Fence());
-            handOver(begun);
+            handOver(pending);
         }
     }
 
@@ -116,21 +116,21 @@ final class Leader implements RoleState {
         member.emit(new Effect.Unfence(why));
     }
 
-    private void handOver(LeadershipTransfer begun) {
-        boolean hasAll = positions[begun.to()] == member.last().position();
-        if (begun.isReported() || !hasAll) return;
-        transfer = Optional.of(new LeadershipTransfer(begun.to(), begun.untilNanos(), true));
-        member.emit(new Effect.Send(begun.to(), new RaftMessage.TakeOver(member.term())));
+    private void handOver(LeadershipTransfer pending) {
+        boolean hasAll = positions[pending.to()] == member.last().position();
+        if (pending.isTakeOverSent() || !hasAll) return;
+        transfer = Optional.of(new LeadershipTransfer(pending.to(), pending.untilNanos(), true));
+        member.emit(new Effect.Send(pending.to(), new RaftMessage.TakeOver(member.term())));
     }
 
-    private void giveUpTransfer(String why) {
+    private void abortTransfer(String why) {
         transfer = Optional.empty();
         member.emit(new Effect.Unfence(why));
     }
 
     void onLost(int other) {
         if (transfer.isPresent() && transfer.get().to() == other)
-            giveUpTransfer("lost the connection to member " + other);
+            abortTransfer("lost the connection to member " + other);
     }
 
     void onDeadline() {
@@ -140,8 +140,8 @@ final class Leader implements RoleState {
             member.stepDown("no response from a majority for " + silentMillis + " ms");
         } else if (transfer.isPresent() && now >= transfer.get().untilNanos()) {
             var over = transfer.get();
-            giveUpTransfer(
-                    over.isReported()
+            abortTransfer(
+                    over.isTakeOverSent()
                             ? "member " + over.to() + " did not take over leadership in time"
                             : "member " + over.to() + " did not catch up in time");
         }
@@ -153,11 +153,11 @@ final class Leader implements RoleState {
     }
 
     private long lastQuorumNanos() {
-        return Math.max(sinceNanos, answeredNanos());
+        return Math.max(sinceNanos, quorumAckNanos());
     }
 
     /// Returns the send time of the newest message that a majority has acknowledged.
-    long answeredNanos() {
+    long quorumAckNanos() {
         return member.configuration().reached(echoes, counting);
     }
 
@@ -180,7 +180,7 @@ final class Leader implements RoleState {
     /// Always returns true, since this member is the leader. If it loses its quorum, it steps down at its own
     /// deadline.
     @Override
-    public boolean isLed() {
+    public boolean hasLiveLeader() {
         return true;
     }
 
@@ -191,7 +191,7 @@ final class Leader implements RoleState {
 
     /// Restarts the timeout as if this member had just become leader.
     @Override
-    public boolean waitsLonger() {
+    public boolean extendDeadline() {
         sinceNanos = member.nowNanos();
         return true;
     }

@@ -89,7 +89,7 @@ public final class MemberSet {
 
     /// Returns this set with `number` removed; the same instance if it does not contain the number.
     public MemberSet without(int number) {
-        return contains(number) ? only(other -> other != number) : this;
+        return contains(number) ? filter(other -> other != number) : this;
     }
 
     /// Returns this set with `number` added if it is absent, or removed if it is present.
@@ -97,7 +97,7 @@ public final class MemberSet {
         return contains(number) ? without(number) : with(number);
     }
 
-    public MemberSet only(IntPredicate stays) {
+    public MemberSet filter(IntPredicate stays) {
         return new MemberSet(stream().filter(stays).toArray());
     }
 

@@ -173,10 +173,10 @@ final class RaftMember {
     void logEndsAt(LogEnd end) {
         assert end.term() <= term() : "the log ends in term " + end.term() + ", but the current term is " + term();
         long position = end.position();
-        boolean isCut = position < reached;
-        if (isCut && roleState instanceof Leader) {
+        boolean isTruncated = position < reached;
+        if (isTruncated && roleState instanceof Leader) {
             fail("the log of the leader of term " + term() + " was truncated from " + reached + " to " + position);
-        } else if (isCut && isEligible && position < committed) {
+        } else if (isTruncated && isEligible && position < committed) {
             fail("the log was truncated to " + position + ", but everything below " + committed + " is committed");
         } else {
             last = end;
@@ -220,7 +220,7 @@ final class RaftMember {
         if (canVoteAndLead == isEligible) return;
         isEligible = canVoteAndLead;
         if (!(roleState instanceof Follower follower)) {
-            timeouts.excuse();
+            timeouts.markPlannedChange();
             stepDown("currently not eligible to vote or lead");
         } else if (isEligible) {
             boolean isFirst =
@@ -232,14 +232,14 @@ final class RaftMember {
 
     /// Becomes a follower in the current term.
     void follow(OptionalInt leader, long deadlineNanos, String why) {
-        if (leader.isPresent()) knowLeader(leader.getAsInt());
+        if (leader.isPresent()) recordLeader(leader.getAsInt());
         change(new Follower(this, leader, deadlineNanos), why);
     }
 
-    private void knowLeader(int leader) {
+    private void recordLeader(int leader) {
         assert leaderOfTerm.orElse(leader) == leader
                 : "term " + term() + " has the leaders " + leaderOfTerm + " and " + leader;
-        if (leaderOfTerm.isEmpty()) timeouts.leads(nowNanos);
+        if (leaderOfTerm.isEmpty()) timeouts.onLeaderKnown(nowNanos);
         leaderOfTerm = OptionalInt.of(leader);
     }
 
@@ -262,15 +262,15 @@ final class RaftMember {
         configuration = generation.founders();
         committed = 0;
         reached = last.position();
-        timeouts.excuse();
+        timeouts.markPlannedChange();
         var first = new HardState(generation.firstTerm(), OptionalInt.empty());
         enter(first, OptionalInt.empty(), "forced recovery " + generation.number());
         if (roleState instanceof Follower follower) follower.waitUntil(after(config().first()));
     }
 
     private void endTerm() {
-        if (leaderOfTerm.isPresent()) timeouts.replaces(leaderOfTerm.getAsInt(), !roleState.isLeaderGone(), nowNanos);
-        else timeouts.nobodyLed(nowNanos);
+        if (leaderOfTerm.isPresent()) timeouts.onLeaderReplaced(leaderOfTerm.getAsInt(), !roleState.isLeaderGone(), nowNanos);
+        else timeouts.onLeaderlessTerm(nowNanos);
         leaderOfTerm = OptionalInt.empty();
     }
 
@@ -291,27 +291,27 @@ final class RaftMember {
         emit(new Effect.SaveHardState(newer));
     }
 
-    void askForPreVotes(boolean leaderIsGone, String why) {
+    void startPreVote(boolean leaderIsGone, String why) {
         var candidate = Candidate.forPreVotes(this, leaderIsGone);
         change(candidate, why);
-        ask(candidate);
+        requestPreVotes(candidate);
     }
 
     /// Starts the next round of pre-votes.
-    void askAgain(Candidate before) {
+    void retryPreVote(Candidate before) {
         var candidate = Candidate.forPreVotes(this, before.leaderIsGone());
         roleState = candidate;
-        ask(candidate);
+        requestPreVotes(candidate);
     }
 
-    private void ask(Candidate candidate) {
-        sendToOthers(candidate.askPreVote());
+    private void requestPreVotes(Candidate candidate) {
+        sendToOthers(candidate.preVoteRequest());
         if (candidate.isWon()) campaign(false, "this member is the only voter");
     }
 
     void campaign(boolean isTransfer, String why) {
         assert isEligible : "campaigns without being eligible";
-        if (isTransfer) timeouts.excuse();
+        if (isTransfer) timeouts.markPlannedChange();
         endTerm();
         save(new HardState(term() + 1, OptionalInt.of(self())));
         var candidate = Candidate.forVotes(this);
@@ -321,10 +321,10 @@ final class RaftMember {
     }
 
     void lead() {
-        assert roleState instanceof Candidate candidate && candidate.isReal() && candidate.isWon()
+        assert roleState instanceof Candidate candidate && candidate.isBinding() && candidate.isWon()
                 : roleState.role() + " has not won term " + term() + " in " + configuration;
         assert hardState.votedFor().equals(OptionalInt.of(self())) : "member " + self() + " leads with " + hardState;
-        knowLeader(self());
+        recordLeader(self());
         int majority = Quorum.majority(configuration.next().size());
         change(new Leader(this), "elected by a majority of " + majority);
     }

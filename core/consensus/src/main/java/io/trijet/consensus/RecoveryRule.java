@@ -48,8 +48,8 @@ public final class RecoveryRule {
 
     /// Decides whether the survivors need a forced recovery, and which of them performs it. `zoneOf` maps a member
     /// number to its zone, or to an empty string if that is unknown.
-    public static Verdict judge(List<Survivor> survivors, IntFunction<String> zoneOf) {
-        if (isLed(survivors)) return new Verdict.Needless();
+    public static Verdict decide(List<Survivor> survivors, IntFunction<String> zoneOf) {
+        if (hasWorkingLeader(survivors)) return new Verdict.Needless();
         var counting = survivors.stream().filter(Survivor::counts).toList();
         var holders = MemberSet.of(counting.stream().mapToInt(Survivor::member));
         var voters = counting.stream().max(BY_LOG).map(Survivor::voters);
@@ -68,16 +68,16 @@ public final class RecoveryRule {
     /// have since relaxed that rule.
     public static boolean reliesOnZones(Survivor founder) {
         var voters = founder.voters.voters();
-        return Quorum.isMajority(voters.only(voter -> voter != founder.member), voters);
+        return Quorum.isMajority(voters.filter(voter -> voter != founder.member), voters);
     }
 
     /// Returns true if the survivors report a working leader. If the leader itself responds, only its own report
     /// counts: followers may receive its messages although it has no majority.
-    private static boolean isLed(List<Survivor> survivors) {
-        var answering = MemberSet.of(survivors.stream().mapToInt(Survivor::member));
+    private static boolean hasWorkingLeader(List<Survivor> survivors) {
+        var responding = MemberSet.of(survivors.stream().mapToInt(Survivor::member));
         return survivors.stream()
                 .anyMatch(survivor -> survivor.leader.stream()
-                        .anyMatch(leader -> leader == survivor.member || !answering.contains(leader)));
+                        .anyMatch(leader -> leader == survivor.member || !responding.contains(leader)));
     }
 
     /// Returns the verdict for the case that two forced recoveries conflict, and an operator has chosen to keep the
@@ -106,7 +106,7 @@ public final class RecoveryRule {
     /// voters include the survivors, which may still reconnect to the old leader and acknowledge more records.
     private static boolean isInEveryQuorum(
             int founder, List<Survivor> counting, MemberSet voters, IntFunction<String> zoneOf) {
-        var missing = voters.only(voter -> voter != founder);
+        var missing = voters.filter(voter -> voter != founder);
         if (!Quorum.isMajority(missing, voters)) return true;
         var missingZones = zones(missing, zoneOf);
         var allZones = zones(voters, zoneOf);

@@ -10,7 +10,7 @@ sealed interface RoleState permits Follower, Candidate, Leader {
 
     /// Returns true if a leader appears to be alive, in which case the member ignores vote requests (Ongaro's
     /// thesis, 4.2.3).
-    boolean isLed();
+    boolean hasLiveLeader();
 
     /// Returns true if the leader is known to be gone rather than merely silent: its connection was lost, or it is
     /// transferring leadership.
@@ -18,5 +18,5 @@ sealed interface RoleState permits Follower, Candidate, Leader {
 
     /// Called if the deadline passed while this member was paused. Returns true if the role has extended the
     /// deadline, to process messages that may have arrived meanwhile.
-    boolean waitsLonger();
+    boolean extendDeadline();
 }

@@ -8,17 +8,17 @@ package io.trijet.consensus;
 /// Not thread-safe.
 public final class TimeoutScale {
     /// The upper limit of scaled timeouts. A longer configured timeout is left unchanged.
-    public static final long LONGEST_NANOS = 10_000_000_000L;
+    public static final long MAX_NANOS = 10_000_000_000L;
     /// The period after which the timeout is halved, if no member has come close to timing out.
-    public static final long CALM_NANOS = 30_000_000_000L;
+    public static final long STABLE_NANOS = 30_000_000_000L;
 
-    private final int greatest;
+    private final int maxFactor;
     private int factor = 1;
-    private long calmSinceNanos;
+    private long stableSinceNanos;
 
     /// Creates a scale for a timeout whose unscaled maximum is `configuredNanos`.
     public TimeoutScale(long configuredNanos) {
-        greatest = Integer.highestOneBit((int) Math.max(1, LONGEST_NANOS / configuredNanos));
+        maxFactor = Integer.highestOneBit((int) Math.max(1, MAX_NANOS / configuredNanos));
     }
 
     /// Returns the current multiplier: 1 under stable conditions, otherwise a higher power of two.
@@ -31,28 +31,28 @@ public final class TimeoutScale {
     }
 
     /// Doubles the timeout after a false positive, such as the replacement of a live leader.
-    public void mistake(long nowNanos) {
-        factor = Math.min(greatest, factor * 2);
-        calmSinceNanos = nowNanos;
+    public void increase(long nowNanos) {
+        factor = Math.min(maxFactor, factor * 2);
+        stableSinceNanos = nowNanos;
     }
 
     /// Reverts the latest doubling, because the suspected member had really failed.
-    public void takeBack() {
+    public void revertIncrease() {
         factor = Math.max(1, factor / 2);
     }
 
     /// Adapts the timeout when a member responds again after `silentNanos` without a message. Ignores a gap of
-    /// `LONGEST_NANOS` or more.
+    /// `MAX_NANOS` or more.
     public void silenceEnded(long silentNanos, long configuredNanos, long nowNanos) {
-        if (silentNanos >= LONGEST_NANOS) return;
-        while (factor < greatest && silentNanos * 2 > configuredNanos * factor) mistake(nowNanos);
+        if (silentNanos >= MAX_NANOS) return;
+        while (factor < maxFactor && silentNanos * 2 > configuredNanos * factor) increase(nowNanos);
         if (factor == 1) return;
         boolean wasClose = silentNanos * 2 >= configuredNanos * (factor / 2);
         if (wasClose) {
-            calmSinceNanos = nowNanos;
-        } else if (nowNanos - calmSinceNanos >= CALM_NANOS) {
+            stableSinceNanos = nowNanos;
+        } else if (nowNanos - stableSinceNanos >= STABLE_NANOS) {
             factor /= 2;
-            calmSinceNanos = nowNanos;
+            stableSinceNanos = nowNanos;
         }
     }
 }

@@ -20,31 +20,31 @@ final class VoteHandler {
 
     void onMessage(int from, boolean counts, RaftMessage message) {
         switch (message) {
-            case AskPreVote ask -> onAskPreVote(from, counts, ask);
-            case PreVote answer -> onPreVote(from, counts, answer);
-            case AskVote ask -> onAskVote(from, counts, ask);
+            case AskPreVote request -> onAskPreVote(from, counts, request);
+            case PreVote response -> onPreVote(from, counts, response);
+            case AskVote request -> onAskVote(from, counts, request);
             case Vote vote -> onVote(from, counts, vote);
             case TakeOver takeOver -> onTakeOver(from, takeOver);
         }
     }
 
-    private void onAskPreVote(int from, boolean counts, AskPreVote ask) {
+    private void onAskPreVote(int from, boolean counts, AskPreVote request) {
         // A leader that campaigns for a later term has stepped down, so there is no need to wait for it.
-        if (ask.term() > member.term() && member.roleState() instanceof Follower follower) follower.onLost(from);
+        if (request.term() > member.term() && member.roleState() instanceof Follower follower) follower.onLost(from);
         boolean mayBeGranted =
-                member.isEligible() && counts && !member.roleState().isLed();
-        boolean wouldWin = VoteRule.wouldGrant(member.term(), member.last(), ask);
-        if (mayBeGranted && wouldWin && standBackFor(from, ask)) {
-            member.send(from, new PreVote(ask.term(), true));
+                member.isEligible() && counts && !member.roleState().hasLiveLeader();
+        boolean wouldWin = VoteRule.wouldGrant(member.term(), member.last(), request);
+        if (mayBeGranted && wouldWin && yieldTo(from, request)) {
+            member.send(from, new PreVote(request.term(), true));
         } else {
             member.send(from, new PreVote(member.term(), false));
-            if (mayBeGranted) askBack(from, ask);
+            if (mayBeGranted) repeatPreVoteRequest(from, request);
         }
     }
 
     /// Returns true if this member yields to the pre-candidate `from`. Its own candidacy is then postponed, to
     /// avoid a split vote.
-    private boolean standBackFor(int from, AskPreVote ask) {
+    private boolean yieldTo(int from, AskPreVote request) {
         long retryNanos = member.after(member.timeouts().retry());
         return switch (member.roleState()) {
             case Follower follower -> {
@@ -53,7 +53,7 @@ final class VoteHandler {
             }
             case Candidate candidate -> {
                 boolean givesWay =
-                        !candidate.isReal() && VoteRule.givesWay(member.self(), member.last(), from, ask.last());
+                        !candidate.isBinding() && VoteRule.yieldsTo(member.self(), member.last(), from, request.last());
                 if (givesWay) member.follow(OptionalInt.empty(), retryNanos, "yielded to member " + from);
                 yield givesWay;
             }
@@ -63,42 +63,42 @@ final class VoteHandler {
 
     /// Repeats this member's pre-vote request to `from`, which has no leader now and may grant what it rejected
     /// before.
-    private void askBack(int from, AskPreVote ask) {
+    private void repeatPreVoteRequest(int from, AskPreVote request) {
         if (member.roleState() instanceof Candidate candidate
-                && !candidate.isReal()
-                && ask.term() <= candidate.term()
-                && !candidate.hasYesOf(from)) member.send(from, candidate.askPreVote());
+                && !candidate.isBinding()
+                && request.term() <= candidate.term()
+                && !candidate.hasVoteFrom(from)) member.send(from, candidate.preVoteRequest());
     }
 
-    private void onPreVote(int from, boolean counts, PreVote answer) {
-        if (!answer.granted()) {
-            learn(from, answer.term());
+    private void onPreVote(int from, boolean counts, PreVote response) {
+        if (!response.granted()) {
+            learn(from, response.term());
         } else if (counts
                 && member.roleState() instanceof Candidate candidate
-                && !candidate.isReal()
-                && answer.term() == candidate.term()
-                && candidate.onYes(from)) {
+                && !candidate.isBinding()
+                && response.term() == candidate.term()
+                && candidate.recordGrantedVote(from)) {
             member.campaign(false, "won the pre-vote");
         }
     }
 
-    private void onAskVote(int from, boolean counts, AskVote ask) {
+    private void onAskVote(int from, boolean counts, AskVote request) {
         long term = member.term();
-        if (ask.term() < term) {
+        if (request.term() < term) {
             member.send(from, new Vote(term, false));
             return;
         }
-        boolean isDisturbed = member.roleState().isLed() && !ask.isTransfer();
+        boolean isDisturbed = member.roleState().hasLiveLeader() && !request.isTransfer();
         if (isDisturbed) return;
-        var current = ask.term() > term ? new HardState(ask.term(), OptionalInt.empty()) : member.hardState();
-        if (ask.isTransfer()) member.timeouts().excuse();
-        boolean grants = member.isEligible() && counts && VoteRule.grants(current, member.last(), from, ask);
+        var current = request.term() > term ? new HardState(request.term(), OptionalInt.empty()) : member.hardState();
+        if (request.isTransfer()) member.timeouts().markPlannedChange();
+        boolean grants = member.isEligible() && counts && VoteRule.grants(current, member.last(), from, request);
         if (grants) {
-            vote(from, ask.term());
+            vote(from, request.term());
         } else {
-            learn(from, ask.term());
+            learn(from, request.term());
         }
-        member.send(from, new Vote(ask.term(), grants));
+        member.send(from, new Vote(request.term(), grants));
     }
 
     private void vote(int candidate, long term) {
@@ -119,9 +119,9 @@ final class VoteHandler {
             learn(from, vote.term());
         } else if (vote.term() == member.term()
                 && member.roleState() instanceof Candidate candidate
-                && candidate.isReal()) {
+                && candidate.isBinding()) {
             if (!vote.granted()) candidate.onRejectedVote();
-            else if (counts && candidate.onYes(from)) member.lead();
+            else if (counts && candidate.recordGrantedVote(from)) member.lead();
         }
     }
 
@@ -136,7 +136,7 @@ final class VoteHandler {
     private boolean isBusy() {
         return switch (member.roleState()) {
             case Follower _ -> false;
-            case Candidate candidate -> candidate.isReal();
+            case Candidate candidate -> candidate.isBinding();
             case Leader _ -> true;
         };
     }

@@ -9,21 +9,21 @@ final class VoteRule {
 
     /// Returns true if the vote should be granted: at most one per term, first come, first served. `hardState` is
     /// the voter's state in the requested term.
-    static boolean grants(HardState hardState, LogEnd mine, int candidate, RaftMessage.AskVote ask) {
-        boolean isCurrent = ask.term() == hardState.term();
-        boolean isUpToDate = ask.last().compareTo(mine) >= 0;
+    static boolean grants(HardState hardState, LogEnd mine, int candidate, RaftMessage.AskVote request) {
+        boolean isCurrent = request.term() == hardState.term();
+        boolean isUpToDate = request.last().compareTo(mine) >= 0;
         return isCurrent && isUpToDate && hardState.mayVoteFor(candidate);
     }
 
-    static boolean wouldGrant(long term, LogEnd mine, RaftMessage.AskPreVote ask) {
-        boolean isNewer = ask.term() > term;
-        boolean isUpToDate = ask.last().compareTo(mine) >= 0;
+    static boolean wouldGrant(long term, LogEnd mine, RaftMessage.AskPreVote request) {
+        boolean isNewer = request.term() > term;
+        boolean isUpToDate = request.last().compareTo(mine) >= 0;
         return isNewer && isUpToDate;
     }
 
     /// Returns true if `self` yields to `other` when both request pre-votes at the same time. The member whose log
     /// is behind yields or, with equal logs, the one with the higher number.
-    static boolean givesWay(int self, LogEnd mine, int other, LogEnd theirs) {
+    static boolean yieldsTo(int self, LogEnd mine, int other, LogEnd theirs) {
         int compared = theirs.compareTo(mine);
         return compared > 0 || (compared == 0 && other < self);
     }

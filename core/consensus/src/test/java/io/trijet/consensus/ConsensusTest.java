@@ -78,22 +78,22 @@ final class ConsensusTest {
         leader.step(now, new Event.Received(1, true, new RaftMessage.Vote(1, true)));
         leader.step(now, new Event.LogEndsAt(new LogEnd(1, 10)));
         leader.step(now, new Event.Opened(10));
-        assertThat(leader.towards(wanted)).as("nothing of its term is safe").isEmpty();
+        assertThat(leader.nextConfiguration(wanted)).as("nothing of its term is safe").isEmpty();
 
         reach(leader, now, 10, 1);
-        var both = leader.towards(wanted).orElseThrow();
+        var both = leader.nextConfiguration(wanted).orElseThrow();
         assertThat(both).isEqualTo(new VotingConfiguration(MemberSet.of(0, 1, 2), wanted, 0));
         leader.step(now, new Event.LogEndsAt(new LogEnd(1, 20)));
         leader.step(now, new Event.Configured(both.endingAt(20)));
-        assertThat(leader.towards(wanted)).as("the first step is not safe").isEmpty();
+        assertThat(leader.nextConfiguration(wanted)).as("the first step is not safe").isEmpty();
         reach(leader, now, 20, 2);
         assertThat(leader.committed())
                 .as("on 0 and 2, which are no majority of the new ones")
                 .isEqualTo(10);
 
         reach(leader, now, 20, 3);
-        assertThat(leader.towards(wanted)).contains(VotingConfiguration.of(wanted, 0));
-        assertThat(leader.towards(MemberSet.of(0, 1, 2)))
+        assertThat(leader.nextConfiguration(wanted)).contains(VotingConfiguration.of(wanted, 0));
+        assertThat(leader.nextConfiguration(MemberSet.of(0, 1, 2)))
                 .as("taken back")
                 .contains(VotingConfiguration.of(MemberSet.of(0, 1, 2), 0));
     }

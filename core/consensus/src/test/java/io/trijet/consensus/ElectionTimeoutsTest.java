@@ -52,23 +52,23 @@ final class ElectionTimeoutsTest {
     void each_further_term_without_a_leader_doubles_all_waits_until_leaders_last_again() {
         var calm = ConsensusConfig.defaults();
         var timeouts = new ElectionTimeouts(calm);
-        timeouts.nobodyLed(0);
-        timeouts.nobodyLed(0);
+        timeouts.onLeaderlessTerm(0);
+        timeouts.onLeaderlessTerm(0);
         assertThat(timeouts.election()).as("after one split vote").isEqualTo(calm.election());
         assertThat(timeouts.retry()).isEqualTo(calm.retry());
 
-        timeouts.nobodyLed(0);
+        timeouts.onLeaderlessTerm(0);
         assertThat(timeouts.election().minNanos()).isEqualTo(2 * calm.minElectionNanos());
         assertThat(timeouts.retry().maxNanos()).isEqualTo(2 * calm.retry().maxNanos());
-        for (int i = 0; i < 100; i++) timeouts.nobodyLed(0);
+        for (int i = 0; i < 100; i++) timeouts.onLeaderlessTerm(0);
         assertThat(timeouts.election().maxNanos())
                 .as("the longest wait")
-                .isLessThanOrEqualTo(TimeoutScale.LONGEST_NANOS);
+                .isLessThanOrEqualTo(TimeoutScale.MAX_NANOS);
 
-        timeouts.leads(0);
-        for (long nanos = 0; nanos <= 4 * TimeoutScale.CALM_NANOS; nanos += 100_000_000L) timeouts.heard(nanos);
+        timeouts.onLeaderKnown(0);
+        for (long nanos = 0; nanos <= 4 * TimeoutScale.STABLE_NANOS; nanos += 100_000_000L) timeouts.onLeaderContact(nanos);
         assertThat(timeouts.election()).isEqualTo(calm.election());
-        timeouts.nobodyLed(0);
+        timeouts.onLeaderlessTerm(0);
         assertThat(timeouts.election()).as("one split vote later").isEqualTo(calm.election());
     }
 }

@@ -3,7 +3,7 @@ package io.trijet.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.consensus.Generation.Kin;
+import io.trijet.consensus.Generation.Relation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,13 +31,13 @@ final class GenerationTest {
         var twin = Generation.FIRST.next(5, 33, 1, new LogEnd(5, 100), List.of());
         long term = OURS.firstTerm() + 1;
 
-        assertThat(OURS.kinOf(OURS, term)).isEqualTo(Kin.SAME);
-        assertThat(OURS.kinOf(Generation.FIRST, term)).isEqualTo(Kin.ANCESTOR);
-        assertThat(OURS.kinOf(twin, term)).isEqualTo(Kin.RIVAL);
-        assertThat(OURS.kinOf(after(RIVAL, 33, 90), term)).isEqualTo(Kin.RIVAL);
-        assertThat(OURS.kinOf(after(RIVAL, 33, 90, OURS), term)).isEqualTo(Kin.DESCENDANT);
-        assertThat(Generation.FIRST.kinOf(OURS, 5)).isEqualTo(Kin.DESCENDANT);
-        assertThat(Generation.FIRST.kinOf(OURS, OURS.firstTerm())).isEqualTo(Kin.RIVAL);
+        assertThat(OURS.relationOf(OURS, term)).isEqualTo(Relation.SAME);
+        assertThat(OURS.relationOf(Generation.FIRST, term)).isEqualTo(Relation.ANCESTOR);
+        assertThat(OURS.relationOf(twin, term)).isEqualTo(Relation.RIVAL);
+        assertThat(OURS.relationOf(after(RIVAL, 33, 90), term)).isEqualTo(Relation.RIVAL);
+        assertThat(OURS.relationOf(after(RIVAL, 33, 90, OURS), term)).isEqualTo(Relation.DESCENDANT);
+        assertThat(Generation.FIRST.relationOf(OURS, 5)).isEqualTo(Relation.DESCENDANT);
+        assertThat(Generation.FIRST.relationOf(OURS, OURS.firstTerm())).isEqualTo(Relation.RIVAL);
     }
 
     @Test
@@ -71,7 +71,7 @@ final class GenerationTest {
         var latest = OURS;
         for (int missed = 1; missed < Generation.MAX_FOUNDINGS; missed++) latest = after(latest, 100 + missed, 200);
 
-        assertThat(OURS.kinOf(latest, OURS.firstTerm())).isEqualTo(Kin.DESCENDANT);
-        assertThat(OURS.kinOf(after(latest, 33, 200), OURS.firstTerm())).isEqualTo(Kin.RIVAL);
+        assertThat(OURS.relationOf(latest, OURS.firstTerm())).isEqualTo(Relation.DESCENDANT);
+        assertThat(OURS.relationOf(after(latest, 33, 200), OURS.firstTerm())).isEqualTo(Relation.RIVAL);
     }
 }

@@ -141,7 +141,7 @@ final class ModelMember {
         var voters = core().configuration().all();
         boolean isLeftOut = !voters.contains(number);
         if (isLeftOut) step(new Event.Transfer(voters.at(0)));
-        var next = leads() ? core().towards(MemberSet.ofBits(wanted)) : Optional.<VotingConfiguration>empty();
+        var next = leads() ? core().nextConfiguration(MemberSet.ofBits(wanted)) : Optional.<VotingConfiguration>empty();
         if (next.isEmpty()) return false;
         log.add(core().term()
                 | next.get().voters().bits().longValueExact() << VOTERS

@@ -31,7 +31,7 @@ final class RecoveryRuleTest {
     }
 
     private static Verdict judge(Survivor... survivors) {
-        return RecoveryRule.judge(List.of(survivors), _ -> "");
+        return RecoveryRule.decide(List.of(survivors), _ -> "");
     }
 
     @Test
@@ -84,7 +84,7 @@ final class RecoveryRuleTest {
             String zones, boolean needsTwoZones, boolean mayLose) {
         var survivor = new Survivor(0, new LogEnd(1, 20), 20, THREE, true, true, OptionalInt.empty(), needsTwoZones);
 
-        assertThat(RecoveryRule.judge(List.of(survivor), member -> zones.split("/", -1)[member]))
+        assertThat(RecoveryRule.decide(List.of(survivor), member -> zones.split("/", -1)[member]))
                 .isEqualTo(new Verdict.Possible(0, mayLose));
     }
 }

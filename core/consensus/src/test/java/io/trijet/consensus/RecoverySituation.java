@@ -73,7 +73,7 @@ final class RecoverySituation {
             if (bounds.needsTwoZones())
                 shard.get(i)
                         .step(new Event.Zones(List.of(
-                                all.voters().only(n -> n % 2 == 0), all.voters().only(n -> n % 2 == 1))));
+                                all.voters().filter(n -> n % 2 == 0), all.voters().filter(n -> n % 2 == 1))));
         }
         elect(shard.getFirst(), (1 << bounds.members()) - 2);
         for (int to = 1; to < bounds.members(); to++) ship(shard.getFirst(), shard.get(to));
@@ -91,10 +91,10 @@ final class RecoverySituation {
                         actions.add(new Action.Elect(member.number, voters));
             for (var other : shard) {
                 var kin =
-                        member.generation.kinOf(other.generation, member.core().term());
-                if (kin == Generation.Kin.DESCENDANT && isFirstOfItsGeneration(other))
+                        member.generation.relationOf(other.generation, member.core().term());
+                if (kin == Generation.Relation.DESCENDANT && isFirstOfItsGeneration(other))
                     actions.add(new Action.Join(member.number, other.number));
-                if (kin == Generation.Kin.RIVAL && recoveries <= bounds.recoveries() && isFirstOfItsGeneration(other))
+                if (kin == Generation.Relation.RIVAL && recoveries <= bounds.recoveries() && isFirstOfItsGeneration(other))
                     actions.add(new Action.Keep(member.number, other.number));
             }
         }
@@ -135,7 +135,7 @@ final class RecoverySituation {
             if (!now.isJoint() && !other.isStranger && other.log.equals(leader.log)) wanted |= 1 << other.number;
         }
         if ((now.isJoint() || changes < bounds.changes())
-                && leader.core().towards(MemberSet.ofBits(wanted)).isPresent())
+                && leader.core().nextConfiguration(MemberSet.ofBits(wanted)).isPresent())
             actions.add(new Action.Change(leader.number, wanted));
     }
 
@@ -177,7 +177,7 @@ final class RecoverySituation {
                         OptionalInt.empty(),
                         needsTwoZones(member)))
                 .toList();
-        return RecoveryRule.judge(answers, number -> "zone " + number % 2);
+        return RecoveryRule.decide(answers, number -> "zone " + number % 2);
     }
 
     private boolean needsTwoZones(ModelMember member) {
@@ -227,7 +227,7 @@ final class RecoverySituation {
             if (!isAsk || (voters >> letter.to() & 1) == 0) continue;
             var voter = shard.get(letter.to());
             // It has stopped believing in any leader.
-            voter.nowNanos += TimeoutScale.LONGEST_NANOS;
+            voter.nowNanos += TimeoutScale.MAX_NANOS;
             if (voter.leads()) voter.step(new Event.TermSeen(candidate.number, term));
             exchange(candidate, voter, letter);
         }

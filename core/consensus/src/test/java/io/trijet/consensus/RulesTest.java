@@ -66,11 +66,11 @@ final class RulesTest {
         var logs = new LogEnd[] {log("1:1"), log("1:2"), log("2:1")};
         for (var left : logs)
             for (var right : logs)
-                assertThat(VoteRule.givesWay(0, left, 1, right))
+                assertThat(VoteRule.yieldsTo(0, left, 1, right))
                         .as("%s and %s", left, right)
-                        .isNotEqualTo(VoteRule.givesWay(1, right, 0, left));
-        assertThat(VoteRule.givesWay(1, logs[0], 0, logs[0])).isTrue();
-        assertThat(VoteRule.givesWay(0, logs[0], 1, logs[1])).isTrue();
+                        .isNotEqualTo(VoteRule.yieldsTo(1, right, 0, left));
+        assertThat(VoteRule.yieldsTo(1, logs[0], 0, logs[0])).isTrue();
+        assertThat(VoteRule.yieldsTo(0, logs[0], 1, logs[1])).isTrue();
     }
 
     @ParameterizedTest(name = "{0} of which {1} count: {2}")

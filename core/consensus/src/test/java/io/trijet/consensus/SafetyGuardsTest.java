@@ -188,7 +188,7 @@ final class SafetyGuardsTest {
 
         assertThat(step(new Event.Transfer(2))).isEmpty();
         assertThat(step(new Event.Lost(2))).isEmpty();
-        assertThat(member.towards(MemberSet.of(0, 2, 3))).isEmpty();
+        assertThat(member.nextConfiguration(MemberSet.of(0, 2, 3))).isEmpty();
         assertThat(acknowledge(1, 30)).containsExactly(new Effect.Send(1, new RaftMessage.TakeOver(1)));
         assertThat(acknowledge(1, 30)).isEmpty();
     }

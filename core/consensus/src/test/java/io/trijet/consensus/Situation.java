@@ -118,7 +118,7 @@ final class Situation {
         if (leader.log.size() < bounds.records()) {
             actions.add(new Action.Append(leader.number));
             for (int change : bounds.changeCount())
-                if (leader.core().towards(MemberSet.ofBits(change)).isPresent())
+                if (leader.core().nextConfiguration(MemberSet.ofBits(change)).isPresent())
                     actions.add(new Action.Change(leader.number, change));
         }
         if (leader.persisted < leader.log.size()) actions.add(new Action.Flush(leader.number));
@@ -191,7 +191,7 @@ final class Situation {
     }
 
     private static void letTimePass(ModelMember member) {
-        member.nowNanos += TimeoutScale.LONGEST_NANOS;
+        member.nowNanos += TimeoutScale.MAX_NANOS;
     }
 
     private void deliver(SentMessage letter) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class TimeoutScaleTest {
     private static final long MILLIS = 1_000_000;
-    private static final long CALM = TimeoutScale.CALM_NANOS;
+    private static final long CALM = TimeoutScale.STABLE_NANOS;
 
     /// The timeout stays below 10 s, and one that is configured to be longer stays as it is.
     @ParameterizedTest
@@ -18,17 +18,17 @@ final class TimeoutScaleTest {
         var scale = new TimeoutScale(configuredMillis * MILLIS);
         for (int factor = 1; factor < greatest; factor *= 2) {
             assertThat(scale.factor()).isEqualTo(factor);
-            scale.mistake(0);
+            scale.increase(0);
         }
-        scale.mistake(0);
+        scale.increase(0);
         assertThat(scale.factor()).isEqualTo(greatest);
     }
 
     @Test
     void it_is_halved_after_each_stretch_without_a_silence_that_came_close() {
         var scale = new TimeoutScale(1_000 * MILLIS);
-        scale.mistake(0);
-        scale.mistake(0);
+        scale.increase(0);
+        scale.increase(0);
         scale.silenceEnded(999 * MILLIS, 1_000 * MILLIS, CALM - 1);
         assertThat(scale.factor()).isEqualTo(4);
         scale.silenceEnded(999 * MILLIS, 1_000 * MILLIS, CALM);
@@ -52,9 +52,9 @@ final class TimeoutScaleTest {
     @Test
     void a_mistake_that_was_none_is_taken_back() {
         var scale = new TimeoutScale(1_000 * MILLIS);
-        scale.mistake(0);
-        scale.takeBack();
-        scale.takeBack();
+        scale.increase(0);
+        scale.revertIncrease();
+        scale.revertIncrease();
         assertThat(scale.factor()).isEqualTo(1);
     }
 }

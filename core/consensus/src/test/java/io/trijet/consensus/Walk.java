@@ -253,7 +253,7 @@ final class Walk {
             if (!member.isStranger) member.step(new Event.Eligible(true));
         }
         long endNanos = nowNanos
-                + TimeoutScale.LONGEST_NANOS
+                + TimeoutScale.MAX_NANOS
                 + 3 * ConsensusConfig.defaults().maxElectionNanos()
                 + (changesVoters ? 10_000 : 2_000) * MILLIS;
         while (nowNanos < endNanos) pass(MILLIS);

@@ -12,8 +12,8 @@ public interface Clock {
 
     /// Returns a lower bound on the age of a timestamp taken from this clock, possibly by an earlier process or
     /// while the clock was wrong. Age-based deletion must use this method.
-    default long ageMillis(long datedMillis) {
-        return wallMillis() - datedMillis;
+    default long ageMillis(long timestampMillis) {
+        return wallMillis() - timestampMillis;
     }
 
     /// Returns the local time zone's current offset from UTC. Daily statistics start at local midnight.

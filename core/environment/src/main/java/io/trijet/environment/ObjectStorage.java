@@ -11,13 +11,13 @@ import java.lang.foreign.MemorySegment;
 public interface ObjectStorage {
     /// Stores an object. The result is its size, and is delivered once the storage holds the complete object: any
     /// later read returns the same bytes as the content.
-    void put(String name, Content content, Lane lane, Answer<Long> answer);
+    void put(String name, Content content, Lane lane, Callback<Long> callback);
 
     /// Reads up to `bytes` bytes of an object, starting at `position`. Returns fewer at the end of the object.
-    void get(String name, long position, int bytes, Lane lane, Answer<MemorySegment> answer);
+    void get(String name, long position, int bytes, Lane lane, Callback<MemorySegment> callback);
 
     /// Deletes an object if it exists. The result is its name.
-    void delete(String name, Lane lane, Answer<String> answer);
+    void delete(String name, Lane lane, Callback<String> callback);
 
     /// The content of an object to upload. The storage reads it sequentially, possibly more than once, on its own
     /// threads but never concurrently, and then closes it.
@@ -33,8 +33,8 @@ public interface ObjectStorage {
     }
 
     /// Callback for the outcome of a call.
-    interface Answer<T> {
-        void came(T result);
+    interface Callback<T> {
+        void completed(T result);
 
         /// Called when the operation fails. The exception's message says what the operator should do.
         void failed(IOException why);

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 final class ConcurrencyLimiter {
     private final ArrayDeque<CompletableFuture<Void>> waiting = new ArrayDeque<>();
     private int free;
-    private boolean isPassing;
+    private boolean isStarting;
 
     ConcurrencyLimiter(int count) {
         free = count;
@@ -23,22 +23,22 @@ final class ConcurrencyLimiter {
         var turn = new CompletableFuture<Void>();
         var result = turn.thenCompose(_ -> work.get()).whenComplete((_, _) -> {
             free++;
-            pass();
+            startWaiting();
         });
         waiting.add(turn);
-        pass();
+        startWaiting();
         return result;
     }
 
     /// Starts waiting tasks while permits are free. Loops instead of recursing, because a task may complete
     /// immediately.
-    private void pass() {
-        if (isPassing) return;
-        isPassing = true;
+    private void startWaiting() {
+        if (isStarting) return;
+        isStarting = true;
         while (free > 0 && !waiting.isEmpty()) {
             free--;
             waiting.remove().complete(null);
         }
-        isPassing = false;
+        isStarting = false;
     }
 }

@@ -18,7 +18,7 @@ final class ConsumedCopies {
     private final Predicate<CopyMark> isOfDestination;
     /// The offset of the last destination message whose copy was searched for. The source queue has no copy of it
     /// below `searchedTo`.
-    private long asked = Long.MAX_VALUE;
+    private long queriedOffset = Long.MAX_VALUE;
 
     private long searchedTo;
 
@@ -27,13 +27,13 @@ final class ConsumedCopies {
     }
 
     CompletableFuture<Boolean> has(QueueScan.Entry original, Origin origin) {
-        var begin = original.offset() < asked
-                ? origin.offsetAt.apply(original.storedMillis() - MirrorParts.CLOCKS_DIFFER_MILLIS)
+        var begin = original.offset() < queriedOffset
+                ? origin.offsetAt.apply(original.storedMillis() - MirrorParts.MAX_CLOCK_SKEW_MILLIS)
                 : completedFuture(searchedTo);
         return begin.thenCompose(from -> origin.queue
                 .first(from, origin.consumedEnd, entry -> isCopy(entry, original))
                 .thenApply(copy -> {
-                    asked = original.offset();
+                    queriedOffset = original.offset();
                     searchedTo = copy.map(QueueScan.Entry::offset).orElse(Math.max(from, origin.consumedEnd));
                     return copy.isPresent();
                 }));

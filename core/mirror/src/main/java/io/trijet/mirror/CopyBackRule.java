@@ -15,13 +15,13 @@ import java.util.concurrent.CompletableFuture;
 final class CopyBackRule {
     /// The interval between lookups of another mirror's source cluster. Lookups are repeated because that mirror
     /// may register its source later, such as after an upgrade.
-    private static final long ASKS_AGAIN_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final long LOOKUP_INTERVAL_NANOS = Duration.ofMinutes(5).toNanos();
     /// The maximum number of inbound mirrors that are remembered. Their names come from untrusted message
     /// properties.
     private static final int MAX_MIRRORS = 16;
     /// The factor by which the count of skipped copies must grow before it is reported again. In a chain of mirrors
     /// it grows forever.
-    private static final int REPORTS_AT_FACTOR = 10;
+    private static final int REPORT_GROWTH_FACTOR = 10;
 
     /// The cached state of a mirror that copies into the source.
     private static final class Inbound {
@@ -55,7 +55,7 @@ final class CopyBackRule {
     private Optional<Boolean> known(String mirror) {
         if (named.isPresent()) return Optional.of(isNamed(mirror));
         return Optional.ofNullable(mirrors.get(mirror))
-                .filter(one -> one.isFromDestination || parts.timer().nanos() - one.askedNanos < ASKS_AGAIN_NANOS)
+                .filter(one -> one.isFromDestination || parts.timer().nanos() - one.askedNanos < LOOKUP_INTERVAL_NANOS)
                 .map(one -> one.isFromDestination);
     }
 
@@ -88,7 +88,7 @@ final class CopyBackRule {
     /// destination may have some originals, and a retry counts messages again.
     void report(boolean isLast) {
         mirrors.forEach((mirror, inbound) -> {
-            if (inbound.skippedCount <= inbound.reportedCount * (isLast ? 1 : REPORTS_AT_FACTOR)) return;
+            if (inbound.skippedCount <= inbound.reportedCount * (isLast ? 1 : REPORT_GROWTH_FACTOR)) return;
             inbound.reportedCount = inbound.skippedCount;
             parts.notes().accept(warning("up to " + inbound.skippedCount, mirror, "they may come from a third site"));
         });

@@ -37,16 +37,16 @@ record CopyBatch(List<StoredMessage> originals, List<BatchBody.Part> parts, int 
         long bytes = 0;
         for (var original : waiting) {
             var plain = isMixed && ZLIB.contains(compression(original))
-                    ? unpacked(original.body())
+                    ? decompressed(original.body())
                     : Optional.<MemorySegment>empty();
-            int its = plain.isPresent() ? 0 : compression(original);
+            int partSysFlag = plain.isPresent() ? 0 : compression(original);
             var part = new BatchBody.Part(
                     original.flag(),
                     plain.orElse(original.body()),
                     CopyProperties.of(original, provenance.apply(original)));
             bytes += BatchBody.size(List.of(part));
-            if (!parts.isEmpty() && (its != sysFlag || bytes > MAX_BYTES)) break;
-            sysFlag = its;
+            if (!parts.isEmpty() && (partSysFlag != sysFlag || bytes > MAX_BYTES)) break;
+            sysFlag = partSysFlag;
             parts.add(part);
         }
         return new CopyBatch(List.copyOf(waiting.subList(0, parts.size())), parts, sysFlag);
@@ -58,7 +58,7 @@ record CopyBatch(List<StoredMessage> originals, List<BatchBody.Part> parts, int 
 
     /// Decompresses a body. Returns empty if it is not valid zlib data, or if the result is empty or larger than a
     /// batch.
-    private static Optional<MemorySegment> unpacked(MemorySegment body) {
+    private static Optional<MemorySegment> decompressed(MemorySegment body) {
         try (var in = new InflaterInputStream(new ByteArrayInputStream(body.toArray(ValueLayout.JAVA_BYTE)))) {
             var plain = in.readNBytes(MAX_BYTES + 1);
             return plain.length == 0 || plain.length > MAX_BYTES

@@ -19,7 +19,7 @@ final class CopyProperties {
 
     /// The system properties that apply only to the original and are not copied, such as a delay that has elapsed
     /// (RocketMQ: `MessageConst`).
-    private static final Set<String> OF_THE_ORIGINAL = Set.of("""
+    private static final Set<String> NOT_COPIED = Set.of("""
 1ST_POP_TIME ARRIVE_TIME BORN_TIMESTAMP BUYER_ID CLUSTER CONSUME_START_TIME CORRECTION_FLAG CORRELATION_ID
 DELAY DLQ_ORIGIN_MESSAGE_ID DLQ_ORIGIN_TOPIC DUP_INFO EXTEND_UNIQ_INFO INNER_MULTI_DISPATCH
 INNER_MULTI_QUEUE_OFFSET INSTANCE_ID MAX_OFFSET MAX_RECONSUME_TIMES MIN_OFFSET MQ2_FLAG MSG_REGION MSG_TYPE
@@ -36,7 +36,7 @@ MIRRORED_VIA MIRRORED_AFTER
     static MessageProperties of(StoredMessage original, Provenance provenance) {
         var kept = new LinkedHashMap<String, String>();
         original.properties().forEach((name, value) -> {
-            if (!OF_THE_ORIGINAL.contains(name)) kept.put(name, value);
+            if (!NOT_COPIED.contains(name)) kept.put(name, value);
         });
         var marks = provenance.on(original);
         var all = encoded(kept).plus(marks);

@@ -47,7 +47,7 @@ final class CopySelection {
             }
             run.add(entry);
         }
-        return Steps.inTurn(runs, this::judgeRun).thenApply(_ -> selected);
+        return Steps.inTurn(runs, this::selectRun).thenApply(_ -> selected);
     }
 
     private static Provenance provenance(QueueScan.Entry copy) {
@@ -70,30 +70,30 @@ final class CopySelection {
 
     /// Decides which of a sequence of mirrored messages to copy back. If the destination still has the original of
     /// the last one, it has lost none of them, so the others need no lookup.
-    private CompletableFuture<Void> judgeRun(List<QueueScan.Entry> run) {
+    private CompletableFuture<Void> selectRun(List<QueueScan.Entry> run) {
         var last = provenance(run.getLast());
-        if (rule.ignores(last.mark().mirror())) return Steps.inTurn(run, this::judge);
+        if (rule.ignores(last.mark().mirror())) return Steps.inTurn(run, this::select);
         return destination.find(last.original()).thenCompose(result -> {
             if (!(result instanceof PlaceLookup.Result.Found(var entry))
-                    || entry.storedMillis() != last.originalMillis()) return Steps.inTurn(run, this::judge);
+                    || entry.storedMillis() != last.originalMillis()) return Steps.inTurn(run, this::select);
             selected.held.add(entry);
             return Steps.done();
         });
     }
 
-    private CompletableFuture<Void> judge(QueueScan.Entry copy) {
+    private CompletableFuture<Void> select(QueueScan.Entry copy) {
         var mirror = origin(copy).mirror;
         if (rule.ignores(mirror)) return Steps.done().thenRun(() -> selected.excluded.add(mirror));
         return destination.find(provenance(copy).original()).thenCompose(result -> switch (result) {
             case PlaceLookup.Result.Found(var entry) -> Steps.done().thenRun(() -> selected.held.add(entry));
-            case PlaceLookup.Result.Deleted _ -> judgeAbsent(copy, rule.isNamed(mirror));
-            case PlaceLookup.Result.Missing _ -> judgeAbsent(copy, true);
+            case PlaceLookup.Result.Deleted _ -> selectAbsent(copy, rule.isNamed(mirror));
+            case PlaceLookup.Result.Missing _ -> selectAbsent(copy, true);
         });
     }
 
     /// Decides whether to copy back a message whose original the destination lacks. `isLost` is false if retention
     /// or an operator has deleted the original.
-    private CompletableFuture<Void> judgeAbsent(QueueScan.Entry copy, boolean isLost) {
+    private CompletableFuture<Void> selectAbsent(QueueScan.Entry copy, boolean isLost) {
         var mirror = origin(copy).mirror;
         return hasAny(provenance(copy).earlier()).thenCompose(isThere -> {
             if (isThere) return Steps.done();

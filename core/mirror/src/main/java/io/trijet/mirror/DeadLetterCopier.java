@@ -39,7 +39,7 @@ public final class DeadLetterCopier {
     private static final Tunable PAGE_MESSAGES = new Tunable("DeadLetterCopier.PAGE_MESSAGES", 32, 1);
     /// The properties that are removed from a copy, which would otherwise wait for its delivery time or transaction
     /// again, or be rejected.
-    private static final List<String> OVER = List.of(
+    private static final List<String> REMOVED_PROPERTIES = List.of(
             PropertyNames.DELAY_LEVEL,
             PropertyNames.TIMER_DELAY_SECONDS,
             PropertyNames.TIMER_DELAY_MILLIS,
@@ -78,9 +78,9 @@ public final class DeadLetterCopier {
 
     /// Completes with the number copied for each consumer group, or fails with a `SiteException`.
     public CompletableFuture<SortedMap<String, Long>> run() {
-        return patiently(new SiteCatalog(own.calls())::topics)
+        return withRetries(new SiteCatalog(own.calls())::topics)
                 .thenAccept(existing::putAll)
-                .thenCompose(_ -> patiently(new SiteCatalog(old.calls())::topics))
+                .thenCompose(_ -> withRetries(new SiteCatalog(old.calls())::topics))
                 .thenCompose(topics -> Steps.inTurn(
                         topics.values().stream()
                                 .flatMap(byBroker -> byBroker.entrySet().stream())
@@ -97,11 +97,11 @@ public final class DeadLetterCopier {
                 .toList();
         return Steps.inTurn(
                 queues,
-                queue -> patiently(() -> uncopied(queue)).thenCompose(left -> {
+                queue -> withRetries(() -> uncopied(queue)).thenCompose(left -> {
                     if (left.begin() >= left.end()) return Steps.done();
                     notes.accept("copying " + (left.end() - left.begin()) + " of " + queue.topic() + " from " + broker
                             + " ...");
-                    return patiently(() -> prepare(broker, topic))
+                    return withRetries(() -> prepare(broker, topic))
                             .thenCompose(to -> copyRange(queue, left.begin(), left.end(), to));
                 }));
     }
@@ -145,11 +145,11 @@ public final class DeadLetterCopier {
 
     private CompletableFuture<Void> copyRange(MessageQueue from, long begin, long end, MessageQueue to) {
         long[] at = {begin};
-        return Steps.during(
+        return Steps.repeatWhile(
                 () -> at[0] < end,
-                () -> patiently(() -> page(from, at[0]))
+                () -> withRetries(() -> page(from, at[0]))
                         .thenCompose(page -> Steps.inTurn(page.messages(), message -> send(message, to))
-                                .thenCompose(_ -> patiently(() -> old.commit(GROUP, from, page.nextOffset()))))
+                                .thenCompose(_ -> withRetries(() -> old.commit(GROUP, from, page.nextOffset()))))
                         .thenAccept(next -> at[0] = next));
     }
 
@@ -164,7 +164,7 @@ public final class DeadLetterCopier {
 
     private CompletableFuture<Long> send(StoredMessage message, MessageQueue to) {
         var properties = message.properties().edit();
-        OVER.forEach(properties::remove);
+        REMOVED_PROPERTIES.forEach(properties::remove);
         var copy = new Request.Send(
                 Names.OPERATOR_PRODUCER,
                 to.topic(),
@@ -179,11 +179,11 @@ public final class DeadLetterCopier {
                 OptionalInt.empty(),
                 false,
                 message.body());
-        return patiently(() -> own.send(to.brokerName(), copy))
+        return withRetries(() -> own.send(to.brokerName(), copy))
                 .thenApply(_ -> copied.merge(Names.groupOf(to.topic()).orElse(to.topic()), 1L, Long::sum));
     }
 
-    private <T> CompletableFuture<T> patiently(Supplier<CompletableFuture<T>> call) {
-        return Steps.patiently(timer, call);
+    private <T> CompletableFuture<T> withRetries(Supplier<CompletableFuture<T>> call) {
+        return Steps.withRetries(timer, call);
     }
 }

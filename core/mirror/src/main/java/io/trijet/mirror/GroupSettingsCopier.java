@@ -181,7 +181,7 @@ final class GroupSettingsCopier {
     /// Turns a permanent failure into a warning, and rethrows a transient one.
     private CompletableFuture<Void> warn(SiteException failure, String warning) {
         if (failure.isTransient()) throw failure;
-        parts.notes().once(warning + " (" + failure.why() + ")");
+        parts.notes().once(warning + " (" + failure.reason() + ")");
         return Steps.done();
     }
 

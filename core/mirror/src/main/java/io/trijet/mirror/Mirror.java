@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public final class Mirror {
     /// The maximum number of queues that buffer messages at the same time, about 1 MiB each.
     private static final Tunable QUEUES_AT_ONCE = new Tunable("Mirror.QUEUES_AT_ONCE", 64, 1);
-    private static final int INTERVALS_BETWEEN_LOOKS = 3;
+    private static final int INTERVALS_BETWEEN_DISCOVERIES = 3;
     private static final int INTERVALS_BETWEEN_BOOKMARKS = 6;
     private static final long POLL_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -64,14 +64,14 @@ public final class Mirror {
     private final Options options;
     private final MirrorTimer timer;
     private final Listener listener;
-    private final TopicPairing watch;
+    private final TopicPairing pairing;
     private final ProgressCopier progress;
     private final BookmarkStore bookmarks;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private final long startedMillis;
     private final ConcurrencyLimiter turns;
     /// Serializes the rounds that discover and create topics; `translating` serializes those that copy offsets.
-    private final ConcurrencyLimiter looking = new ConcurrencyLimiter(1);
+    private final ConcurrencyLimiter discovering = new ConcurrencyLimiter(1);
     private final ConcurrencyLimiter translating = new ConcurrencyLimiter(1);
 
     public Mirror(
@@ -98,7 +98,7 @@ public final class Mirror {
         turns = new ConcurrencyLimiter(tuning.get(QUEUES_AT_ONCE));
         bookmarks = new BookmarkStore(sourceCalls, options.name);
         var shared = new QueueCopier.Shared(parts, turns, new Throttle(options.bytesPerSecond, timer), bookmarks);
-        watch = new TopicPairing(
+        pairing = new TopicPairing(
                 shared,
                 NamePattern.of(options.topics),
                 options.copyBack.map(NamePattern::of),
@@ -109,14 +109,14 @@ public final class Mirror {
     /// Runs the mirror indefinitely. The result fails with a `SiteException` if the mirror cannot start, or with
     /// any unexpected exception.
     public CompletableFuture<Void> run() {
-        supervise(begin());
+        supervise(start());
         return end;
     }
 
     /// Runs the mirror until all messages are copied and the groups' offsets are committed at the destination.
     /// Fails with a `SiteException` if offsets cannot be copied, because no later round would retry.
     public CompletableFuture<Void> runOnce() {
-        supervise(begin().thenCompose(_ -> Steps.until(this::caughtUp))
+        supervise(start().thenCompose(_ -> Steps.until(this::caughtUp))
                 .thenCompose(this::finish)
                 .whenComplete((_, _) -> reportSkipped(true))
                 .thenCompose(_ -> saveBookmarks())
@@ -126,9 +126,9 @@ public final class Mirror {
 
     /// Copies the groups' offsets a last time. Fails if a site has lost messages since the copiers caught up.
     private CompletableFuture<Void> finish(long changes) {
-        return Steps.patiently(timer, () -> copyProgress(true))
+        return Steps.withRetries(timer, () -> copyProgress(true))
                 .thenCompose(_ ->
-                        Steps.patiently(timer, () -> Steps.all(copiers(), copier -> turns.take(copier::confirm))))
+                        Steps.withRetries(timer, () -> Steps.all(copiers(), copier -> turns.take(copier::confirm))))
                 .thenRun(() -> {
                     if (changeCount() != changes)
                         throw new SiteException(
@@ -137,7 +137,7 @@ public final class Mirror {
     }
 
     private long changeCount() {
-        return watch.topics().stream().mapToLong(MirroredTopic::changeCount).sum();
+        return pairing.topics().stream().mapToLong(MirroredTopic::changeCount).sum();
     }
 
     private void supervise(CompletableFuture<?> work) {
@@ -147,12 +147,12 @@ public final class Mirror {
         });
     }
 
-    private CompletableFuture<Void> begin() {
+    private CompletableFuture<Void> start() {
         var _ = end.whenComplete((_, _) -> copiers().forEach(QueueCopier::stop));
-        return Steps.patiently(timer, this::look).thenRun(() -> {
-            if (watch.topics().isEmpty()) listener.note("no topic at the source matches yet: " + options.topics);
+        return Steps.withRetries(timer, this::discover).thenRun(() -> {
+            if (pairing.topics().isEmpty()) listener.note("no topic at the source matches yet: " + options.topics);
             long interval = options.interval.toNanos();
-            every(INTERVALS_BETWEEN_LOOKS * interval, this::look);
+            every(INTERVALS_BETWEEN_DISCOVERIES * interval, this::discover);
             every(interval, () -> copyProgress(false));
             every(interval, () -> Steps.all(copiers(), QueueCopier::commit).thenAccept(_ -> {}));
             every(interval, this::report);
@@ -163,23 +163,23 @@ public final class Mirror {
     /// Runs `work` periodically. A failed request is reported and retried in the next period, while copying
     /// continues.
     private void every(long nanos, Supplier<CompletableFuture<Void>> work) {
-        supervise(Steps.during(
+        supervise(Steps.repeatWhile(
                 () -> !end.isDone(),
                 () -> timer.after(nanos)
                         .thenCompose(_ -> end.isDone()
                                 ? Steps.done()
                                 : Steps.orElse(work.get(), failure -> {
-                                    listener.note("trijet: " + failure.why());
+                                    listener.note("trijet: " + failure.reason());
                                     return Steps.done();
                                 }))));
     }
 
-    private CompletableFuture<Void> look() {
-        return looking.take(watch::look);
+    private CompletableFuture<Void> discover() {
+        return discovering.take(pairing::discover);
     }
 
     private CompletableFuture<Void> copyProgress(boolean isLast) {
-        return translating.take(() -> progress.copy(watch.topics(), isLast));
+        return translating.take(() -> progress.copy(pairing.topics(), isLast));
     }
 
     /// Commits the copiers' offsets and then stores their bookmarks (verifiable records of progress). The order
@@ -187,12 +187,12 @@ public final class Mirror {
     /// is rewound.
     private CompletableFuture<Void> saveBookmarks() {
         var all = new TreeMap<MessageQueue, Optional<Bookmark>>();
-        for (var topic : watch.topics()) topic.copiers().forEach((queue, copier) -> all.put(queue, copier.bookmark()));
+        for (var topic : pairing.topics()) topic.copiers().forEach((queue, copier) -> all.put(queue, copier.bookmark()));
         return Steps.all(copiers(), QueueCopier::commit).thenCompose(_ -> bookmarks.save(all));
     }
 
     private List<QueueCopier> copiers() {
-        return watch.topics().stream()
+        return pairing.topics().stream()
                 .flatMap(topic -> topic.copiers().values().stream())
                 .toList();
     }
@@ -203,9 +203,9 @@ public final class Mirror {
         return timer.after(POLL_NANOS).thenCompose(_ -> {
             if (!copiers().stream().allMatch(QueueCopier::isIdle)) return completedFuture(Optional.empty());
             long changes = changeCount();
-            return Steps.patiently(timer, this::look)
+            return Steps.withRetries(timer, this::discover)
                     .thenCompose(_ -> {
-                        var unpaired = watch.topics().stream()
+                        var unpaired = pairing.topics().stream()
                                 .flatMap(topic -> topic.unpaired().stream())
                                 .findFirst();
                         if (unpaired.isPresent())
@@ -226,7 +226,7 @@ public final class Mirror {
     private record Report(long askedNanos, List<QueueStatus> queues) {}
 
     private void reportSkipped(boolean isLast) {
-        for (var topic : watch.topics()) topic.rule().report(isLast);
+        for (var topic : pairing.topics()) topic.rule().report(isLast);
     }
 
     private CompletableFuture<Void> report() {
@@ -236,7 +236,7 @@ public final class Mirror {
 
     private CompletableFuture<Report> measure() {
         long askedNanos = timer.nanos();
-        var unpaired = watch.topics().stream()
+        var unpaired = pairing.topics().stream()
                 .flatMap(topic -> topic.unpaired().stream())
                 .map(queue -> new QueueStatus(
                         queue.topic(),

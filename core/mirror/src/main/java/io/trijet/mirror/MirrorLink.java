@@ -14,5 +14,5 @@ public interface MirrorLink {
 
     /// Sends a request. The result completes later on the mirror's thread, with a frame that stays valid. Without a
     /// response it fails with a `SiteException`; the request may still be executed, even afterwards.
-    CompletableFuture<Frame> ask(Address to, Call call);
+    CompletableFuture<Frame> send(Address to, Call call);
 }

@@ -11,7 +11,7 @@ record MirrorParts(
         String name, SiteQueues source, SiteQueues destination, MirrorTimer timer, MirrorNotes notes, Tuning tuning) {
     /// The maximum assumed clock skew between the sites. A search by time misses a copy whose timestamp precedes
     /// its original's by more.
-    static final long CLOCKS_DIFFER_MILLIS = Duration.ofMinutes(5).toMillis();
+    static final long MAX_CLOCK_SKEW_MILLIS = Duration.ofMinutes(5).toMillis();
 
     /// The minimum time for which a site is assumed to be unavailable when it loses data.
     static final Duration HISTORY_CHANGE = Duration.ofSeconds(1);

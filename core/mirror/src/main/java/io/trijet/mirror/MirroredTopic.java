@@ -114,7 +114,7 @@ final class MirroredTopic {
 
     /// Returns the default queue mapping for the opposite direction, used if the reverse mirror has not recorded
     /// its own.
-    QueuePairs usualWayBack() {
+    QueuePairs defaultReversePairs() {
         return QueuePairs.NONE.extended(/* source= */ destination, /* destination= */ source);
     }
 

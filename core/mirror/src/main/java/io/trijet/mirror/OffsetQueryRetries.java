@@ -38,12 +38,12 @@ final class OffsetQueryRetries implements MirrorLink {
     }
 
     @Override
-    public CompletableFuture<Frame> ask(Address to, Call call) {
-        return QUERIES.contains(call.code()) ? attempt(1, to, call) : link.ask(to, call);
+    public CompletableFuture<Frame> send(Address to, Call call) {
+        return QUERIES.contains(call.code()) ? attempt(1, to, call) : link.send(to, call);
     }
 
     private CompletableFuture<Frame> attempt(int number, Address to, Call call) {
-        return link.ask(to, call).thenCompose(response -> {
+        return link.send(to, call).thenCompose(response -> {
             if (response.code() != ResponseCode.SYSTEM_BUSY || number == MAX_ATTEMPTS)
                 return CompletableFuture.completedFuture(response);
             waitingCount++;

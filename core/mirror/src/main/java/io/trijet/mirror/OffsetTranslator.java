@@ -26,11 +26,11 @@ import java.util.stream.Stream;
 final class OffsetTranslator {
     private static final ConsumeStats.Progress NONE = new ConsumeStats.Progress(0, 0, 0, 0);
 
-    /// The state that all groups share in one round of offset translation. `waysBack` holds the queue mappings of
+    /// The state that all groups share in one round of offset translation. `reversePairs` holds the queue mappings of
     /// mirrors that copy into the source, by registry key.
     record Round(
             List<MirroredTopic> topics,
-            SortedMap<String, QueuePairs> waysBack,
+            SortedMap<String, QueuePairs> reversePairs,
             ConcurrencyLimiter turns,
             LeftBehind leftBehind,
             boolean isLast) {
@@ -99,7 +99,7 @@ final class OffsetTranslator {
             return (moved.isEmpty() ? completedFuture(true) : isActive(round))
                     .thenCompose(isSkipped -> isSkipped
                             ? Steps.done()
-                            : known(config)
+                            : prepareDestination(config)
                                     .thenCompose(there -> Steps.all(
                                             moved, topic -> copy(topic, new Seen(here, there, askedNanos), round)))
                                     .thenAccept(_ -> {}))
@@ -144,7 +144,7 @@ final class OffsetTranslator {
 
     /// Returns the group's progress at the destination. A group without offsets there was never used, so it first
     /// gets all settings of the source.
-    private CompletableFuture<SortedMap<MessageQueue, ConsumeStats.Progress>> known(GroupConfig config) {
+    private CompletableFuture<SortedMap<MessageQueue, ConsumeStats.Progress>> prepareDestination(GroupConfig config) {
         return destination.progress(group).thenCompose(there -> {
             if (!there.isEmpty()) return completedFuture(there);
             var edit = new Edit.PutGroup(
@@ -234,8 +234,8 @@ final class OffsetTranslator {
 
     /// Returns the source queues into which a mirror in the opposite direction may copy the target queue.
     private static List<MessageQueue> partners(MirroredTopic topic, MessageQueue target, Round round) {
-        var recorded = PairRegistry.of(topic.name(), round.waysBack).values();
-        return Stream.concat(recorded.stream(), Stream.of(topic.usualWayBack()))
+        var recorded = PairRegistry.of(topic.name(), round.reversePairs).values();
+        return Stream.concat(recorded.stream(), Stream.of(topic.defaultReversePairs()))
                 .flatMap(pairs -> pairs.of(target).stream())
                 .filter(queue -> topic.copiers().containsKey(queue))
                 .distinct()

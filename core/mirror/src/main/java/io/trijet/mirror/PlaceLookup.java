@@ -67,7 +67,7 @@ final class PlaceLookup {
     private CompletableFuture<Void> load(MessageQueue queue, long offset) {
         return site.calls().hasBroker(queue.brokerName()).thenCompose(isThere -> {
             if (!isThere) return Steps.done().thenRun(() -> extents.put(queue, NO_QUEUE));
-            return Steps.orElse(read(queue, offset), failure -> explain(failure, queue, offset))
+            return Steps.orElse(read(queue, offset), failure -> onPullFailure(failure, queue, offset))
                     .thenCompose(_ -> cached(queue, offset).isPresent() ? Steps.done() : measure(queue));
         });
     }
@@ -91,7 +91,7 @@ final class PlaceLookup {
 
     /// Handles a failed pull. Brokers reject a pull from a queue that the topic does not have, so that case is
     /// cached as a missing queue; other failures are rethrown.
-    private CompletableFuture<Void> explain(SiteException failure, MessageQueue queue, long offset) {
+    private CompletableFuture<Void> onPullFailure(SiteException failure, MessageQueue queue, long offset) {
         if (failure.kind() != SiteException.Kind.REFUSED && failure.kind() != SiteException.Kind.NOT_FOUND)
             throw failure;
         return Steps.orElse(measure(queue), _ -> Steps.done()).thenCompose(_ -> {

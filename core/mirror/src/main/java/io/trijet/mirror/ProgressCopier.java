@@ -42,14 +42,14 @@ final class ProgressCopier {
         var source = parts.source().calls();
         return new PairRegistry(source)
                 .read()
-                .thenCompose(waysBack -> new SiteCatalog(source).groups().thenCompose(all -> {
+                .thenCompose(reversePairs -> new SiteCatalog(source).groups().thenCompose(all -> {
                     var chosen = all.values().stream()
                             .map(byBroker -> byBroker.firstEntry().getValue())
                             .filter(group -> isWanted(group.name()))
                             .toList();
                     groups.keySet()
                             .retainAll(chosen.stream().map(GroupConfig::name).collect(Collectors.toSet()));
-                    var round = new OffsetTranslator.Round(topics, waysBack, queueTurns, leftBehind, isLast);
+                    var round = new OffsetTranslator.Round(topics, reversePairs, queueTurns, leftBehind, isLast);
                     var copied = Steps.all(chosen, group -> groupTurns.take(() -> copy(group, round)));
                     return Steps.orElse(copied, _ -> completedFuture(List.of()))
                             .thenCompose(_ -> settings.copy(chosen.stream()
@@ -75,7 +75,7 @@ final class ProgressCopier {
     private CompletableFuture<Void> copy(GroupConfig group, OffsetTranslator.Round round) {
         return Steps.orElse(translator(group).copy(group, round), failure -> {
             throw new SiteException(
-                    failure.kind(), "cannot copy the offsets of group " + group.name() + ": " + failure.why());
+                    failure.kind(), "cannot copy the offsets of group " + group.name() + ": " + failure.reason());
         });
     }
 }

@@ -53,27 +53,27 @@ final class ProgressSearch {
             var run = index.at(at);
             if (run.isPresent())
                 return completedFuture(
-                        pass(run.get().at(at), Math.min(end, run.get().end())));
+                        skipConsumed(run.get().at(at), Math.min(end, run.get().end())));
             return queue.first(at, end, _ -> true).thenCompose(next -> {
                 at = next.map(QueueScan.Entry::offset).orElse(end);
-                return next.isPresent() ? judge(next.get()) : completedFuture(Optional.empty());
+                return next.isPresent() ? examine(next.get()) : completedFuture(Optional.empty());
             });
         });
     }
 
-    private CompletableFuture<Optional<Stop>> judge(QueueScan.Entry entry) {
+    private CompletableFuture<Optional<Stop>> examine(QueueScan.Entry entry) {
         lastRead = Optional.of(entry.place());
         var own = entry.provenance().filter(copy -> copy.mark().mirror().equals(source.mirror));
-        if (entry.provenance().isEmpty()) return judgeOther(entry);
+        if (entry.provenance().isEmpty()) return examineOther(entry);
         if (own.isEmpty()) return completedFuture(Optional.of(new Stop(at, true)));
         return source.isLost
                 .apply(own.get().original())
                 .thenCompose(isLost -> isLost
-                        ? judgeOther(entry)
-                        : completedFuture(pass(own.get().mark(), at + 1)));
+                        ? examineOther(entry)
+                        : completedFuture(skipConsumed(own.get().mark(), at + 1)));
     }
 
-    private CompletableFuture<Optional<Stop>> judgeOther(QueueScan.Entry entry) {
+    private CompletableFuture<Optional<Stop>> examineOther(QueueScan.Entry entry) {
         return source.others.apply(entry).thenApply(isConsumed -> {
             if (!isConsumed) return Optional.of(new Stop(at, true));
             at++;
@@ -83,7 +83,7 @@ final class ProgressSearch {
 
     /// Skips the consumed messages among consecutive copies that end before `end`; `mark` is the source location of
     /// the first. Returns the first unconsumed one, if any.
-    private Optional<Stop> pass(CopyMark mark, long end) {
+    private Optional<Stop> skipConsumed(CopyMark mark, long end) {
         at += Math.clamp(source.wanted.applyAsLong(mark) - mark.offset(), 0, end - at);
         return at < end ? Optional.of(new Stop(at, false)) : Optional.empty();
     }

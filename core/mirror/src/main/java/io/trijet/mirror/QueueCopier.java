@@ -17,10 +17,10 @@ import java.util.concurrent.CompletableFuture;
 /// After any failure it discards what it has read and resumes its `QueueProgress`. It holds messages only during its
 /// turn, so a thousand queues need no more memory than a few.
 final class QueueCopier {
-    private static final long RESTS_AFTER_TROUBLE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long FAILURE_BACKOFF_NANOS = Duration.ofSeconds(1).toNanos();
     /// The backoff after an empty pull, because a broker may respond to a long poll immediately.
-    private static final long RESTS_AFTER_NOTHING_NANOS = Duration.ofMillis(100).toNanos();
-    private static final long COMMITS_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long EMPTY_PULL_BACKOFF_NANOS = Duration.ofMillis(100).toNanos();
+    private static final long COMMIT_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
     /// The maximum number of messages per send. The response lists an id of up to 57 bytes for each, in a header of
     /// at most 64 KiB.
     private static final Tunable MAX_AT_ONCE = new Tunable("QueueCopier.MAX_AT_ONCE", 1_024, 4);
@@ -48,7 +48,7 @@ final class QueueCopier {
     private long goneCount;
     private long goneTo;
     private long succeededMillis;
-    private String trouble = "";
+    private String lastError = "";
     private long committedOffset = -1;
     private long committedNanos;
     private boolean isStopped;
@@ -68,11 +68,11 @@ final class QueueCopier {
 
     /// Copies messages until `stop` is called.
     CompletableFuture<Void> run() {
-        return Steps.during(
+        return Steps.repeatWhile(
                 () -> !isStopped,
                 () -> Steps.orElse(
                         step().thenCompose(_ ->
-                                parts.timer().nanos() - committedNanos > COMMITS_EVERY_NANOS ? commit() : Steps.done()),
+                                parts.timer().nanos() - committedNanos > COMMIT_INTERVAL_NANOS ? commit() : Steps.done()),
                         this::failed));
     }
 
@@ -86,19 +86,19 @@ final class QueueCopier {
     }
 
     private CompletableFuture<Void> step() {
-        if (!progress.isSure()) return shared.turns.take(progress::resume).thenRun(() -> seenEnd = nextOffset());
+        if (!progress.isVerified()) return shared.turns.take(progress::resume).thenRun(() -> seenEnd = nextOffset());
         long nextOffset = nextOffset();
         askedNanos = parts.timer().nanos();
         if (nextOffset < seenEnd)
-            return shared.turns.take(() -> parts.source().read(from, nextOffset).thenCompose(this::got));
+            return shared.turns.take(() -> parts.source().read(from, nextOffset).thenCompose(this::onPulled));
         // Long-poll only after a successful read, so that the status shows a start or a recovery without delay.
-        var asked = succeededMillis > 0 && trouble.isEmpty()
+        var asked = succeededMillis > 0 && lastError.isEmpty()
                 ? Steps.orElse(parts.source().await(from, nextOffset), this::readLater)
                 : parts.source().read(from, nextOffset);
         return asked.thenCompose(pulled -> {
-            if (pulled.messages().isEmpty()) return got(pulled);
+            if (pulled.messages().isEmpty()) return onPulled(pulled);
             seenEnd = pulled.nextOffset();
-            return shared.turns.isFree() ? shared.turns.take(() -> got(pulled)) : Steps.done();
+            return shared.turns.isFree() ? shared.turns.take(() -> onPulled(pulled)) : Steps.done();
         });
     }
 
@@ -107,18 +107,18 @@ final class QueueCopier {
     private CompletableFuture<SiteQueues.Pulled> readLater(SiteException failure) {
         if (failure.kind() != SiteException.Kind.REFUSED) throw failure;
         return parts.timer()
-                .after(RESTS_AFTER_TROUBLE_NANOS)
+                .after(FAILURE_BACKOFF_NANOS)
                 .thenCompose(_ -> parts.source().read(from, nextOffset()));
     }
 
     /// Records the failure and backs off, which gives a failed leader time to be replaced.
     private CompletableFuture<Void> failed(SiteException failure) {
-        trouble = failure.why();
-        progress.doubt();
-        return parts.timer().after(RESTS_AFTER_TROUBLE_NANOS);
+        lastError = failure.reason();
+        progress.markUnverified();
+        return parts.timer().after(FAILURE_BACKOFF_NANOS);
     }
 
-    private CompletableFuture<Void> got(SiteQueues.Pulled pulled) {
+    private CompletableFuture<Void> onPulled(SiteQueues.Pulled pulled) {
         seenEnd = pulled.end();
         if (!pulled.messages().isEmpty())
             return gather(pulled).thenCompose(this::copy).thenRun(this::succeeded);
@@ -135,12 +135,12 @@ final class QueueCopier {
         return (next > nextOffset ? progress.confirm() : progress.confirmWhileIdle()).thenCompose(_ -> {
             progress.advance(progress.bookmark().skippedTo(next));
             succeeded();
-            return parts.timer().after(RESTS_AFTER_NOTHING_NANOS);
+            return parts.timer().after(EMPTY_PULL_BACKOFF_NANOS);
         });
     }
 
     private void succeeded() {
-        trouble = "";
+        lastError = "";
         succeededMillis = parts.timer().wallMillis();
     }
 
@@ -148,7 +148,7 @@ final class QueueCopier {
     private CompletableFuture<List<StoredMessage>> gather(SiteQueues.Pulled first) {
         var read = new ArrayList<>(first.messages());
         long[] bytes = {bytes(read)};
-        return Steps.during(
+        return Steps.repeatWhile(
                         () -> after(read) < seenEnd && bytes[0] < CopyBatch.MAX_BYTES && read.size() < maxAtOnce,
                         () -> readAfter(read.getLast()).thenAccept(pulled -> {
                             seenEnd = pulled.messages().isEmpty() ? after(read) : pulled.end();
@@ -195,7 +195,7 @@ final class QueueCopier {
 
     private CompletableFuture<Void> sendAll(List<StoredMessage> wanted) {
         var left = new ArrayList<>(wanted);
-        return Steps.during(() -> !left.isEmpty(), () -> {
+        return Steps.repeatWhile(() -> !left.isEmpty(), () -> {
             var anchors = progress.bookmark().anchors().places();
             var batch = CopyBatch.of(
                     left.subList(0, Math.min(maxAtOnce, left.size())),
@@ -285,12 +285,12 @@ final class QueueCopier {
                         lag.behindMillis(),
                         succeededMillis,
                         goneCount,
-                        trouble));
+                        lastError));
     }
 
     /// Returns true if the copier has reached the last known end of the source queue.
     boolean isIdle() {
-        return progress.isSure() && succeededMillis > 0 && nextOffset() >= seenEnd;
+        return progress.isVerified() && succeededMillis > 0 && nextOffset() >= seenEnd;
     }
 
     MessageQueue to() {

@@ -18,7 +18,7 @@ final class QueueProgress {
     private final ResumePoint resume;
     private final CopyIndex index;
     private Optional<Bookmark> bookmark = Optional.empty();
-    private boolean isSure;
+    private boolean isVerified;
     private boolean isRefuted;
 
     QueueProgress(MirrorParts parts, QueueCopier.Pair pair, BookmarkStore store) {
@@ -29,12 +29,12 @@ final class QueueProgress {
     }
 
     /// Returns false if `resume` must run before copying continues.
-    boolean isSure() {
-        return isSure;
+    boolean isVerified() {
+        return isVerified;
     }
 
-    void doubt() {
-        isSure = false;
+    void markUnverified() {
+        isVerified = false;
     }
 
     /// Returns how far the queue is mirrored, or empty if that is not yet determined or has failed verification.
@@ -67,19 +67,19 @@ final class QueueProgress {
                 .thenAccept(found -> {
                     advance(found);
                     history.backdate(sinceNanos);
-                    isSure = true;
+                    isVerified = true;
                     isRefuted = false;
                     history.forgetLoss();
                 });
     }
 
     private CompletableFuture<Boolean> holds() {
-        return bookmark.map(history::holds).orElse(completedFuture(true)).thenApply(this::judged);
+        return bookmark.map(history::holds).orElse(completedFuture(true)).thenApply(this::recordCheck);
     }
 
-    private boolean judged(boolean holds) {
+    private boolean recordCheck(boolean holds) {
         if (holds) return true;
-        isSure = false;
+        isVerified = false;
         isRefuted = true;
         history.expire();
         index.clear();
@@ -97,7 +97,7 @@ final class QueueProgress {
     }
 
     CompletableFuture<Void> confirmDestination() {
-        return history.holdsAtDestination(bookmark()).thenApply(this::judged).thenAccept(QueueProgress::require);
+        return history.holdsAtDestination(bookmark()).thenApply(this::recordCheck).thenAccept(QueueProgress::require);
     }
 
     /// Verifies that the destination has lost no earlier copies, after a batch was stored at `offset`, no earlier

@@ -56,7 +56,7 @@ final class QueueScan {
         at = from;
         return Steps.until(() -> at >= end
                 ? completedFuture(Optional.of(Optional.empty()))
-                : turnTo(at).thenApply(_ -> {
+                : loadPage(at).thenApply(_ -> {
                     for (var entry : page.entries)
                         if (entry.offset() >= at && entry.offset() < end && wanted.test(entry))
                             return Optional.of(Optional.of(entry));
@@ -72,7 +72,7 @@ final class QueueScan {
 
     /// Loads the page that holds the offset. Fails if the read makes no progress, so that a lagging replica cannot
     /// make a message seem absent.
-    private CompletableFuture<Void> turnTo(long offset) {
+    private CompletableFuture<Void> loadPage(long offset) {
         if (offset >= pageOffset && offset < page.nextOffset) return Steps.done();
         return pages.apply(offset).thenCompose(read -> {
             if (read.nextOffset <= offset)

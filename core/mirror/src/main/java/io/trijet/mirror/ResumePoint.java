@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /// end of a long run of skipped copies is checked.
 final class ResumePoint {
     /// How far back to search for the last copies among the messages that other producers sent to the queue.
-    private static final long LOOKS_BACK = 2_000;
+    private static final long LOOKBACK_MESSAGES = 2_000;
     /// The maximum number of messages to read backwards to reach the last stored progress, which is normally under
     /// a minute old.
     private static final long BOOKMARK_WITHIN = 1_000_000;
@@ -82,7 +82,7 @@ final class ResumePoint {
     private CompletableFuture<Optional<Bookmark>> search(
             List<QueueScan.Entry> copies, SiteQueues.Extent source, SiteQueues.Extent target) {
         if (copies.isEmpty())
-            return target.begin() == 0 && target.end() <= LOOKS_BACK
+            return target.begin() == 0 && target.end() <= LOOKBACK_MESSAGES
                     ? completedFuture(Optional.empty())
                     : byCommitted(source, target);
         return afterNewestThatFits(copies).thenApply(found -> {
@@ -102,7 +102,7 @@ final class ResumePoint {
                 .thenComparingLong(copy -> copy.mark().offset());
         return parts.destination()
                 .scan(to)
-                .all(Math.max(begin, end - LOOKS_BACK), end)
+                .all(Math.max(begin, end - LOOKBACK_MESSAGES), end)
                 .thenApply(entries -> entries.stream()
                         .filter(entry ->
                                 isOwn(entry) && provenance(entry).mark().offset() >= minOriginalOffset)
@@ -153,10 +153,10 @@ final class ResumePoint {
     private CompletableFuture<Optional<Bookmark>> walkBack(
             long committed, Optional<Bookmark> known, SiteQueues.Extent source, SiteQueues.Extent target) {
         long begin =
-                Math.min(committed - LOOKS_BACK, known.map(Bookmark::nextOffset).orElse(committed));
+                Math.min(committed - LOOKBACK_MESSAGES, known.map(Bookmark::nextOffset).orElse(committed));
         var walk = new WalkBack(Math.max(source.begin(), begin), committed);
         var base = known.filter(_ -> begin > source.begin()).orElse(Bookmark.at(source.begin()));
-        var walked = Steps.during(walk::goesOn, walk::step);
+        var walked = Steps.repeatWhile(walk::hasNext, walk::step);
         return walked.thenCompose(_ -> history.holdsAtSource(base)).thenCompose(holds -> {
             if (!holds) throw SiteException.changed(from);
             var found = walk.bookmark;
@@ -193,12 +193,12 @@ final class ResumePoint {
             bookmark = Bookmark.at(end);
         }
 
-        boolean goesOn() {
+        boolean hasNext() {
             return wanted.isEmpty() && end > begin;
         }
 
         CompletableFuture<Void> step() {
-            long first = Math.max(begin, end - Math.clamp(bookmark.nextOffset() - end, ORIGINAL_WITHIN, LOOKS_BACK));
+            long first = Math.max(begin, end - Math.clamp(bookmark.nextOffset() - end, ORIGINAL_WITHIN, LOOKBACK_MESSAGES));
             return parts.source()
                     .scan(from)
                     .all(first, end)
@@ -227,7 +227,7 @@ final class ResumePoint {
             return provenance(entry).original().equals(original.place());
         };
         return parts.destination()
-                .offsetAt(to, original.storedMillis() - MirrorParts.CLOCKS_DIFFER_MILLIS)
+                .offsetAt(to, original.storedMillis() - MirrorParts.MAX_CLOCK_SKEW_MILLIS)
                 .thenCompose(begin -> parts.destination()
                         .scan(to)
                         .first(begin, target.end(), isCopy)

@@ -38,7 +38,7 @@ final class SiteCalls {
     private final Function<ClusterInfo, List<BrokerAddresses>> chosen;
     private final Function<Frame, AdminDialect> dialectOf;
     private final SortedMap<String, Address> leaders = new TreeMap<>();
-    private CompletableFuture<List<String>> asking = completedFuture(List.of());
+    private CompletableFuture<List<String>> brokerNamesQuery = completedFuture(List.of());
     private int nameServer;
     private AdminDialect dialect = AdminDialect.VERSION_4;
     /// Every broker name that a name server has ever reported.
@@ -50,7 +50,7 @@ final class SiteCalls {
 
     /// Decodes a response, and may throw the decoders' exceptions for malformed input.
     interface Reading<T> {
-        T of(Frame answer);
+        T of(Frame response);
     }
 
     SiteCalls(MirrorSite site) {
@@ -83,18 +83,18 @@ final class SiteCalls {
 
     /// Fetches all broker names from a name server, including those without a leader.
     CompletableFuture<List<String>> brokerNames() {
-        if (asking.isDone()) asking = askNameServers(nameServers().size());
-        return asking;
+        if (brokerNamesQuery.isDone()) brokerNamesQuery = queryNameServers(nameServers().size());
+        return brokerNamesQuery;
     }
 
-    private CompletableFuture<List<String>> askNameServers(int left) {
-        var asked = nameServer(currentNameServer(), RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE, answer -> {
-            dialect = dialectOf.apply(answer);
-            return learn(ClusterInfo.fromJson(Json.read(answer.body())));
+    private CompletableFuture<List<String>> queryNameServers(int left) {
+        var asked = nameServer(currentNameServer(), RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE, response -> {
+            dialect = dialectOf.apply(response);
+            return learn(ClusterInfo.fromJson(Json.read(response.body())));
         });
         return Steps.orElse(asked, failure -> {
             turnToNextNameServer();
-            return left > 1 ? askNameServers(left - 1) : CompletableFuture.failedFuture(failure);
+            return left > 1 ? queryNameServers(left - 1) : CompletableFuture.failedFuture(failure);
         });
     }
 
@@ -127,8 +127,8 @@ final class SiteCalls {
     }
 
     private CompletableFuture<Boolean> list(Address address) {
-        return nameServer(address, RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE, answer -> {
-            for (var broker : chosen.apply(ClusterInfo.fromJson(Json.read(answer.body()))))
+        return nameServer(address, RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE, response -> {
+            for (var broker : chosen.apply(ClusterInfo.fromJson(Json.read(response.body()))))
                 listed.add(broker.brokerName());
             return true;
         });
@@ -157,7 +157,7 @@ final class SiteCalls {
     }
 
     <T> CompletableFuture<T> nameServer(Address address, int code, Fields fields, Reading<T> reading) {
-        return ask(
+        return send(
                 address,
                 new MirrorLink.Call(code, fields, Response.NO_BODY, NAME_SERVER_TIMEOUT_NANOS),
                 Set.of(),
@@ -175,12 +175,12 @@ final class SiteCalls {
 
     /// Sends a request to a shard's leader. Responses with one of the `expected` codes are decoded like a success.
     <T> CompletableFuture<T> leader(String broker, MirrorLink.Call call, Set<Integer> expected, Reading<T> reading) {
-        return toLeader(broker, leader -> ask(leader, call, expected, reading));
+        return toLeader(broker, leader -> send(leader, call, expected, reading));
     }
 
     /// Sends a request to a shard's leader, and returns the response whatever its code.
     CompletableFuture<Response> anyResponse(String broker, MirrorLink.Call call) {
-        return toLeader(broker, leader -> site.link().ask(leader, call).thenApply(Response::of));
+        return toLeader(broker, leader -> site.link().send(leader, call).thenApply(Response::of));
     }
 
     private <T> CompletableFuture<T> toLeader(String broker, Function<Address, CompletableFuture<T>> request) {
@@ -195,12 +195,12 @@ final class SiteCalls {
         });
     }
 
-    private <T> CompletableFuture<T> ask(Address to, MirrorLink.Call call, Set<Integer> expected, Reading<T> reading) {
-        return site.link().ask(to, call).thenApply(answer -> {
-            if (answer.code() != ResponseCode.SUCCESS && !expected.contains(answer.code()))
-                throw SiteException.of(to, call.code(), answer);
+    private <T> CompletableFuture<T> send(Address to, MirrorLink.Call call, Set<Integer> expected, Reading<T> reading) {
+        return site.link().send(to, call).thenApply(response -> {
+            if (response.code() != ResponseCode.SUCCESS && !expected.contains(response.code()))
+                throw SiteException.of(to, call.code(), response);
             try {
-                return reading.of(answer);
+                return reading.of(response);
             } catch (MalformedJsonException | MalformedMessageException | IllegalArgumentException e) {
                 throw new SiteException(
                         SiteException.Kind.REFUSED,
@@ -209,7 +209,7 @@ final class SiteCalls {
         });
     }
 
-    static long number(Frame answer, String field) {
-        return Long.parseLong(String.valueOf(answer.fields().get(field)));
+    static long number(Frame response, String field) {
+        return Long.parseLong(String.valueOf(response.fields().get(field)));
     }
 }

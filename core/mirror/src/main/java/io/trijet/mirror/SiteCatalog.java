@@ -51,7 +51,7 @@ record SiteCatalog(SiteCalls calls) {
                 calls.currentNameServer(),
                 RequestCode.GET_ROUTEINFO_BY_TOPIC,
                 Fields.of("topic", queue.topic(), "acceptStandardJsonOnly", "true"),
-                answer -> TopicRoute.fromJson(Json.read(answer.body())).queues().stream()
+                response -> TopicRoute.fromJson(Json.read(response.body())).queues().stream()
                         .filter(counts -> counts.brokerName().equals(queue.brokerName()))
                         .findFirst()
                         .map(counts -> counts.readQueues() <= queue.queueId()));
@@ -69,16 +69,16 @@ record SiteCatalog(SiteCalls calls) {
                 broker,
                 call,
                 Set.of(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, ResponseCode.NO_PERMISSION),
-                answer -> answer.code() == ResponseCode.SUCCESS
-                        ? Optional.of(Accounts.fromJson(Json.read(answer.body())))
+                response -> response.code() == ResponseCode.SUCCESS
+                        ? Optional.of(Accounts.fromJson(Json.read(response.body())))
                         : Optional.empty());
     }
 
     private <T> CompletableFuture<SortedMap<String, T>> pages(
             String broker, CatalogPages.Table table, Function<JsonValue, T> decode) {
         var pages = new CatalogPages(table);
-        return Steps.until(() -> calls.leader(broker, table.code(), pages.nextRequest(), answer -> {
-            pages.add(answer);
+        return Steps.until(() -> calls.leader(broker, table.code(), pages.nextRequest(), response -> {
+            pages.add(response);
             return pages.isComplete() ? Optional.of(pages.entries(decode)) : Optional.empty();
         }));
     }
@@ -92,8 +92,8 @@ record SiteCatalog(SiteCalls calls) {
                                 broker,
                                 RequestCode.GET_CONSUME_STATS,
                                 Fields.builder().add("consumerGroup", group),
-                                answer -> {
-                                    queues.putAll(ConsumeStats.fromJson(Json.read(answer.body()))
+                                response -> {
+                                    queues.putAll(ConsumeStats.fromJson(Json.read(response.body()))
                                             .queues());
                                     return true;
                                 }),
@@ -108,7 +108,7 @@ record SiteCatalog(SiteCalls calls) {
                         broker,
                         RequestCode.QUERY_TOPIC_CONSUME_BY_WHO,
                         Fields.builder().add("topic", topic),
-                        answer -> NameList.fromJson("groupList", Json.read(answer.body()))
+                        response -> NameList.fromJson("groupList", Json.read(response.body()))
                                 .names()))
                 .thenApply(each -> each.stream().flatMap(List::stream).toList());
     }
@@ -125,8 +125,8 @@ record SiteCatalog(SiteCalls calls) {
                                 Response.NO_BODY,
                                 SiteCalls.TIMEOUT_NANOS),
                         none,
-                        answer -> answer.code() == ResponseCode.SUCCESS
-                                && !NameList.fromJson("consumerIdList", Json.read(answer.body()))
+                        response -> response.code() == ResponseCode.SUCCESS
+                                && !NameList.fromJson("consumerIdList", Json.read(response.body()))
                                         .names()
                                         .isEmpty()))
                 .thenApply(each -> each.contains(true));

@@ -29,11 +29,11 @@ public final class SiteException extends RuntimeException {
     }
 
     /// Returns the exception for an error response.
-    static SiteException of(Address from, int request, Frame answer) {
+    static SiteException of(Address from, int request, Frame response) {
         return of(
                 from + " responded to request " + request,
-                answer.code(),
-                Objects.requireNonNullElse(answer.remark(), ""));
+                response.code(),
+                Objects.requireNonNullElse(response.remark(), ""));
     }
 
     /// Returns the exception for a failed edit. The response code decides its kind, because RocketMQ rejects an
@@ -78,7 +78,7 @@ public final class SiteException extends RuntimeException {
         return kind == Kind.UNREACHABLE || kind == Kind.BUSY;
     }
 
-    public String why() {
+    public String reason() {
         return String.valueOf(getMessage());
     }
 }

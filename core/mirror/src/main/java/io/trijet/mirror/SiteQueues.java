@@ -70,7 +70,7 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
     }
 
     private CompletableFuture<Pulled> pull(String group, MessageQueue queue, long offset, int max, long waitMillis) {
-        var fields = about(queue)
+        var fields = queueFields(queue)
                 .add("bname", queue.brokerName())
                 .add("consumerGroup", group)
                 .add(PullSysFlag.OFFSET_VERIFIED, true)
@@ -87,12 +87,12 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
                 queue.brokerName(),
                 call,
                 NO_MESSAGES,
-                answer -> new Pulled(
-                        MessageCodec.decodeAll(answer.body()),
-                        SiteCalls.number(answer, "nextBeginOffset"),
-                        SiteCalls.number(answer, "minOffset"),
-                        SiteCalls.number(answer, "maxOffset"),
-                        answer.code() == ResponseCode.PULL_OFFSET_MOVED));
+                response -> new Pulled(
+                        MessageCodec.decodeAll(response.body()),
+                        SiteCalls.number(response, "nextBeginOffset"),
+                        SiteCalls.number(response, "minOffset"),
+                        SiteCalls.number(response, "maxOffset"),
+                        response.code() == ResponseCode.PULL_OFFSET_MOVED));
     }
 
     QueueScan scan(MessageQueue queue) {
@@ -156,40 +156,40 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
                         .build(),
                 send.body(),
                 SiteCalls.TIMEOUT_NANOS + send.body().byteSize() * NANOS_PER_BYTE);
-        return calls.leader(broker, call, Set.of(), answer -> SiteCalls.number(answer, "queueOffset"));
+        return calls.leader(broker, call, Set.of(), response -> SiteCalls.number(response, "queueOffset"));
     }
 
     CompletableFuture<Long> end(MessageQueue queue) {
-        return offset(queue, RequestCode.GET_MAX_OFFSET, about(queue));
+        return offset(queue, RequestCode.GET_MAX_OFFSET, queueFields(queue));
     }
 
     CompletableFuture<Extent> extent(MessageQueue queue) {
-        return offset(queue, RequestCode.GET_MIN_OFFSET, about(queue)).thenCombine(end(queue), Extent::new);
+        return offset(queue, RequestCode.GET_MIN_OFFSET, queueFields(queue)).thenCombine(end(queue), Extent::new);
     }
 
     /// Returns the offset of the first message that was stored at the given time or later.
     CompletableFuture<Long> offsetAt(MessageQueue queue, long epochMillis) {
         return offset(
-                queue, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, about(queue).add("timestamp", epochMillis));
+                queue, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, queueFields(queue).add("timestamp", epochMillis));
     }
 
     /// Returns the group's committed offset, or -1 if it has none.
     CompletableFuture<Long> committed(String group, MessageQueue queue) {
-        return queryCommitted(group, queue, answer -> SiteCalls.number(answer, "offset"));
+        return queryCommitted(group, queue, response -> SiteCalls.number(response, "offset"));
     }
 
     /// Returns the committed offset like `committed`, but treats a 0 from RocketMQ 4 as no offset (-1). That
     /// version reports 0 for a group without an offset while the queue's first message is in memory; later such a
     /// group would start at the end.
     CompletableFuture<Long> surelyCommitted(String group, MessageQueue queue) {
-        return queryCommitted(group, queue, answer -> {
-            long offset = SiteCalls.number(answer, "offset");
-            return offset == 0 && answer.version() < FIRST_EXACT_OFFSET_VERSION ? -1 : offset;
+        return queryCommitted(group, queue, response -> {
+            long offset = SiteCalls.number(response, "offset");
+            return offset == 0 && response.version() < FIRST_EXACT_OFFSET_VERSION ? -1 : offset;
         });
     }
 
     private CompletableFuture<Long> queryCommitted(String group, MessageQueue queue, SiteCalls.Reading<Long> reading) {
-        var fields = about(queue).add("consumerGroup", group).add("setZeroIfNotFound", false);
+        var fields = queueFields(queue).add("consumerGroup", group).add("setZeroIfNotFound", false);
         var asked = calls.leader(queue.brokerName(), RequestCode.QUERY_CONSUMER_OFFSET, fields, reading);
         return Steps.orIf(asked, SiteException.Kind.NOT_FOUND, -1L);
     }
@@ -200,7 +200,7 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
         return calls.leader(
                 queue.brokerName(),
                 RequestCode.UPDATE_CONSUMER_OFFSET,
-                about(queue)
+                queueFields(queue)
                         .add("consumerGroup", group)
                         .add("commitOffset", offset)
                         .add(PullSysFlag.OFFSET_VERIFIED, true),
@@ -208,10 +208,10 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
     }
 
     private CompletableFuture<Long> offset(MessageQueue queue, int code, Fields.Builder fields) {
-        return calls.leader(queue.brokerName(), code, fields, answer -> SiteCalls.number(answer, "offset"));
+        return calls.leader(queue.brokerName(), code, fields, response -> SiteCalls.number(response, "offset"));
     }
 
-    private static Fields.Builder about(MessageQueue queue) {
+    private static Fields.Builder queueFields(MessageQueue queue) {
         return Fields.builder().add("topic", queue.topic()).add("queueId", queue.queueId());
     }
 }

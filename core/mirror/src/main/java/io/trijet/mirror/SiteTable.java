@@ -25,8 +25,8 @@ record SiteTable(SiteCalls calls, String namespace) {
     /// Passes the entries of every responding name server to `entries`. Returns false if this user may not read
     /// them.
     CompletableFuture<Boolean> read(BiConsumer<String, String> entries) {
-        return query(RequestCode.GET_KVLIST_BY_NAMESPACE, Fields.of("namespace", namespace), answer -> {
-            KvTable.fromJson(Json.read(answer.body())).table().forEach(entries);
+        return query(RequestCode.GET_KVLIST_BY_NAMESPACE, Fields.of("namespace", namespace), response -> {
+            KvTable.fromJson(Json.read(response.body())).table().forEach(entries);
             return true;
         });
     }
@@ -34,25 +34,25 @@ record SiteTable(SiteCalls calls, String namespace) {
     /// Passes the value of one key on every responding name server to `values`. Returns false if this user may not
     /// read it.
     CompletableFuture<Boolean> read(String key, Consumer<String> values) {
-        return query(RequestCode.GET_KV_CONFIG, Fields.of("namespace", namespace, "key", key), answer -> {
-            Optional.ofNullable(answer.fields().get("value")).ifPresent(values);
+        return query(RequestCode.GET_KV_CONFIG, Fields.of("namespace", namespace, "key", key), response -> {
+            Optional.ofNullable(response.fields().get("value")).ifPresent(values);
             return true;
         });
     }
 
     private CompletableFuture<Boolean> query(int code, Fields fields, SiteCalls.Reading<Boolean> reading) {
-        var asked = atSome(address ->
+        var asked = onAnyNameServer(address ->
                 Steps.orIf(calls.nameServer(address, code, fields, reading), SiteException.Kind.NOT_FOUND, true));
         return Steps.orIf(asked, SiteException.Kind.FORBIDDEN, false);
     }
 
     CompletableFuture<Boolean> write(String key, String value) {
         var fields = Fields.of("namespace", namespace, "key", key, "value", value);
-        return atSome(address -> calls.nameServer(address, RequestCode.PUT_KV_CONFIG, fields, _ -> true));
+        return onAnyNameServer(address -> calls.nameServer(address, RequestCode.PUT_KV_CONFIG, fields, _ -> true));
     }
 
     /// Sends a request to every name server, and fails only if all of them fail.
-    private CompletableFuture<Boolean> atSome(Function<Address, CompletableFuture<Boolean>> ask) {
+    private CompletableFuture<Boolean> onAnyNameServer(Function<Address, CompletableFuture<Boolean>> ask) {
         var failures = new ArrayList<SiteException>();
         return Steps.all(
                         calls.nameServers(),

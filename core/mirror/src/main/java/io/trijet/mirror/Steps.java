@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 /// Loops and branches over asynchronous work. Loops neither grow the stack nor retain earlier iterations.
 final class Steps {
     /// The maximum number of attempts, which together outlast a leader election.
-    private static final int TRIES = 10;
-    private static final long BETWEEN_TRIES_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final int MAX_ATTEMPTS = 10;
+    private static final long RETRY_BACKOFF_NANOS = Duration.ofSeconds(1).toNanos();
 
     private Steps() {}
 
@@ -28,25 +28,25 @@ final class Steps {
     /// Repeats `step` until it returns a result or fails.
     static <T> CompletableFuture<T> until(Supplier<CompletableFuture<Optional<T>>> step) {
         var result = new CompletableFuture<T>();
-        goOn(step, result);
+        loop(step, result);
         return result;
     }
 
-    private static <T> void goOn(Supplier<CompletableFuture<Optional<T>>> step, CompletableFuture<T> result) {
+    private static <T> void loop(Supplier<CompletableFuture<Optional<T>>> step, CompletableFuture<T> result) {
         while (!result.isDone()) {
             var taken = done().thenCompose(_ -> step.get())
                     .handle((found, failure) -> failure != null
                             ? result.completeExceptionally(failure)
                             : found.isPresent() && result.complete(found.get()));
             if (!taken.isDone()) {
-                var _ = taken.thenRun(() -> goOn(step, result));
+                var _ = taken.thenRun(() -> loop(step, result));
                 return;
             }
         }
     }
 
     /// Repeats `step` while `holds` is true, or until it fails.
-    static CompletableFuture<Void> during(BooleanSupplier holds, Supplier<CompletableFuture<?>> step) {
+    static CompletableFuture<Void> repeatWhile(BooleanSupplier holds, Supplier<CompletableFuture<?>> step) {
         return Steps.<Boolean>until(() -> holds.getAsBoolean()
                         ? step.get().thenApply(_ -> Optional.empty())
                         : completedFuture(Optional.of(true)))
@@ -63,19 +63,19 @@ final class Steps {
     /// Runs `work` for the items sequentially, and stops at the first failure.
     static <T> CompletableFuture<Void> inTurn(List<T> items, Function<T, CompletableFuture<?>> work) {
         var left = items.iterator();
-        return during(left::hasNext, () -> work.apply(left.next()));
+        return repeatWhile(left::hasNext, () -> work.apply(left.next()));
     }
 
     /// Runs `work`, and retries it a few times after a `SiteException` other than a missing permission.
-    static <T> CompletableFuture<T> patiently(MirrorTimer timer, Supplier<CompletableFuture<T>> work) {
-        return patiently(TRIES, timer, work);
+    static <T> CompletableFuture<T> withRetries(MirrorTimer timer, Supplier<CompletableFuture<T>> work) {
+        return withRetries(MAX_ATTEMPTS, timer, work);
     }
 
-    private static <T> CompletableFuture<T> patiently(
+    private static <T> CompletableFuture<T> withRetries(
             int tries, MirrorTimer timer, Supplier<CompletableFuture<T>> work) {
         return orElse(work.get(), failure -> {
             if (tries == 1 || failure.kind() == SiteException.Kind.FORBIDDEN) throw failure;
-            return timer.after(BETWEEN_TRIES_NANOS).thenCompose(_ -> patiently(tries - 1, timer, work));
+            return timer.after(RETRY_BACKOFF_NANOS).thenCompose(_ -> withRetries(tries - 1, timer, work));
         });
     }
 

@@ -215,7 +215,7 @@ final class TopicCopier {
     private CompletableFuture<Boolean> orReport(CompletableFuture<Boolean> change, String what) {
         return Steps.orElse(change, failure -> {
             if (failure.isTransient()) throw failure;
-            notes.once(what + " at the destination: " + failure.why());
+            notes.once(what + " at the destination: " + failure.reason());
             return completedFuture(true);
         });
     }

@@ -48,7 +48,7 @@ final class TopicPairing {
 
     /// Discovers the source's topics, creates them at the destination and starts new copiers. Calls must not
     /// overlap. The source's queues appear in reports even if the destination does not respond.
-    CompletableFuture<Void> look() {
+    CompletableFuture<Void> discover() {
         return new SiteCatalog(parts.source().calls())
                 .topics()
                 .thenCompose(all -> {
@@ -67,7 +67,7 @@ final class TopicPairing {
                     var left = new ArrayDeque<>(topics.values());
                     for (var topic : left)
                         topic.atDestination(MirroredTopic.counts(there.getOrDefault(topic.name(), new TreeMap<>())));
-                    return Steps.during(() -> !left.isEmpty(), () -> pair(left.remove(), recorded));
+                    return Steps.repeatWhile(() -> !left.isEmpty(), () -> pair(left.remove(), recorded));
                 }));
     }
 
@@ -118,7 +118,7 @@ final class TopicPairing {
         if (failure.isTransient()) throw failure;
         if (!isRejectionReported)
             parts.notes()
-                    .accept("warning: the destination does not store the queue mapping (" + failure.why()
+                    .accept("warning: the destination does not store the queue mapping (" + failure.reason()
                             + "). A mirror that starts after either cluster has grown may map"
                             + " the queues differently, which reorders messages within a queue");
         isRejectionReported = true;

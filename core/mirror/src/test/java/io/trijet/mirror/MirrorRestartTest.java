@@ -43,7 +43,7 @@ final class MirrorRestartTest {
         source.minOffset = 3;
         destination.minOffset = destination.messages.size();
         destination.delayNext(RequestCode.SEND_MESSAGE_V2);
-        pairing.look().join();
+        pairing.discover().join();
 
         assertThat(copiers.getFirst().run()).isNotDone();
 
@@ -59,7 +59,7 @@ final class MirrorRestartTest {
         destination.pairs.put("orders/other", "broker-d>broker-a:0");
         destination.pairs.put("audit/mirror", "broker-e>broker-a:0");
 
-        for (int i = 0; i < 2; i++) pairing.look().join();
+        for (int i = 0; i < 2; i++) pairing.discover().join();
 
         assertThat(notes)
                 .satisfiesExactlyInAnyOrder(

@@ -57,7 +57,7 @@ final class OffsetQueryRetriesTest {
                 .link();
         var call = new MirrorLink.Call(request, Fields.NONE, Response.NO_BODY, SiteCalls.TIMEOUT_NANOS);
         var responses =
-                Stream.generate(() -> link.ask(BROKER, call)).limit(count).toList();
+                Stream.generate(() -> link.send(BROKER, call)).limit(count).toList();
         while (!timers.isEmpty()) {
             var next = timers.pollFirstEntry();
             nowNanos = next.getKey();

@@ -84,11 +84,11 @@ public final class Attributes {
     }
 
     /// Validates the new and changed attributes of `owner`. Returns an error message, or empty if they are valid.
-    public Optional<String> fault(String owner, SortedMap<String, String> before, SortedMap<String, String> after) {
+    public Optional<String> validate(String owner, SortedMap<String, String> before, SortedMap<String, String> after) {
         for (var attribute : after.entrySet()) {
             var name = attribute.getKey();
             var value = attribute.getValue();
-            if (value.equals(before.get(name)) || isBuilt(name, value)) continue;
+            if (value.equals(before.get(name)) || isSupported(name, value)) continue;
             return Optional.of("attribute " + name + "=" + value + " of " + owner + " has no effect here: "
                     + (known.containsKey(name)
                             ? advice.getOrDefault(name, "this value is not supported")
@@ -97,7 +97,7 @@ public final class Attributes {
         return Optional.empty();
     }
 
-    private boolean isBuilt(String name, String value) {
+    private boolean isSupported(String name, String value) {
         var values = known.get(name);
         return values != null && value.matches(values);
     }

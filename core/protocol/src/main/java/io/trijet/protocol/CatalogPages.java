@@ -21,7 +21,7 @@ public final class CatalogPages {
     static final int PAGE = 2_000;
     /// The number of times a table that keeps changing is read in full before the combined result is accepted,
     /// provided that it has at least the reported number of entries.
-    static final int CAREFUL_PASSES = 5;
+    static final int STRICT_PASSES = 5;
 
     static final int MAX_PASSES = 50;
 
@@ -78,19 +78,19 @@ public final class CatalogPages {
 
     /// Adds a page and returns the response's body. Throws `IllegalArgumentException` if the table keeps changing
     /// for `MAX_PASSES` passes.
-    public JsonObject add(Frame answer) {
-        return add(Response.of(answer));
+    public JsonObject add(Frame response) {
+        return add(Response.of(response));
     }
 
-    public JsonObject add(Response answer) {
-        var body = Json.readObject(answer.body());
+    public JsonObject add(Response response) {
+        var body = Json.readObject(response.body());
         var page = body.object(table.entries).map(JsonObject::members).orElse(List.of());
         for (var entry : page) entries.put(JsonObject.asText("a name", entry.key()), entry.value());
         var reported = body.get("dataVersion").map(DataVersion::fromJson);
         hasChanged |= readCount > 0 && !reported.equals(version);
         version = reported;
         readCount += page.size();
-        var total = answer.fields().get(table.total);
+        var total = response.fields().get(table.total);
         if (total == null) isComplete = true;
         else if (page.isEmpty() || readCount >= Long.parseLong(total)) endPass(Long.parseLong(total));
         return body;
@@ -98,7 +98,7 @@ public final class CatalogPages {
 
     private void endPass(long total) {
         passCount++;
-        isComplete = !hasChanged || (passCount >= CAREFUL_PASSES && entries.size() >= total);
+        isComplete = !hasChanged || (passCount >= STRICT_PASSES && entries.size() >= total);
         if (!isComplete && passCount == MAX_PASSES)
             throw new IllegalArgumentException(
                     "the list of " + total + " entries changed during each of " + MAX_PASSES + " readings; try again");

@@ -94,7 +94,7 @@ public final class Fields {
     }
 
     int integer(String name) throws InvalidRequestException {
-        return found(name).intValue();
+        return required(name).intValue();
     }
 
     int integer(String name, int otherwise) throws InvalidRequestException {
@@ -108,7 +108,7 @@ public final class Fields {
     }
 
     long number(String name) throws InvalidRequestException {
-        return found(name).longValue();
+        return required(name).longValue();
     }
 
     long number(String name, long otherwise) throws InvalidRequestException {
@@ -125,7 +125,7 @@ public final class Fields {
         return new InvalidRequestException(ResponseCode.INVALID_PARAMETER, "required field " + name + " is missing");
     }
 
-    private FieldCursor found(String name) throws InvalidRequestException {
+    private FieldCursor required(String name) throws InvalidRequestException {
         var cursor = cursor();
         if (!cursor.seekLast(name)) throw missing(name);
         return cursor;
@@ -163,9 +163,9 @@ public final class Fields {
     /// Collects fields in order.
     public static final class Builder {
         /// The initial capacity, which is enough for the response to a send.
-        private static final int FIRST_BYTES = 224;
+        private static final int INITIAL_BYTES = 224;
 
-        private final ByteSink block = new ByteSink(FIRST_BYTES);
+        private final ByteSink block = new ByteSink(INITIAL_BYTES);
 
         public Builder add(String name, String value) {
             addName(name);

@@ -42,7 +42,7 @@ public final class FrameHead {
     }
 
     /// Returns the error response for a malformed frame, with the given reason.
-    public static Response rejection(Frame head, String why) {
+    public static Response rejection(Frame head, String reason) {
         boolean isSend = switch (head.code()) {
             case RequestCode.SEND_MESSAGE,
                     RequestCode.SEND_MESSAGE_V2,
@@ -54,7 +54,7 @@ public final class FrameHead {
         return isSend
                 ? Response.reject(
                         ResponseCode.MESSAGE_ILLEGAL,
-                        "message rejected, its properties or body may be too large: " + why)
-                : Response.reject(ResponseCode.INVALID_PARAMETER, "request " + head.code() + " rejected: " + why);
+                        "message rejected, its properties or body may be too large: " + reason)
+                : Response.reject(ResponseCode.INVALID_PARAMETER, "request " + head.code() + " rejected: " + reason);
     }
 }

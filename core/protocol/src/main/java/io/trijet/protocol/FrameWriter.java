@@ -10,7 +10,7 @@ import java.lang.foreign.MemorySegment;
 public final class FrameWriter {
     private static final int INITIAL_BYTES = 256;
     /// The size of the largest buffer that is retained for reuse.
-    private static final int KEPT_BYTES = 64 << 10;
+    private static final int MAX_RETAINED_BYTES = 64 << 10;
 
     private ByteSink sink = new ByteSink(INITIAL_BYTES);
 
@@ -36,7 +36,7 @@ public final class FrameWriter {
 
     private MemorySegment finish() {
         var frame = sink.toSegment();
-        if (sink.bytes().length > KEPT_BYTES) sink = new ByteSink(INITIAL_BYTES);
+        if (sink.bytes().length > MAX_RETAINED_BYTES) sink = new ByteSink(INITIAL_BYTES);
         return frame;
     }
 

@@ -38,8 +38,8 @@ final class JsonHeaderReader {
             } while (skipIf(','));
             expect('}');
         }
-        skipBlanks();
-        if (at < header.length) throw wrong("the end of the header");
+        skipWhitespace();
+        if (at < header.length) throw syntaxError("the end of the header");
         if (!hasCode) throw new MalformedFrameException("the header has no code");
         return new Frame(HeaderEncoding.JSON, code, language, version, opaque, flag, remark, fields, body);
     }
@@ -51,12 +51,12 @@ final class JsonHeaderReader {
     }
 
     private void readMember() throws MalformedFrameException {
-        skipBlanks();
+        skipWhitespace();
         int nameAt = at + 1;
         skipText();
         int nameLength = at - 1 - nameAt;
         expect(':');
-        skipBlanks();
+        skipWhitespace();
         if (isName("code", nameAt, nameLength)) {
             code = readInt();
             hasCode = true;
@@ -84,7 +84,7 @@ final class JsonHeaderReader {
         while (at < header.length && header[at] >= '0' && header[at] <= '9' && at - start <= 10)
             value = value * 10 + header[at++] - '0';
         value = negative ? -value : value;
-        if (at == start || value != (int) value) throw wrong("a 32-bit number");
+        if (at == start || value != (int) value) throw syntaxError("a 32-bit number");
         if (quoted) expect('"');
         return (int) value;
     }
@@ -132,14 +132,14 @@ final class JsonHeaderReader {
     private void readField(ByteSink block) throws MalformedFrameException {
         int start = block.size();
         block.putShort(0);
-        skipBlanks();
+        skipWhitespace();
         readText(block);
         int nameLength = block.size() - start - 2;
         if (nameLength > Short.MAX_VALUE)
             throw new MalformedFrameException("a field name of " + nameLength + " bytes is too long");
         block.setShort(start, nameLength);
         expect(':');
-        skipBlanks();
+        skipWhitespace();
         int valueAt = block.size();
         block.putInt(0);
         if (readFieldValue(block)) block.setInt(valueAt, block.size() - valueAt - 4);
@@ -150,7 +150,7 @@ final class JsonHeaderReader {
     private boolean readFieldValue(ByteSink block) throws MalformedFrameException {
         switch (peek()) {
             case '"' -> readText(block);
-            case '{', '[' -> throw wrong("text as the value of a field");
+            case '{', '[' -> throw syntaxError("text as the value of a field");
             default -> {
                 int from = at;
                 skipWord();
@@ -178,7 +178,7 @@ final class JsonHeaderReader {
         int i = at;
         while (i < bytes.length && bytes[i] != '"' && bytes[i] != '\\') i++;
         at = i;
-        if (i == bytes.length) throw endsInTheMiddle();
+        if (i == bytes.length) throw unexpectedEnd();
     }
 
     private void readEscape(ByteSink text) throws MalformedFrameException {
@@ -193,7 +193,7 @@ final class JsonHeaderReader {
             case 'b' -> text.put((byte) '\b');
             case 'f' -> text.put((byte) '\f');
             case '"', '\\', '/' -> text.put((byte) escape);
-            default -> throw wrong("an escape");
+            default -> throw syntaxError("an escape");
         }
     }
 
@@ -216,7 +216,7 @@ final class JsonHeaderReader {
         int value = 0;
         for (int i = 0; i < digits; i++, at++) {
             int digit = Character.digit(peek(), 16);
-            if (digit < 0) throw wrong("a hexadecimal digit");
+            if (digit < 0) throw syntaxError("a hexadecimal digit");
             value = value << 4 | digit;
         }
         return value;
@@ -239,11 +239,11 @@ final class JsonHeaderReader {
             throw new MalformedFrameException("the header is nested more than " + MAX_DEPTH + " levels deep");
         if (!skipIf(close)) {
             do {
-                skipBlanks();
+                skipWhitespace();
                 skipValue();
                 if (close == '}') {
                     expect(':');
-                    skipBlanks();
+                    skipWhitespace();
                     skipValue();
                 }
             } while (skipIf(','));
@@ -262,7 +262,7 @@ final class JsonHeaderReader {
     private void skipWord() throws MalformedFrameException {
         int start = at;
         while (at < header.length && isWordByte(header[at])) at++;
-        if (at == start) throw wrong("a value");
+        if (at == start) throw syntaxError("a value");
     }
 
     private static boolean isWordByte(byte b) {
@@ -275,16 +275,16 @@ final class JsonHeaderReader {
     }
 
     private void expect(char wanted) throws MalformedFrameException {
-        skipBlanks();
+        skipWhitespace();
         expectHere(wanted);
     }
 
     private void expectHere(char wanted) throws MalformedFrameException {
-        if (!skipIfHere(wanted)) throw wrong("'" + wanted + "'");
+        if (!skipIfHere(wanted)) throw syntaxError("'" + wanted + "'");
     }
 
     private boolean skipIf(char wanted) throws MalformedFrameException {
-        skipBlanks();
+        skipWhitespace();
         return skipIfHere(wanted);
     }
 
@@ -294,20 +294,20 @@ final class JsonHeaderReader {
         return true;
     }
 
-    private void skipBlanks() {
+    private void skipWhitespace() {
         while (at < header.length && header[at] <= ' ' && header[at] > 0) at++;
     }
 
     private int peek() throws MalformedFrameException {
-        if (at >= header.length) throw endsInTheMiddle();
+        if (at >= header.length) throw unexpectedEnd();
         return header[at] & 0xff;
     }
 
-    private MalformedFrameException endsInTheMiddle() {
+    private MalformedFrameException unexpectedEnd() {
         return new MalformedFrameException("the JSON header ends unexpectedly at byte " + at);
     }
 
-    private MalformedFrameException wrong(String expected) {
+    private MalformedFrameException syntaxError(String expected) {
         var found = at < header.length ? "'" + (char) (header[at] & 0xff) + "'" : "the end";
         return new MalformedFrameException(
                 "expected " + expected + " at byte " + at + " of the header, found " + found);

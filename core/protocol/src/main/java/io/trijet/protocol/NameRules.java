@@ -12,26 +12,26 @@ public final class NameRules {
     private NameRules() {}
 
     /// Validates a topic name, and returns an error message or empty. Retry and dead-letter topics may be longer.
-    public static Optional<String> topicFault(String topic, Limits limits) {
+    public static Optional<String> validateTopic(String topic, Limits limits) {
         boolean derived = Names.isRetryTopic(topic) || Names.isDeadLetterTopic(topic);
-        return fault("topic", topic, derived ? limits.derivedTopicChars() : limits.topicChars());
+        return validate("topic", topic, derived ? limits.derivedTopicChars() : limits.topicChars());
     }
 
     /// Validates a group name, and returns an error message or empty.
-    public static Optional<String> groupFault(String group, Limits limits) {
-        return fault("group", group, limits.groupChars());
+    public static Optional<String> validateGroup(String group, Limits limits) {
+        return validate("group", group, limits.groupChars());
     }
 
     /// Validates a client id, and returns an error message or empty. Any characters are allowed, but the length is
     /// limited, because ids are stored and displayed.
-    public static Optional<String> clientIdFault(String clientId) {
+    public static Optional<String> validateClientId(String clientId) {
         if (clientId.isEmpty()) return Optional.of("the client id is empty");
         if (clientId.length() <= MAX_CLIENT_ID_CHARS) return Optional.empty();
         return Optional.of("the client id has " + clientId.length() + " characters; at most " + MAX_CLIENT_ID_CHARS
                 + " are allowed: set a shorter instanceName");
     }
 
-    private static Optional<String> fault(String what, String name, int maxChars) {
+    private static Optional<String> validate(String what, String name, int maxChars) {
         if (name.isEmpty()) return Optional.of("the " + what + " name is empty");
         if (name.length() > maxChars)
             return Optional.of(

@@ -68,8 +68,8 @@ final class PopCodec {
                 .add("invisibleTime", pop.invisibleMillis())
                 .add("pollTime", pop.pollMillis())
                 .add("initMode", pop.fromEnd() ? FROM_END : 0)
-                .add("expType", pop.wanted().expressionType())
-                .add("exp", pop.wanted().expression())
+                .add("expType", pop.subscription().expressionType())
+                .add("exp", pop.subscription().expression())
                 .add("order", pop.ordered())
                 .add("attemptId", pop.attemptId());
     }

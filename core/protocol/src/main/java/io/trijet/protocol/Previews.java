@@ -33,7 +33,7 @@ public final class Previews {
                 risks.add(Preview.Risk.DELETES_MESSAGES);
                 return;
             }
-            if (mayKeepLess(before, after)) risks.add(Preview.Risk.SHORTENS_RETENTION);
+            if (mayReduceRetention(before, after)) risks.add(Preview.Risk.SHORTENS_RETENTION);
             if (after.readQueues() < before.readQueues()) risks.add(Preview.Risk.HIDES_QUEUES);
         });
         boolean hasOrder =
@@ -44,7 +44,7 @@ public final class Previews {
 
     /// Returns whether the change may reduce retention. This includes any switch between a per-topic retention time
     /// and that of the commit log, because either may be shorter.
-    private static boolean mayKeepLess(TopicConfig before, TopicConfig after) {
+    private static boolean mayReduceRetention(TopicConfig before, TopicConfig after) {
         return maxBytes(after) < maxBytes(before)
                 || hours(after).isPresent() != hours(before).isPresent()
                 || hours(after).orElse(0) < hours(before).orElse(0);

@@ -13,7 +13,7 @@ public record ReplyFormat(HeaderEncoding encoding, Language language, int versio
     private static final int FIRST_GO_AWAY_VERSION = 476;
 
     /// Returns whether the sender reconnects and retries when it receives `GO_AWAY`.
-    public boolean knowsGoAway() {
+    public boolean supportsGoAway() {
         return version >= FIRST_GO_AWAY_VERSION;
     }
 
@@ -22,9 +22,9 @@ public record ReplyFormat(HeaderEncoding encoding, Language language, int versio
         return isOneWay ? new ReplyFormat(encoding, language, version, opaque, false) : this;
     }
 
-    HeaderEncoding encodingOf(int answerCode) {
+    HeaderEncoding encodingOf(int responseCode) {
         boolean readsBinary =
                 encoding == HeaderEncoding.ROCKETMQ || (language == Language.JAVA && version >= FIRST_BINARY_VERSION);
-        return readsBinary && BinaryHeader.canCarry(answerCode) ? HeaderEncoding.ROCKETMQ : HeaderEncoding.JSON;
+        return readsBinary && BinaryHeader.canCarry(responseCode) ? HeaderEncoding.ROCKETMQ : HeaderEncoding.JSON;
     }
 }

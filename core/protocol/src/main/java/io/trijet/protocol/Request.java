@@ -232,7 +232,7 @@ public interface Request {
             long subscriptionVersion)
             implements Request {
         /// Returns a copy that commits no offset.
-        public Pull withoutProgress() {
+        public Pull withoutOffsetCommit() {
             return new Pull(
                     group,
                     topic,
@@ -259,20 +259,20 @@ public interface Request {
             long invisibleMillis,
             long pollMillis,
             boolean fromEnd,
-            Subscription wanted,
+            Subscription subscription,
             boolean ordered,
             String attemptId)
             implements Encodable {
         public Pop inOrder() {
             return new Pop(
-                    group, topic, queueId, maxMessages, invisibleMillis, pollMillis, fromEnd, wanted, true, attemptId);
+                    group, topic, queueId, maxMessages, invisibleMillis, pollMillis, fromEnd, subscription, true, attemptId);
         }
 
         /// Returns a copy whose polling time is reduced by `waitedMillis`.
         public Pop after(long waitedMillis) {
             long left = Math.max(0, pollMillis - waitedMillis);
             return new Pop(
-                    group, topic, queueId, maxMessages, invisibleMillis, left, fromEnd, wanted, ordered, attemptId);
+                    group, topic, queueId, maxMessages, invisibleMillis, left, fromEnd, subscription, ordered, attemptId);
         }
     }
 

@@ -36,7 +36,7 @@ public final class RequestSignature {
     }
 
     /// Returns whether the request is signed with this secret. The comparison takes constant time.
-    public boolean isOn(Frame request) {
+    public boolean matches(Frame request) {
         var cursor = request.fields().cursor();
         if (!cursor.seekLast(SIGNATURE)) return false;
         return MessageDigest.isEqual(cursor.valueBytes(), of(request));
@@ -44,7 +44,7 @@ public final class RequestSignature {
 
     /// Returns whether the text is signed with this secret. A RocketMQ 5 gRPC client signs a text of its own choice
     /// rather than the request.
-    public boolean isOn(SignedText signed) {
+    public boolean matches(SignedText signed) {
         var expected = copy().doFinal(signed.text().getBytes(StandardCharsets.UTF_8));
         return MessageDigest.isEqual(
                 HexFormat.of().withUpperCase().formatHex(expected).getBytes(StandardCharsets.US_ASCII),

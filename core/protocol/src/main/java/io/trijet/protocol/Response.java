@@ -28,8 +28,8 @@ public record Response(int code, @Nullable String remark, Fields fields, MemoryS
     }
 
     /// Extracts the response from a frame of another broker or client, so that it can be relayed.
-    public static Response of(Frame answer) {
-        return new Response(answer.code(), answer.remark(), answer.fields(), answer.body());
+    public static Response of(Frame frame) {
+        return new Response(frame.code(), frame.remark(), frame.fields(), frame.body());
     }
 
     /// Creates an error response. `remark` is shown to users: say what is wrong and what to do.

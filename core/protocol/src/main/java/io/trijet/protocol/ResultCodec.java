@@ -27,7 +27,7 @@ public final class ResultCodec {
     /// handles are no longer valid.
     private static final String SPENT = "trijetSpent";
 
-    private static final Fields OF_EVERY_SEND = Fields.of("MSG_REGION", REGION, "TRACE_ON", "true");
+    private static final Fields COMMON_SEND_FIELDS = Fields.of("MSG_REGION", REGION, "TRACE_ON", "true");
 
     private ResultCodec() {}
 
@@ -67,7 +67,7 @@ public final class ResultCodec {
                 .add("msgId", text)
                 .add("queueId", sent.queueId())
                 .add("queueOffset", sent.queueOffset())
-                .addAll(OF_EVERY_SEND);
+                .addAll(COMMON_SEND_FIELDS);
         if (sent.transactionId() != null) fields.add("transactionId", sent.transactionId());
         if (sent.recallHandle() != null) fields.add("recallHandle", sent.recallHandle());
         return new Response(sent.code(), sent.remark(), fields.build(), Response.NO_BODY);

@@ -15,27 +15,27 @@ final class NamesTest {
     void every_character_is_judged_as_officially() {
         for (char c = 0; c < 256; c++) {
             var topic = "a" + c;
-            assertThat(NameRules.topicFault(topic, LIMITS).isEmpty())
+            assertThat(NameRules.validateTopic(topic, LIMITS).isEmpty())
                     .as("character %d", (int) c)
                     .isEqualTo(TopicValidator.validateTopic(topic).isValid());
         }
-        assertThat(NameRules.topicFault("\u4e2d", LIMITS)).isPresent();
+        assertThat(NameRules.validateTopic("\u4e2d", LIMITS)).isPresent();
     }
 
     @Test
     void names_are_as_long_as_their_limits() {
-        assertThat(NameRules.topicFault("t".repeat(127), LIMITS)).isEmpty();
-        assertThat(NameRules.topicFault("t".repeat(128), LIMITS))
+        assertThat(NameRules.validateTopic("t".repeat(127), LIMITS)).isEmpty();
+        assertThat(NameRules.validateTopic("t".repeat(128), LIMITS))
                 .get()
                 .asString()
                 .contains("128")
                 .contains("127");
-        assertThat(NameRules.topicFault("%RETRY%" + "g".repeat(248), LIMITS)).isEmpty();
-        assertThat(NameRules.topicFault("%RETRY%" + "g".repeat(249), LIMITS)).isPresent();
-        assertThat(NameRules.groupFault("g".repeat(120), LIMITS)).isEmpty();
-        assertThat(NameRules.groupFault("g".repeat(121), LIMITS)).isPresent();
-        assertThat(NameRules.groupFault("", LIMITS)).isPresent();
-        assertThat(NameRules.topicFault("", LIMITS)).isPresent();
+        assertThat(NameRules.validateTopic("%RETRY%" + "g".repeat(248), LIMITS)).isEmpty();
+        assertThat(NameRules.validateTopic("%RETRY%" + "g".repeat(249), LIMITS)).isPresent();
+        assertThat(NameRules.validateGroup("g".repeat(120), LIMITS)).isEmpty();
+        assertThat(NameRules.validateGroup("g".repeat(121), LIMITS)).isPresent();
+        assertThat(NameRules.validateGroup("", LIMITS)).isPresent();
+        assertThat(NameRules.validateTopic("", LIMITS)).isPresent();
     }
 
     @Test

@@ -41,8 +41,8 @@ final class RequestSignatureTest {
     @ParameterizedTest
     @ValueSource(strings = {JSON, BINARY})
     void what_the_official_client_signs_is_accepted(String hex) throws Exception {
-        assertThat(TEAM_A.isOn(frame(hex))).isTrue();
-        assertThat(new RequestSignature("another").isOn(frame(hex))).isFalse();
+        assertThat(TEAM_A.matches(frame(hex))).isTrue();
+        assertThat(new RequestSignature("another").matches(frame(hex))).isFalse();
     }
 
     /// As the Java client 5.2.2 signs the time of a call.
@@ -50,11 +50,11 @@ final class RequestSignatureTest {
     void the_signature_of_a_client_of_version_5_is_accepted() {
         var signature = "27AD125F1059F6809835116E03A11890F1E532FD";
         var secret = new RequestSignature("secret1");
-        assertThat(secret.isOn(new SignedText("user1", "20261221T160128Z", signature)))
+        assertThat(secret.matches(new SignedText("user1", "20261221T160128Z", signature)))
                 .isTrue();
-        assertThat(secret.isOn(new SignedText("user1", "20261221T160129Z", signature)))
+        assertThat(secret.matches(new SignedText("user1", "20261221T160129Z", signature)))
                 .isFalse();
-        assertThat(secret.isOn(new SignedText("user1", "20261221T160128Z", ""))).isFalse();
+        assertThat(secret.matches(new SignedText("user1", "20261221T160128Z", ""))).isFalse();
     }
 
     @Test
@@ -62,9 +62,9 @@ final class RequestSignatureTest {
         var signed = frame(JSON);
         var other =
                 Fields.builder().addAll(signed.fields()).add("b", "payments").build();
-        assertThat(TEAM_A.isOn(signed.withFields(other))).isFalse();
-        assertThat(TEAM_A.isOn(signed.withBody(bytes("hello")))).isFalse();
-        assertThat(TEAM_A.isOn(signed.withFields(Fields.of("AccessKey", "team-a"))))
+        assertThat(TEAM_A.matches(signed.withFields(other))).isFalse();
+        assertThat(TEAM_A.matches(signed.withBody(bytes("hello")))).isFalse();
+        assertThat(TEAM_A.matches(signed.withFields(Fields.of("AccessKey", "team-a"))))
                 .isFalse();
     }
 
@@ -96,8 +96,8 @@ final class RequestSignatureTest {
                 fresh.remark(),
                 later,
                 fresh.body());
-        assertThat(TEAM_A.isOn(fresh)).isFalse();
-        assertThat(TEAM_A.isOn(old)).isTrue();
+        assertThat(TEAM_A.matches(fresh)).isFalse();
+        assertThat(TEAM_A.matches(old)).isTrue();
     }
 
     @Test

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /// The members of a shard. Identical on every member except for `self` and `directoryId`.
 ///
-/// Each member has a number, which is never reused. In `raft` mode members are added and removed (`become`), so the
+/// Each member has a number, which is never reused. In `raft` mode members are added and removed (`update`), so the
 /// object is confined to its owner's lane. `initialMembers` holds the directory id that each member's data directory
 /// was given when the cluster was bootstrapped; a directory with a different id (a wiped disk) may have forgotten a
 /// promise and must first learn the other members' terms.
@@ -120,13 +120,13 @@ public final class Membership {
 
     /// Returns a copy for a shard that was added after the cluster was bootstrapped. Such a shard's initial voters
     /// are set separately, through `Replication`. `directoryId` is the current id of this member's data directory.
-    public Membership ofLater(String directoryId, NodeId leader) {
+    public Membership forAddedShard(String directoryId, NodeId leader) {
         return new Membership(clusterId, self, directoryId, numbered, Collections.emptySortedMap(), leader);
     }
 
     /// Updates the members and the preferred leader. New members are added only at the end of the list, and this
     /// member must remain in it. Must be called on the owner's lane.
-    public void become(List<Optional<NodeId>> changed, NodeId leader) {
+    public void update(List<Optional<NodeId>> changed, NodeId leader) {
         numbered = List.copyOf(changed);
         numbers = numbers(changed);
         members = present(changed);

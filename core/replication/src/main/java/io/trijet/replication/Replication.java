@@ -69,19 +69,19 @@ public interface Replication extends AutoCloseable {
     /// Updates the members and the preferred leader (`raft`). `numbered` is indexed by member number, has empty
     /// entries for removed members, and grows only at its end. A new member starts as a learner; the voters are
     /// changed separately.
-    void become(List<Optional<NodeId>> numbered, NodeId preferred);
+    void updateMembers(List<Optional<NodeId>> numbered, NodeId preferred);
 
     /// Sets the initial voters of a shard that was added to an existing cluster (`raft`). `founders` maps their
     /// member numbers to data directory ids. May be called repeatedly with the same value. Has no effect if the
     /// local directory is not listed, or already knows the voters.
-    void found(SortedMap<Integer, String> founders);
+    void bootstrap(SortedMap<Integer, String> founders);
 
     /// Returns the reasons why the cluster cannot move to feature level `level`: other members that do not support
     /// it, or that are unreachable and may run any version. Empty if there are none.
-    List<String> lacking(int level);
+    List<String> upgradeBlockers(int level);
 
     /// Returns true if `member` supported the feature level when it was last connected.
-    boolean knows(NodeId member, int level);
+    boolean supportsLevel(NodeId member, int level);
 
     /// Returns the committed ids of the data directories that may vote, indexed by member number (`raft`). The
     /// entry of a member without such a directory is an empty string, or missing.
@@ -122,10 +122,10 @@ public interface Replication extends AutoCloseable {
 
         /// Called when the log below `position` was deleted. Returns false if the state derived from the log has
         /// not reached `position` yet; `emptied` is then called.
-        boolean begun(long position);
+        boolean startAdvanced(long position);
 
         /// Returns whether any message below `position` may be retained longer than the commit log. If not, no such
-        /// messages need to be fetched from other members. Called after `begun`.
+        /// messages need to be fetched from other members. Called after `startAdvanced`.
         boolean mayKeepBelow(long position);
 
         /// Called when all derived state becomes invalid; the log continues or restarts at `position`. Nothing can
@@ -150,7 +150,7 @@ public interface Replication extends AutoCloseable {
 
         /// Called on the leader just before it transfers leadership. Records appended during this call reach the
         /// next leader.
-        default void handsOver() {}
+        default void beforeTransfer() {}
 
         /// Called with true when the leader must stop appending because it is transferring leadership, and with
         /// false when appends may resume.

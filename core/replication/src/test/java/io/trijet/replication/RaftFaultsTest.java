@@ -213,7 +213,7 @@ final class RaftFaultsTest {
     void a_follower_without_a_byte_left_takes_nothing_in_until_there_is_room() {
         var cluster = ReplicatedShard.running(27, ReplicationMode.RAFT, 3);
         var full = cluster.member(2);
-        full.disk().leave(0);
+        full.disk().limitFreeSpace(0);
         // More than a segment of what comes would have been filled ahead.
         cluster.sendSafely(0, 300);
         assertThat(full.isUp()).isTrue();
@@ -228,7 +228,7 @@ final class RaftFaultsTest {
                 .as("at the pace of what is lost, not of what is heard")
                 .isLessThanOrEqualTo(times * cluster.config.shipping().inFlightBytes());
         assertThat(cluster.leader()).as("nobody is unseated").isZero();
-        full.disk().leaveAll();
+        full.disk().restoreFreeSpace();
         cluster.awaitInSync(0);
         cluster.assertSameBytes();
         cluster.assertNothingLost(2);
@@ -239,7 +239,7 @@ final class RaftFaultsTest {
     void with_every_disk_full_leaders_are_replaced() {
         var cluster = ReplicatedShard.running(28, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 10);
-        for (int i = 0; i < 3; i++) cluster.member(i).disk().leave(0);
+        for (int i = 0; i < 3; i++) cluster.member(i).disk().limitFreeSpace(0);
         for (int round = 0; round < 3; round++) {
             int old = cluster.leader();
             cluster.network.isolate(cluster.member(old).id());
@@ -252,7 +252,7 @@ final class RaftFaultsTest {
         cluster.member(last).node.kill();
         cluster.await("another leads", 10 * SECOND, () -> cluster.leader() >= 0 && cluster.leader() != last);
         cluster.sendSafely(cluster.leader(), 1);
-        for (int i = 0; i < 3; i++) cluster.member(i).disk().leaveAll();
+        for (int i = 0; i < 3; i++) cluster.member(i).disk().restoreFreeSpace();
         cluster.member(last).start();
         cluster.sendSafely(cluster.leader(), 50);
         cluster.awaitInSync(cluster.leader());
@@ -266,13 +266,13 @@ final class RaftFaultsTest {
         var cluster = ReplicatedShard.running(31, ReplicationMode.RAFT, 3);
         for (int i = 0; i < 3; i++) cluster.member(i).disk().copyOnWrite();
         cluster.sendSafely(0, 10);
-        for (int i = 0; i < 3; i++) cluster.member(i).disk().leave(0);
+        for (int i = 0; i < 3; i++) cluster.member(i).disk().limitFreeSpace(0);
         int old = cluster.leader();
         cluster.network.isolate(cluster.member(old).id());
         cluster.run(10 * SECOND);
         for (int i = 0; i < 3; i++) assertThat(cluster.member(i).isUp()).isTrue();
         assertThat(cluster.leader()).isEqualTo(-1);
-        for (int i = 0; i < 3; i++) cluster.member(i).disk().leaveAll();
+        for (int i = 0; i < 3; i++) cluster.member(i).disk().restoreFreeSpace();
         cluster.await("another leads", 10 * SECOND, () -> cluster.leader() >= 0 && cluster.leader() != old);
         cluster.network.healAll();
         cluster.sendSafely(cluster.leader(), 10);
@@ -285,7 +285,7 @@ final class RaftFaultsTest {
         var cluster = ReplicatedShard.running(30, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 10);
         var full = cluster.member(1);
-        full.disk().leave(0);
+        full.disk().limitFreeSpace(0);
         var replaced = cluster.member(2);
         replaced.node.kill();
         replaced.wipe();
@@ -312,7 +312,7 @@ final class RaftFaultsTest {
         cluster.await("another leads", 3 * SECOND, () -> cluster.leader() > 0);
         int leader = cluster.leader();
         cluster.sendSafely(leader, 10);
-        old.disk().leave(0);
+        old.disk().limitFreeSpace(0);
 
         cluster.network.healAll();
         cluster.await("it waits", 5 * SECOND, () -> old.count(ReplicationMetric.CUTS_PUT_OFF) > 0);
@@ -322,7 +322,7 @@ final class RaftFaultsTest {
         assertThat(cluster.leader()).as("nobody is unseated").isEqualTo(leader);
         cluster.sendSafely(leader, 10);
 
-        old.disk().leaveAll();
+        old.disk().restoreFreeSpace();
         cluster.awaitInSync(leader);
         assertThat(old.truncations).isNotEmpty();
         cluster.assertSameBytes();

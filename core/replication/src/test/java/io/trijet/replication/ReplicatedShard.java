@@ -166,7 +166,7 @@ public final class ReplicatedShard {
     LeaderCounts background(NodeId self) {
         return new LeaderCounts() {
             @Override
-            public boolean isTooMuch() {
+            public boolean shouldTransfer() {
                 return of(self) > 2;
             }
 

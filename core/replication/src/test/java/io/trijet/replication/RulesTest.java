@@ -104,7 +104,7 @@ final class RulesTest {
             String reason) {
         long broken = brokenMillis < 0 ? -1 : brokenMillis * 1_000_000;
         var signs = new HealthRule.Signs(heard, left, silentMillis * 1_000_000, broken, trouble);
-        assertThat(HealthRule.judge(signs, DetectorConfig.defaults(), 1))
+        assertThat(HealthRule.evaluate(signs, DetectorConfig.defaults(), 1))
                 .isEqualTo(new HealthRule.Judgement(state, reason));
     }
 

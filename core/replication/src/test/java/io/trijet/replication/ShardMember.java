@@ -144,10 +144,10 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
 
     private final class KeepsNothing implements KeptExchange.Shard {
         @Override
-        public void taken(Set<String> topics) {}
+        public void keptMessagesChanged(Set<String> topics) {}
 
         @Override
-        public boolean isSharedBelow(long position, boolean isCurrent) {
+        public boolean isFetchableBelow(long position, boolean isCurrent) {
             keptSharedBelow = Math.max(keptSharedBelow, position);
             keptSharedAsCurrent.add(isCurrent);
             return true;
@@ -200,8 +200,8 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
         knowsAll = true;
         if (!isUp()) return;
         var preferred = numbered.stream().flatMap(Optional::stream).findFirst().orElseThrow();
-        detector().become(numbered, preferred);
-        lane().post(() -> replication().become(numbered, preferred));
+        detector().updateMembers(numbered, preferred);
+        lane().post(() -> replication().updateMembers(numbered, preferred));
     }
 
     /// From its next start on, another disk, empty, in the same machine.
@@ -389,7 +389,7 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
     }
 
     @Override
-    public boolean begun(long position) {
+    public boolean startAdvanced(long position) {
         return false;
     }
 

@@ -88,7 +88,7 @@ public final class MessagingService implements CallService {
         var config = node.config();
         var limits = config.settings().protocol();
         Supplier<DelayLimits> delays = () -> config.settings().delays();
-        Supplier<Catalog> catalog = node.cluster().catalog()::shown;
+        Supplier<Catalog> catalog = node.cluster().catalog()::published;
         var memory = node.environment().memory();
         var types = new TopicTypes(catalog);
         lane = new SessionLane(
@@ -132,14 +132,14 @@ public final class MessagingService implements CallService {
     public CallListener open(Method method, Caller caller, OptionalLong timeoutNanos, Responder responder) {
         var call = new Call(lane, method, caller, timeoutNanos, responder);
         if (method.isMessaging())
-            call.guard(() -> strangerFault(call).ifPresent(status -> {
+            call.guard(() -> authenticationFault(call).ifPresent(status -> {
                 method.reject(responder, status);
                 call.post(call::cancel);
             }));
         return new Listener(call);
     }
 
-    private Optional<Status> strangerFault(Call call) {
+    private Optional<Status> authenticationFault(Call call) {
         if (call.caller().clientId().isBlank())
             return Optional.of(Statuses.of(Code.CLIENT_ID_REQUIRED, "client id cannot be empty"));
         return access.isEnforcing() && access.tooEarly().isEmpty() ? denial(call, List.of()) : Optional.empty();
@@ -184,16 +184,16 @@ public final class MessagingService implements CallService {
                 call.readNext();
             }
         }
-        if (call.method().isMessaging()) sessions.calls(call.caller());
+        if (call.method().isMessaging()) sessions.onCall(call.caller());
     }
 
     private void receive(ReceiveMessageRequest request, Call call) {
-        sessions.receives(
+        sessions.onReceive(
                 call,
                 request,
                 () -> call.guard(() -> {
                     if (call.isOver()) return;
-                    unordered.receives(request);
+                    unordered.onReceive(request);
                     receiving.receive(request, call);
                 }));
     }

@@ -47,7 +47,7 @@ final class GrpcAddressesTest {
         cluster.node(0)
                 .broker()
                 .requests()
-                .ask(
+                .send(
                         SimulatedGrpcCluster.BROKER,
                         RequestCode.PUT_KV_CONFIG,
                         entry(NAMESPACE, node, value),

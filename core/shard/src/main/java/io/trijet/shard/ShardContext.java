@@ -27,8 +27,8 @@ public record ShardContext(NodeConfig config, String name, int number, Environme
     }
 
     /// Returns whether the member is assigned a replica of this shard.
-    public boolean isKeptBy(NodeId member) {
-        return config.nodes().keeps(number, member);
+    public boolean hasReplicaOn(NodeId member) {
+        return config.nodes().hasReplica(number, member);
     }
 
     public Clock clock() {

@@ -234,7 +234,7 @@ public final class ShardFixture {
         writer = new MessageWriter(
                 context, appender, new SendCapacity(pending, housekeeping::rejection, node.meter()), offsets);
         indexer = new Indexer(
-                context, log, new Indexer.Fed(indexes.all(), machine, offsets, appender, housekeeping::deleteBelow));
+                context, log, new Indexer.Targets(indexes.all(), machine, offsets, appender, housekeeping::deleteBelow));
         checkpointer = new Checkpointer(
                 context, new Checkpointer.Sources(checkpoints, queues, machine, appender, indexer, housekeeping));
         topics = new TopicRetention(
@@ -382,7 +382,7 @@ public final class ShardFixture {
         }
 
         @Override
-        public boolean begun(long position) {
+        public boolean startAdvanced(long position) {
             return false;
         }
 
@@ -420,7 +420,7 @@ public final class ShardFixture {
         }
 
         @Override
-        public boolean isTooMuch() {
+        public boolean shouldTransfer() {
             return false;
         }
 

@@ -54,7 +54,7 @@ final class BrokenTail {
         long available = files.available(from);
         if (available < RecordLayout.HEADER_BYTES) return true;
         var header = MemorySegment.ofArray(new byte[RecordLayout.HEADER_BYTES]);
-        files.readWhatIsThere(from, header);
+        files.salvage(from, header);
         long length = trustedLength(header);
         if (RecordLayout.aligned(length) > available) return true;
         // The payload of a padding record consists of zeros anyway.
@@ -83,7 +83,7 @@ final class BrokenTail {
     private boolean holdsSuccessor(long at, long recordEnd, int crc) throws IOException {
         long size = Math.min(sectorEnd(at) - at + RecordLayout.HEADER_BYTES, files.available(at));
         var bytes = MemorySegment.ofArray(new byte[(int) size]);
-        files.readWhatIsThere(at, bytes);
+        files.salvage(at, bytes);
         long last = Math.min(size - RecordLayout.HEADER_BYTES, recordEnd - at - 1);
         for (long offset = 0; offset <= last; offset += RecordLayout.ALIGNMENT) {
             boolean isHeader = at + offset > from && RecordLayout.position(bytes, offset) == at + offset;

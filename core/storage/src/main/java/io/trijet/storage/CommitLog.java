@@ -34,7 +34,7 @@ public final class CommitLog implements Log {
     private final LogTail tail;
     private final PageCacheRelease cacheRelease;
     private final FsyncRounds rounds;
-    private final LogTruncation tailCut;
+    private final LogTruncation truncation;
     private final LogReset reset;
     private final LogDamage damage;
     private final OlderReads older = new OlderReads();
@@ -65,7 +65,7 @@ public final class CommitLog implements Log {
         if (reset.finish()) context.meter().add(StorageMetric.UNFINISHED_RESETS_REPEATED, 1);
         var recovered = new Recovery(context, disk, config, history, mark, notes).run(policy);
         this.segments = recovered.segments();
-        this.tailCut = new LogTruncation(context, config.diverged(), disk, segments, mark);
+        this.truncation = new LogTruncation(context, config.diverged(), disk, segments, mark);
         this.reads = new MappedReads(segments, recovered.end().position(), context.tuning());
         this.rounds = new FsyncRounds(context, segments, recovered.end(), new Persisting());
         this.cacheRelease = new PageCacheRelease(
@@ -257,7 +257,7 @@ public final class CommitLog implements Log {
             long generation = rounds.generation();
             listener.persisted(point.position());
             // The listener may have truncated the log, or attempted a write that failed.
-            if (failure == null && generation == rounds.generation()) remember(point);
+            if (failure == null && generation == rounds.generation()) afterFsync(point);
         }
 
         @Override
@@ -268,20 +268,20 @@ public final class CommitLog implements Log {
 
     /// Advances the durable mark (the stored fsync position) and does the other follow-up work of an fsync. Runs
     /// after the listener was notified, because only the next startup needs the mark.
-    private void remember(LogPoint point) {
+    private void afterFsync(LogPoint point) {
         try {
             restartPoint.moveTo(point);
             cacheRelease.follow(point.position());
             damage.persisted();
-            if (rounds.takeWanted()) persist();
+            if (rounds.takeDeferredRequest()) persist();
         } catch (IOException e) {
             fail(e);
         }
     }
 
     @Override
-    public void onPersisted(Listener heard) {
-        listener = heard;
+    public void onPersisted(Listener newListener) {
+        listener = newListener;
     }
 
     // ---- failure
@@ -328,7 +328,7 @@ public final class CommitLog implements Log {
         if (position == oldEnd) return 0;
         var point = pointAt(position);
         try {
-            cut(point, oldEnd);
+            truncate(point, oldEnd);
         } catch (IOException e) {
             fail(e);
             throw e;
@@ -339,13 +339,13 @@ public final class CommitLog implements Log {
         return oldEnd - position;
     }
 
-    private void cut(LogPoint point, long oldEnd) throws IOException {
+    private void truncate(LogPoint point, long oldEnd) throws IOException {
         assert !reads.lent().reachAbove(point.position()) : "an open view reaches above " + point;
         reads.lent().truncated();
-        damage.cutTo(point.position());
-        rounds.cutTo(point, false);
-        tailCut.cut(point, oldEnd);
-        history.cutTo(point.position(), segments.startOf(point.position()));
+        damage.truncateTo(point.position());
+        rounds.truncateTo(point, false);
+        truncation.truncate(point, oldEnd);
+        history.truncateTo(point.position(), segments.startOf(point.position()));
         continueAt(point);
         // Appends that waited for an fsync before the truncation wait for this one.
         persist();
@@ -354,7 +354,7 @@ public final class CommitLog implements Log {
     /// Positions the log so that the next record is appended at `point`.
     private void continueAt(LogPoint point) {
         tail.beginAt(point);
-        cacheRelease.cutTo(point.position());
+        cacheRelease.truncateTo(point.position());
         assertPositionsOrdered();
     }
 
@@ -417,8 +417,8 @@ public final class CommitLog implements Log {
     @Override
     public void resetTo(LogPoint previous) throws IOException {
         rejectAfterFailure();
-        damage.cutTo(0);
-        rounds.cutTo(previous, true);
+        damage.truncateTo(0);
+        rounds.truncateTo(previous, true);
         try {
             reset.begin(previous);
             segments.deleteFrom(0);
@@ -441,7 +441,7 @@ public final class CommitLog implements Log {
     }
 
     /// Sets the source of records below the log's start.
-    public void continueInto(OlderRecords records) {
+    public void setOlderRecords(OlderRecords records) {
         older.from(records);
     }
 
@@ -451,11 +451,11 @@ public final class CommitLog implements Log {
     }
 
     @Override
-    public LogView glance(long position, int maxBytes) throws CorruptRecordException {
+    public LogView transientView(long position, int maxBytes) throws CorruptRecordException {
         assert context.lane().isCurrent() : "read outside of its lane";
         if (position < startPosition()) return older.record(position);
         if (position >= writtenEnd() || !tail.holds(position)) return view(position, maxBytes);
-        return tail.glance(position, maxBytes);
+        return tail.transientView(position, maxBytes);
     }
 
     @Override
@@ -498,12 +498,12 @@ public final class CommitLog implements Log {
     }
 
     /// Registers additional files for the scrubber to check.
-    public void scrubAlso(ScrubbedFiles files) {
+    public void addScrubbedFiles(ScrubbedFiles files) {
         damage.scrubber().include(files);
     }
 
     /// Sets the rate limiter that the scrubber shares with the scrubbers of the node's other logs.
-    public void scrubAt(ScrubPace pace) {
+    public void shareScrubPace(ScrubPace pace) {
         damage.scrubber().share(pace);
     }
 
@@ -529,8 +529,8 @@ public final class CommitLog implements Log {
     }
 
     @Override
-    public void giveUpCorruptRanges(long until) throws IOException {
-        damage.giveUpRanges(until);
+    public void abandonRepair(long until) throws IOException {
+        damage.abandonRepair(until);
     }
 
     @Override

@@ -32,10 +32,10 @@ final class CorruptRangeFinder {
     private int stored;
     private int previous;
     private long term;
-    // True while searching for a valid record after a corrupt one. The search continues at `lookFrom` if the
+    // True while searching for a valid record after a corrupt one. The search continues at `searchFrom` if the
     // current candidate is invalid.
-    private boolean isLost;
-    private long lookFrom;
+    private boolean isSearching;
+    private long searchFrom;
     private String why = "";
 
     /// Creates a finder for the log between two points. `termBefore` returns the term of the record that ends at a
@@ -63,12 +63,12 @@ final class CorruptRangeFinder {
     }
 
     /// Returns the position below which every record was either verified or reported as corrupt.
-    long soundUntil() {
+    long checkedUntil() {
         return point.position();
     }
 
-    boolean isLost() {
-        return isLost;
+    boolean isSearching() {
+        return isSearching;
     }
 
     /// Returns the ranges found since the last call.
@@ -87,14 +87,14 @@ final class CorruptRangeFinder {
         long start = cursor;
         while (cursor >= start && cursor - start < bytes.byteSize()) {
             int at = (int) (cursor - start);
-            if (record != NOWHERE) readOn(buffer, at);
+            if (record != NOWHERE) readPayload(buffer, at);
             else if (bytes.byteSize() - at >= RecordLayout.HEADER_BYTES) header(bytes.asSlice(at), buffer, at);
             else if (room() < RecordLayout.HEADER_BYTES) noRoom();
             else return;
         }
     }
 
-    private void readOn(ByteBuffer buffer, int at) {
+    private void readPayload(ByteBuffer buffer, int at) {
         int size = (int) Math.min(recordEnd - cursor, buffer.capacity() - at);
         crc.update(buffer.limit(at + size).position(at));
         cursor += size;
@@ -103,9 +103,9 @@ final class CorruptRangeFinder {
     }
 
     private void header(MemorySegment bytes, ByteBuffer buffer, int at) {
-        var fault = wrongHeader(bytes);
+        var fault = headerError(bytes);
         if (fault.isPresent()) {
-            if (!isLost) lose(fault.get(), cursor + RecordLayout.ALIGNMENT);
+            if (!isSearching) startSearch(fault.get(), cursor + RecordLayout.ALIGNMENT);
             else tryNext();
             return;
         }
@@ -122,7 +122,7 @@ final class CorruptRangeFinder {
         if (cursor == recordEnd) endRecord();
     }
 
-    private Optional<String> wrongHeader(MemorySegment bytes) {
+    private Optional<String> headerError(MemorySegment bytes) {
         int length = RecordLayout.length(bytes, 0);
         if (length < RecordLayout.HEADER_BYTES) return Optional.of(length == 0 ? "it is empty" : "length " + length);
         long claimed = RecordLayout.position(bytes, 0);
@@ -139,56 +139,56 @@ final class CorruptRangeFinder {
     private void endRecord() {
         long began = record;
         record = NOWHERE;
-        var fault = wrongRecord();
+        var fault = recordError();
         if (fault.isEmpty()) {
-            if (isLost) find(new LogPoint(termBefore.applyAsLong(began), began, previous));
+            if (isSearching) reportRange(new LogPoint(termBefore.applyAsLong(began), began, previous));
             point = new LogPoint(term, recordEnd, stored);
-        } else if (isLost) {
+        } else if (isSearching) {
             tryNext();
         } else {
-            lose(fault.get(), began + RecordLayout.ALIGNMENT);
+            startSearch(fault.get(), began + RecordLayout.ALIGNMENT);
             cursor = recordEnd;
-            if (recordEnd == until.position()) find(until);
+            if (recordEnd == until.position()) reportRange(until);
         }
     }
 
-    private Optional<String> wrongRecord() {
+    private Optional<String> recordError() {
         int computed = (int) crc.getValue();
         if (computed != stored)
             return Optional.of("checksum mismatch: " + hex(stored) + " in the header, " + hex(computed) + " computed");
         if (recordEnd == until.position() && stored != until.chain())
             return Optional.of("it does not match the record in the durable mark, " + until);
-        if (isLost) return Optional.empty();
+        if (isSearching) return Optional.empty();
         if (previous != point.chain())
             return Optional.of("it follows a record with checksum " + hex(previous) + ", not " + hex(point.chain()));
         return term < point.term() ? Optional.of("term " + term + " after term " + point.term()) : Optional.empty();
     }
 
-    private void lose(String fault, long from) {
-        isLost = true;
+    private void startSearch(String fault, long from) {
+        isSearching = true;
         why = fault;
-        lookFrom = from;
+        searchFrom = from;
         cursor = from;
     }
 
     /// Rejects the current candidate and moves to the next 8-byte boundary.
     private void tryNext() {
-        cursor = lookFrom;
-        lookFrom += RecordLayout.ALIGNMENT;
+        cursor = searchFrom;
+        searchFrom += RecordLayout.ALIGNMENT;
     }
 
     /// Called when no record fits between the cursor and the end of the segment or of the checked range.
     private void noRoom() {
-        if (!isLost) lose("no record fits there", cursor + RecordLayout.ALIGNMENT);
+        if (!isSearching) startSearch("no record fits there", cursor + RecordLayout.ALIGNMENT);
         cursor = Math.min(segmentEnd(cursor), until.position());
-        lookFrom = cursor + RecordLayout.ALIGNMENT;
-        if (cursor == until.position()) find(until);
+        searchFrom = cursor + RecordLayout.ALIGNMENT;
+        if (cursor == until.position()) reportRange(until);
     }
 
-    private void find(LogPoint after) {
+    private void reportRange(LogPoint after) {
         found.add(new CorruptRange(
                 point, after, "log/" + Segment.name(point.position() - point.position() % segmentBytes), why));
-        isLost = false;
+        isSearching = false;
         point = after;
         cursor = Math.max(cursor, after.position());
     }

@@ -132,7 +132,7 @@ final class CorruptRanges {
             releaseFiles();
             isRepairing = false;
             store(notes::repairingDone);
-            if (known.contains(corruptRange) && files.isSound(corruptRange.before(), corruptRange.after()))
+            if (known.contains(corruptRange) && files.isIntact(corruptRange.before(), corruptRange.after()))
                 repaired(corruptRange);
         }
 
@@ -159,7 +159,7 @@ final class CorruptRanges {
 
     /// Drops the ranges above `end`, where the log is truncated. A range that crosses `end` is found again at the
     /// next startup, because its position is noted on disk.
-    void cutTo(long end) {
+    void truncateTo(long end) {
         if (known.removeIf(corruptRange -> corruptRange.after().position() > end)) publish();
     }
 

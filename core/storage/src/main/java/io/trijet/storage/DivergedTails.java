@@ -111,7 +111,7 @@ final class DivergedTails {
         var chunk = MemorySegment.ofArray(new byte[chunkBytes]);
         for (long at = from; at < end; ) {
             var part = chunk.asSlice(0, Math.min(chunk.byteSize(), Math.min(end, source.segmentEnd(at)) - at));
-            source.readWhatIsThere(at, part);
+            source.salvage(at, part);
             target.write(HEADER_BYTES + at - from, part);
             crc.update(part.asByteBuffer());
             at += part.byteSize();

@@ -44,19 +44,19 @@ final class DurableMark implements AutoCloseable {
     private static final int TERM = 24;
     private static final int CHAIN = 32;
     private static final int POINT_END = 36;
-    private static final int YOUNG_BYTES = 36;
-    private static final int YOUNG_FROM = 40;
-    private static final int YOUNG_STARTS = 48;
+    private static final int RECENT_BYTES = 36;
+    private static final int RECENT_FROM = 40;
+    private static final int RECENT_STARTS = 48;
     private static final int START_BYTES = 16;
     private static final int SLOT_DISTANCE = 4096;
     private static final int FILE_BYTES = 2 * SLOT_DISTANCE;
     /// The maximum number of term start positions in one slot of this file. The stored fsync position does not
     /// advance while more terms than this are missing from the log's history file.
-    static final int MAX_YOUNG_TERMS = (SLOT_DISTANCE - YOUNG_STARTS) / START_BYTES;
+    static final int MAX_RECENT_TERMS = (SLOT_DISTANCE - RECENT_STARTS) / START_BYTES;
 
     /// The content of one of the file's two slots: the point up to which the log is durable, and any terms not yet
     /// saved in the history file.
-    record Slot(long sequence, LogPoint point, Optional<RecentTerms> young) {}
+    record Slot(long sequence, LogPoint point, Optional<RecentTerms> recent) {}
 
     private final StorageContext context;
     private final DiskFile file;
@@ -109,17 +109,17 @@ final class DurableMark implements AutoCloseable {
         }
         // An earlier process may have exited before it fsynced its last write, or because that fsync failed.
         // This process's decisions must still hold after a power failure.
-        writeAgain(file, best);
+        rewrite(file, best);
         if (slots.get(1 - best).isEmpty()) clear(file, 1 - best);
         for (var one : slots) if (one.isEmpty()) context.meter().add(StorageMetric.MARK_SLOTS_IGNORED, 1);
         var found = slots.get(best).orElseThrow();
-        found.young().ifPresent(history::adopt);
+        found.recent().ifPresent(history::adopt);
         return new DurableMark(context, file, history, intervalNanos, found, best);
     }
 
     /// Rewrites the slot. After a failed fsync the page cache treats the pages as clean; only a new write makes the
     /// next fsync flush them.
-    private static void writeAgain(DiskFile file, int index) throws IOException {
+    private static void rewrite(DiskFile file, int index) throws IOException {
         var bytes = MemorySegment.ofArray(new byte[SLOT_DISTANCE]);
         file.read((long) index * SLOT_DISTANCE, bytes);
         file.write((long) index * SLOT_DISTANCE, bytes);
@@ -164,7 +164,7 @@ final class DurableMark implements AutoCloseable {
         if (bytes.get(INT, 0) != MAGIC || !hasWholeTerms(bytes) || bytes.get(INT, CRC) != checksum(bytes))
             return Optional.empty();
         var point = new LogPoint(bytes.get(LONG, TERM), bytes.get(LONG, POSITION), bytes.get(INT, CHAIN));
-        return Optional.of(new Slot(bytes.get(LONG, SEQUENCE), point, young(bytes)));
+        return Optional.of(new Slot(bytes.get(LONG, SEQUENCE), point, recentTerms(bytes)));
     }
 
     /// Reads a slot's bytes into `target`. Returns false on a read error, in which case the slot counts as corrupt.
@@ -178,17 +178,17 @@ final class DurableMark implements AutoCloseable {
     }
 
     private static boolean hasWholeTerms(MemorySegment bytes) {
-        int young = bytes.get(INT, YOUNG_BYTES);
-        return young == 0 || (young >= Long.BYTES && young <= SLOT_DISTANCE - YOUNG_FROM);
+        int recent = bytes.get(INT, RECENT_BYTES);
+        return recent == 0 || (recent >= Long.BYTES && recent <= SLOT_DISTANCE - RECENT_FROM);
     }
 
-    private static Optional<RecentTerms> young(MemorySegment bytes) {
-        int end = YOUNG_FROM + bytes.get(INT, YOUNG_BYTES);
-        if (end == YOUNG_FROM) return Optional.empty();
+    private static Optional<RecentTerms> recentTerms(MemorySegment bytes) {
+        int end = RECENT_FROM + bytes.get(INT, RECENT_BYTES);
+        if (end == RECENT_FROM) return Optional.empty();
         var starts = new ArrayList<TermStart>();
-        for (int at = YOUNG_STARTS; at < end; at += START_BYTES)
+        for (int at = RECENT_STARTS; at < end; at += START_BYTES)
             starts.add(new TermStart(bytes.get(LONG, at), bytes.get(LONG, at + Long.BYTES)));
-        return Optional.of(new RecentTerms(bytes.get(LONG, YOUNG_FROM), starts));
+        return Optional.of(new RecentTerms(bytes.get(LONG, RECENT_FROM), starts));
     }
 
     private static void encode(MemorySegment target, Slot slot) {
@@ -197,27 +197,27 @@ final class DurableMark implements AutoCloseable {
         target.set(LONG, POSITION, slot.point().position());
         target.set(LONG, TERM, slot.point().term());
         target.set(INT, CHAIN, slot.point().chain());
-        target.set(INT, YOUNG_BYTES, 0);
-        slot.young().ifPresent(young -> encode(target, young));
+        target.set(INT, RECENT_BYTES, 0);
+        slot.recent().ifPresent(recent -> encode(target, recent));
         target.set(INT, CRC, checksum(target));
     }
 
-    private static void encode(MemorySegment target, RecentTerms young) {
-        assert young.starts().size() <= MAX_YOUNG_TERMS : young.starts().size() + " terms do not fit into a slot";
-        target.set(LONG, YOUNG_FROM, young.from());
-        long at = YOUNG_STARTS;
-        for (var start : young.starts()) {
+    private static void encode(MemorySegment target, RecentTerms recent) {
+        assert recent.starts().size() <= MAX_RECENT_TERMS : recent.starts().size() + " terms do not fit into a slot";
+        target.set(LONG, RECENT_FROM, recent.from());
+        long at = RECENT_STARTS;
+        for (var start : recent.starts()) {
             target.set(LONG, at, start.term());
             target.set(LONG, at + Long.BYTES, start.position());
             at += START_BYTES;
         }
-        target.set(INT, YOUNG_BYTES, (int) (at - YOUNG_FROM));
+        target.set(INT, RECENT_BYTES, (int) (at - RECENT_FROM));
     }
 
     private static int checksum(MemorySegment bytes) {
         var crc = new CRC32C();
-        int young = bytes.get(INT, YOUNG_BYTES);
-        int end = young == 0 ? POINT_END : YOUNG_FROM + young;
+        int recent = bytes.get(INT, RECENT_BYTES);
+        int end = recent == 0 ? POINT_END : RECENT_FROM + recent;
         crc.update(bytes.asSlice(SEQUENCE, end - SEQUENCE).asByteBuffer());
         return (int) crc.getValue();
     }
@@ -235,7 +235,7 @@ final class DurableMark implements AutoCloseable {
     /// history file fit into one slot of this file.
     boolean canMove() {
         return history.unstoredBelow(Long.MAX_VALUE)
-                .map(young -> young.starts().size() <= MAX_YOUNG_TERMS)
+                .map(recent -> recent.starts().size() <= MAX_RECENT_TERMS)
                 .orElse(true);
     }
 
@@ -253,7 +253,7 @@ final class DurableMark implements AutoCloseable {
 
     /// Lowers the stored durable position for a truncation at `end`. On return it is at most `end`, and no pending
     /// fsync will raise it above `end`.
-    void cutTo(LogPoint end) throws IOException {
+    void truncateTo(LogPoint end) throws IOException {
         var next = waiting == null ? point : waiting;
         if (next.position() > end.position()) setDurably(end);
         assert point.position() <= end.position() : "mark " + point + " above the truncation at " + end;
@@ -273,7 +273,7 @@ final class DurableMark implements AutoCloseable {
     private void write(LogPoint next) throws IOException {
         point = next;
         encode(scratch, new Slot(++sequence, next, history.unstoredBelow(next.position())));
-        file.write((long) slot * SLOT_DISTANCE, scratch.asSlice(0, YOUNG_FROM + scratch.get(INT, YOUNG_BYTES)));
+        file.write((long) slot * SLOT_DISTANCE, scratch.asSlice(0, RECENT_FROM + scratch.get(INT, RECENT_BYTES)));
     }
 
     private void fsync() {
@@ -284,7 +284,7 @@ final class DurableMark implements AutoCloseable {
         var fsynced = Fsynced.then(
                 () -> {
                     fsyncing = false;
-                    if (!closed) rest(fsyncedSequence);
+                    if (!closed) onFsynced(fsyncedSequence);
                 },
                 why -> {
                     if (!closed) failed.accept(why);
@@ -292,7 +292,7 @@ final class DurableMark implements AutoCloseable {
         file.fsync(context.lane(), fsynced);
     }
 
-    private void rest(long fsyncedSequence) throws IOException {
+    private void onFsynced(long fsyncedSequence) throws IOException {
         if (fsyncedSequence == sequence) slot = 1 - slot;
         var next = waiting;
         waiting = null;

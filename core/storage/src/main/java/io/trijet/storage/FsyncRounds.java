@@ -27,7 +27,7 @@ final class FsyncRounds {
     private LogPoint persisted;
     private long waitingSinceNanos;
     private long generation;
-    private boolean moreWanted;
+    private boolean hasDeferredRequest;
     private boolean stopped;
 
     /// Callbacks for the result, on the lane.
@@ -72,31 +72,31 @@ final class FsyncRounds {
 
     /// Requests that the log become durable up to `end`, the end of the written bytes. Returns the number of bytes
     /// that the new round covers, or 0 if earlier rounds cover them or the request is deferred.
-    long ask(LogPoint end) {
-        long asked =
+    long request(LogPoint end) {
+        long requested =
                 waiting.isEmpty() ? persisted.position() : waiting.getLast().position();
-        assert asked <= end.position() : "fsync requested up to " + asked + ", beyond the end " + end;
-        if (asked >= end.position()) return 0;
-        moreWanted = waiting.size() >= context.tuned(MAX_ROUNDS);
-        if (moreWanted) return 0;
+        assert requested <= end.position() : "fsync requested up to " + requested + ", beyond the end " + end;
+        if (requested >= end.position()) return 0;
+        hasDeferredRequest = waiting.size() >= context.tuned(MAX_ROUNDS);
+        if (hasDeferredRequest) return 0;
         if (waiting.isEmpty()) waitingSinceNanos = context.clock().nanos();
         waiting.add(end);
         for (var segment : segments.list()) if (segment.needsFsync(end.position())) fsync(segment, end.position());
-        return end.position() - asked;
+        return end.position() - requested;
     }
 
     /// Returns whether a request was deferred because too many rounds were in flight, and clears that flag.
-    boolean takeWanted() {
-        boolean wanted = moreWanted;
-        moreWanted = false;
+    boolean takeDeferredRequest() {
+        boolean wanted = hasDeferredRequest;
+        hasDeferredRequest = false;
         return wanted;
     }
 
     /// Invalidates the rounds in flight because the log is truncated at `end` or, if `isNewStart`, reset to it.
-    void cutTo(LogPoint end, boolean isNewStart) {
+    void truncateTo(LogPoint end, boolean isNewStart) {
         generation++;
         waiting.clear();
-        moreWanted = false;
+        hasDeferredRequest = false;
         if (isNewStart || persisted.position() > end.position()) persisted = end;
     }
 

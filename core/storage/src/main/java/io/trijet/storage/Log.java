@@ -75,7 +75,7 @@ public interface Log extends AutoCloseable {
     /// Abandons in-place repair. The next startup truncates the log before the first corrupt range and saves the
     /// tail in `diverged/`. This replica then does not count toward the quorum until its log reaches `until` again.
     /// Durable on return.
-    void giveUpCorruptRanges(long until) throws IOException;
+    void abandonRepair(long until) throws IOException;
 
     /// Starts the background check for damage.
     void startScrubbing();
@@ -144,7 +144,7 @@ public interface Log extends AutoCloseable {
     /// Returns records like `view`, but serves recent ones from memory. The result is valid only on the lane, and
     /// only until the log is next modified. For a position below the log's start, it contains a single record from
     /// those retained outside the log.
-    LogView glance(long position, int maxBytes) throws CorruptRecordException;
+    LogView transientView(long position, int maxBytes) throws CorruptRecordException;
 
     /// Returns exactly the bytes `[position, position + length)` of the record that starts at `record`. They must
     /// be below `writtenEnd` and within one segment, or in a record retained in a separate file below the log's

@@ -89,14 +89,14 @@ final class LogDamage {
 
     /// Makes the next startup truncate the log before the first corrupt range. The lost records below `until` must
     /// then be refetched.
-    void giveUpRanges(long until) throws IOException {
+    void abandonRepair(long until) throws IOException {
         notes.unrepairable(until);
     }
 
     /// Called before the log is truncated at `position` or reset. Restarts the scrubber and drops the corrupt
     /// ranges above `position`.
-    void cutTo(long position) {
-        scrubber.beginAgain();
-        ranges.cutTo(position);
+    void truncateTo(long position) {
+        scrubber.restart();
+        ranges.truncateTo(position);
     }
 }

@@ -28,7 +28,7 @@ record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, Mappe
 
     /// Returns a point before `position` from which a scan for corruption can start: the start of a segment whose
     /// first record is intact, because that record's header identifies its predecessor.
-    LogPoint soundBefore(long position) {
+    LogPoint intactPointBefore(long position) {
         for (long at = segments.startOf(position); at > base().position(); at -= segments.segmentBytes()) {
             try {
                 if (at < rounds.persisted().position())
@@ -52,7 +52,7 @@ record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, Mappe
     }
 
     /// Rereads the records between the two points from the files, and returns true if all are intact.
-    boolean isSound(LogPoint from, LogPoint until) {
+    boolean isIntact(LogPoint from, LogPoint until) {
         var finder = finder(from, until);
         var buffer = MemorySegment.ofArray(new byte[tuning.get(Scrubber.STEP_BYTES)]);
         while (!finder.isDone()) {

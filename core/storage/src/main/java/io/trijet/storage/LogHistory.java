@@ -88,10 +88,10 @@ final class LogHistory {
 
     /// Merges in the recent term start positions that were saved in the `DurableMark` file because the disk was too
     /// full to save this history.
-    void adopt(RecentTerms young) {
-        terms.removeIf(start -> start.position() >= young.from());
-        terms.addAll(young.starts());
-        changed(young.from());
+    void adopt(RecentTerms recent) {
+        terms.removeIf(start -> start.position() >= recent.from());
+        terms.addAll(recent.starts());
+        changed(recent.from());
     }
 
     /// Saves the history if it has changed. Durable on return.
@@ -154,7 +154,7 @@ final class LogHistory {
 
     /// Truncates the history at `position`. The segment that starts at `openSegment` contains the new end and is no
     /// longer sealed.
-    void cutTo(long position, long openSegment) {
+    void truncateTo(long position, long openSegment) {
         assert position >= base.position() : "truncation at " + position + " below the start " + base;
         sealTimes.forgetFrom(openSegment);
         changed = true;

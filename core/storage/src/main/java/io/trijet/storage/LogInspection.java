@@ -72,7 +72,7 @@ public final class LogInspection {
                 visitor.record(entry, () -> payload(files, entry));
                 fault = scan.step();
             }
-            return new Report(start, mark, scan.point(), counts, terms, judge(scan.point(), mark, fault.get(), files));
+            return new Report(start, mark, scan.point(), counts, terms, findFault(scan.point(), mark, fault.get(), files));
         }
     }
 
@@ -104,7 +104,7 @@ public final class LogInspection {
         return record.asSlice(RecordLayout.HEADER_BYTES, RecordLayout.length(record, 0) - RecordLayout.HEADER_BYTES);
     }
 
-    private static Optional<Fault> judge(LogPoint end, LogPoint mark, String why, SegmentFiles files)
+    private static Optional<Fault> findFault(LogPoint end, LogPoint mark, String why, SegmentFiles files)
             throws IOException {
         if (end.position() >= mark.position() && !isDamagedTail(end, files)) return Optional.empty();
         String file = "log/" + Segment.name(files.segmentStart(end.position()));

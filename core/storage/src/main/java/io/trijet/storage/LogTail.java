@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /// Owned by the log's lane. `failed` is notified of a failed write, after which nothing may be appended.
 final class LogTail implements AutoCloseable {
     /// The free space that the log leaves for other files on this disk, so that their writes do not fail.
-    private static final long LEFT_FOR_OTHERS_BYTES = 1 << 20;
+    private static final long RESERVED_BYTES = 1 << 20;
 
     private final StorageContext context;
     private final StorageConfig config;
@@ -68,9 +68,9 @@ final class LogTail implements AutoCloseable {
     }
 
     /// Returns an in-memory view of the written records starting at `position`, which must be in the buffer.
-    LogView glance(long position, int maxBytes) {
+    LogView transientView(long position, int maxBytes) {
         long segmentEnd = files.segments().startOf(position) + config.segmentBytes();
-        return batch.glance(position, Math.min(files.reads().writtenEnd(), segmentEnd) - position, maxBytes);
+        return batch.transientView(position, Math.min(files.reads().writtenEnd(), segmentEnd) - position, maxBytes);
     }
 
     long append(RecordKind kind, long term, int payloadBytes, Log.Payload payload) throws IOException {
@@ -132,7 +132,7 @@ final class LogTail implements AutoCloseable {
 
     /// Returns the disk's free space minus the reserve for other files.
     long spareBytes() throws IOException {
-        return context.disk().usableBytes() - LEFT_FOR_OTHERS_BYTES;
+        return context.disk().usableBytes() - RESERVED_BYTES;
     }
 
     void write() throws IOException {
@@ -172,7 +172,7 @@ final class LogTail implements AutoCloseable {
     /// Writes all buffered records and starts an fsync.
     void persist() throws IOException {
         write();
-        preallocator.fsynced(files.rounds().ask(lastPoint()));
+        preallocator.fsynced(files.rounds().request(lastPoint()));
     }
 
     @Override

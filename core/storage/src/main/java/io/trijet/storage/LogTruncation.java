@@ -30,14 +30,14 @@ final class LogTruncation {
         this.mark = mark;
     }
 
-    void cut(LogPoint point, long oldEnd) throws IOException {
+    void truncate(LogPoint point, long oldEnd) throws IOException {
         try (var files = new SegmentFiles(disk, segments.segmentBytes())) {
             DivergedTails.keep(context, limits, files, point, oldEnd);
         }
-        mark.cutTo(point);
+        mark.truncateTo(point);
         segments.deleteFrom(point.position());
         wipe(point.position(), oldEnd);
-        for (var segment : segments.list()) segment.cutTo(point.position());
+        for (var segment : segments.list()) segment.truncateTo(point.position());
     }
 
     /// Zeroes the truncated bytes in the segment that contains `position`, starting with the first record's header.

@@ -95,8 +95,8 @@ final class MappedReads {
         long readable = SectorSalvage.readUntilUnreadable(segment::read, position, buffer.asSlice(0, wanted));
         boolean hasHeader = readable >= Math.min(wanted, RecordLayout.HEADER_BYTES);
         long whole = hasHeader ? wholeRecords(buffer, room, Math.min(readable, maxBytes)) : Long.MAX_VALUE;
-        if (whole <= readable) return new View(buffer.asSlice(0, whole), () -> buffers.giveBack(buffer));
-        buffers.giveBack(buffer);
+        if (whole <= readable) return new View(buffer.asSlice(0, whole), () -> buffers.release(buffer));
+        buffers.release(buffer);
         if (readable < wanted) throw new CorruptRecordException(position, UNREADABLE);
         // The first record exceeds `maxBytes`, so read again with its full size.
         return records(segment, position, room, whole);
@@ -144,7 +144,7 @@ final class MappedReads {
             else read(segment, record, position, copy);
             return new View(copy, () -> {});
         } finally {
-            buffers.giveBack(piece);
+            buffers.release(piece);
         }
     }
 
@@ -167,7 +167,7 @@ final class MappedReads {
         long wanted = Math.min(Math.min(writtenEnd, segment.end()) - position, maxBytes);
         var buffer = buffers.take(wanted);
         long readable = SectorSalvage.readUntilUnreadable(segment::read, position, buffer.asSlice(0, wanted));
-        return new View(buffer.asSlice(0, readable), () -> buffers.giveBack(buffer));
+        return new View(buffer.asSlice(0, readable), () -> buffers.release(buffer));
     }
 
     /// Verifies the record at `position` and returns its predecessor's checksum from the header.
@@ -179,19 +179,19 @@ final class MappedReads {
             return check(segment, position, room, piece, RecordLayout.HEADER_BYTES)
                     .previous();
         } finally {
-            buffers.giveBack(piece);
+            buffers.release(piece);
         }
     }
 
     /// The header fields of a verified record.
-    private record Sound(int length, int previous) {}
+    private record VerifiedHeader(int length, int previous) {}
 
     /// Verifies the checksum of the record at `position`, reading it in chunks through `piece`. On return `piece`
-    /// holds the last chunk, or the whole record if it fits. `leastBytes` is a lower bound on the record's size.
+    /// holds the last chunk, or the whole record if it fits. `minBytes` is a lower bound on the record's size.
     /// Bytes after the record are not read, because they may be unreadable.
-    private static Sound check(Segment segment, long position, long room, MemorySegment piece, long leastBytes)
+    private static VerifiedHeader check(Segment segment, long position, long room, MemorySegment piece, long minBytes)
             throws CorruptRecordException {
-        long first = Math.min(room, leastBytes);
+        long first = Math.min(room, minBytes);
         read(segment, position, position, piece.asSlice(0, first));
         var fault = RecordCheck.header(piece, 0, room, position);
         if (fault.isPresent()) throw new CorruptRecordException(position, fault.get());
@@ -211,7 +211,7 @@ final class MappedReads {
         }
         int computed = (int) crc.getValue();
         if (computed != stored) throw new CorruptRecordException(position, RecordCheck.wrongChecksum(stored, computed));
-        return new Sound(length, previous);
+        return new VerifiedHeader(length, previous);
     }
 
     private static void read(Segment segment, long record, long position, MemorySegment target)

@@ -33,9 +33,9 @@ final class OpenSegment {
     @SuppressWarnings("MustBeClosedChecker") // Closed with the last holder.
     MemorySegment mapped() throws IOException {
         if (arena == null) {
-            var made = Arena.ofShared();
-            mapped = file.map(size, made);
-            arena = made;
+            var created = Arena.ofShared();
+            mapped = file.map(size, created);
+            arena = created;
         }
         return mapped;
     }

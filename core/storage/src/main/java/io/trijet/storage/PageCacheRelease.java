@@ -43,7 +43,7 @@ final class PageCacheRelease {
     }
 
     /// Rewinds after a truncation at `end`, so that the pages rewritten there are released again.
-    void cutTo(long end) {
+    void truncateTo(long end) {
         next = Math.min(next, stepOf(end));
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class PersistentMap<K extends Comparable<? super K>, V> extends AbstractMap<K, V>
         implements SortedMap<K, V> {
     /// Maximum difference in height of two siblings.
-    private static final int SLOPE = 2;
+    private static final int MAX_IMBALANCE = 2;
 
     private static final PersistentMap<?, ?> EMPTY = new PersistentMap<String, String>(null);
 
@@ -271,24 +271,24 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
                 @Nullable Node<K, V> left, K key, V value, @Nullable Node<K, V> right) {
             if (left == null) return with(right, key, value);
             if (right == null) return with(left, key, value);
-            if (left.height > right.height + SLOPE)
+            if (left.height > right.height + MAX_IMBALANCE)
                 return balanced(left.left, left.key, left.value, join(left.right, key, value, right));
-            if (right.height > left.height + SLOPE)
+            if (right.height > left.height + MAX_IMBALANCE)
                 return balanced(join(left, key, value, right.left), right.key, right.value, right.right);
             return new Node<>(left, key, value, right);
         }
 
-        /// Joins two trees whose heights differ by at most `SLOPE + 1`, rotating the higher one if necessary.
+        /// Joins two trees whose heights differ by at most `MAX_IMBALANCE + 1`, rotating the higher one if necessary.
         private static <K extends Comparable<? super K>, V> Node<K, V> balanced(
                 @Nullable Node<K, V> left, K key, V value, @Nullable Node<K, V> right) {
-            assert Math.abs(height(left) - height(right)) <= SLOPE + 1
+            assert Math.abs(height(left) - height(right)) <= MAX_IMBALANCE + 1
                     : "one rotation cannot balance heights " + height(left) + " and " + height(right);
-            if (left != null && left.height > height(right) + SLOPE) return turnedRight(left, key, value, right);
-            if (right != null && right.height > height(left) + SLOPE) return turnedLeft(left, key, value, right);
+            if (left != null && left.height > height(right) + MAX_IMBALANCE) return rotatedRight(left, key, value, right);
+            if (right != null && right.height > height(left) + MAX_IMBALANCE) return rotatedLeft(left, key, value, right);
             return new Node<>(left, key, value, right);
         }
 
-        private static <K extends Comparable<? super K>, V> Node<K, V> turnedRight(
+        private static <K extends Comparable<? super K>, V> Node<K, V> rotatedRight(
                 Node<K, V> left, K key, V value, @Nullable Node<K, V> right) {
             var inner = left.right;
             if (inner == null || height(left.left) >= inner.height)
@@ -300,7 +300,7 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
                     new Node<>(inner.right, key, value, right));
         }
 
-        private static <K extends Comparable<? super K>, V> Node<K, V> turnedLeft(
+        private static <K extends Comparable<? super K>, V> Node<K, V> rotatedLeft(
                 @Nullable Node<K, V> left, K key, V value, Node<K, V> right) {
             var inner = right.left;
             if (inner == null || height(right.right) >= inner.height)

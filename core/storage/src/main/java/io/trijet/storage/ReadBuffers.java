@@ -22,14 +22,14 @@ final class ReadBuffers {
         maxKeptBytes = Math.max(stepBytes, tuning.get(MAX_KEPT_BYTES));
     }
 
-    /// Returns an uncleared buffer of at least `bytes`. The caller must pass it to `giveBack` exactly once.
+    /// Returns an uncleared buffer of at least `bytes`. The caller must pass it to `release` exactly once.
     MemorySegment take(long bytes) {
         var found = free.poll();
         if (found != null && found.byteSize() >= bytes) return found;
         return Arena.ofAuto().allocate((bytes + stepBytes - 1) / stepBytes * stepBytes, Long.BYTES);
     }
 
-    void giveBack(MemorySegment buffer) {
+    void release(MemorySegment buffer) {
         if (buffer.byteSize() <= maxKeptBytes) free.add(buffer);
     }
 }

@@ -71,7 +71,7 @@ final class RecordScan implements AutoCloseable {
         var header = window(position, RecordLayout.HEADER_BYTES);
         int length = RecordLayout.length(header, 0);
         long size = RecordLayout.aligned(length);
-        var fault = wrongHeader(header, position, size);
+        var fault = headerError(header, position, size);
         if (fault.isPresent()) return fault;
         if (size > available) return Optional.of("the file ends inside the record");
         int stored = RecordLayout.crc(header, 0);
@@ -90,7 +90,7 @@ final class RecordScan implements AutoCloseable {
         return Optional.empty();
     }
 
-    private Optional<String> wrongHeader(MemorySegment header, long position, long size) {
+    private Optional<String> headerError(MemorySegment header, long position, long size) {
         int length = RecordLayout.length(header, 0);
         if (length < RecordLayout.HEADER_BYTES) return Optional.of(length == 0 ? "it is empty" : "length " + length);
         long claimed = RecordLayout.position(header, 0);

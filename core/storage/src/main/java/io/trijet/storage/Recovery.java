@@ -22,13 +22,13 @@ import org.slf4j.LoggerFactory;
 final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
     private static final Tunable CHUNK_BYTES = new Tunable("Recovery.CHUNK_BYTES", 1 << 18, 4096);
-    private static final int MIN_VOID_BYTES = 1 << 20;
+    private static final int MIN_ZEROED_BYTES = 1 << 20;
 
     /// A recovered log: it is durable up to `end`, with zeros after it. `corruptRanges` were left in place.
     record Recovered(Segments segments, LogPoint end, List<CorruptRange> corruptRanges) {}
 
     /// The first corrupt record in the part of the log that is known to be fsynced. The log is intact up to `good`.
-    private record Found(LogPoint good, String why) {}
+    private record FirstDamage(LogPoint good, String why) {}
 
     private final StorageContext context;
     private final Disk disk;
@@ -45,7 +45,7 @@ final class Recovery {
             LogHistory history,
             DurableMark mark,
             RecoveryNotes notes) {
-        // Rounded up to whole pages, which `wipeBehind` relies on.
+        // Rounded up to whole pages, which `zeroAfter` relies on.
         chunkBytes = (int) SectorSalvage.pageEnd(context.tuned(CHUNK_BYTES));
         this.context = context;
         this.disk = disk;
@@ -66,15 +66,15 @@ final class Recovery {
         if (damage.isPresent() && corruptRanges.isEmpty())
             damage = scanForDamage(damage.get().good());
         if (damage.isEmpty()) notes.clearSuspect();
-        else if (corruptRanges.isEmpty()) giveUpFrom(damage.get(), policy);
-        history.cutTo(mark.point().position(), files().segmentStart(mark.point().position()));
+        else if (corruptRanges.isEmpty()) truncateAtDamage(damage.get(), policy);
+        history.truncateTo(mark.point().position(), files().segmentStart(mark.point().position()));
         var end = walkAboveTheMark();
         noteDamagedTail(end, policy);
-        boolean torn = dropSegmentsBehind(end);
+        boolean torn = dropSegmentsAfter(end);
         var segments = openSegments(end.position());
         finishRepairing(segments, corruptRanges);
         rewrite(segments, mark.point().position(), end.position());
-        torn |= wipeBehind(segments, end.position(), torn);
+        torn |= zeroAfter(segments, end.position(), torn);
         if (torn && damage.isEmpty()) context.meter().add(StorageMetric.TORN_TAILS_DROPPED, 1);
         LOG.info("log recovered start={} mark={} end={} torn={}", history.base(), mark.point(), end, torn);
         moveMark(end);
@@ -117,7 +117,7 @@ final class Recovery {
         if (changed) disk.fsyncNames();
     }
 
-    private Optional<Found> findDamage() throws IOException {
+    private Optional<FirstDamage> findDamage() throws IOException {
         long start = history.base().position();
         long end = mark.point().position();
         if (end < start)
@@ -126,29 +126,29 @@ final class Recovery {
             for (long at = files.segmentStart(start); at < end; at += config.segmentBytes())
                 if (!files.exists(at)) return scanForDamage(history.base());
             if (start == end) return Optional.empty();
-            long youngest = Math.min(notes.suspect().orElse(end - 1), end - 1);
-            long from = config.verifyAll() ? start : Math.max(start, files.segmentStart(youngest));
+            long newest = Math.min(notes.suspect().orElse(end - 1), end - 1);
+            long from = config.verifyAll() ? start : Math.max(start, files.segmentStart(newest));
             if (from == start) return scanForDamage(history.base());
             var header = MemorySegment.ofArray(new byte[RecordLayout.HEADER_BYTES]);
             if (files.available(from) < header.byteSize()) return scanForDamage(history.base());
-            files.readWhatIsThere(from, header);
+            files.salvage(from, header);
             var found = scanForDamage(new LogPoint(history.termBefore(from), from, RecordLayout.previous(header, 0)));
             // Only the record chain from the log's start shows exactly where the intact part ends.
             return found.isPresent() ? scanForDamage(history.base()) : found;
         }
     }
 
-    private Optional<Found> scanForDamage(LogPoint from) throws IOException {
+    private Optional<FirstDamage> scanForDamage(LogPoint from) throws IOException {
         var until = mark.point();
         try (var scan = new RecordScan(files(), from, context.tuning())) {
             while (scan.point().position() < until.position()) {
                 var before = scan.point();
                 var fault = advance(scan);
-                if (fault.isPresent()) return Optional.of(new Found(before, fault.get()));
+                if (fault.isPresent()) return Optional.of(new FirstDamage(before, fault.get()));
                 if (scan.point().position() > until.position())
-                    return Optional.of(new Found(before, "it crosses the durable mark " + until));
+                    return Optional.of(new FirstDamage(before, "it crosses the durable mark " + until));
                 if (scan.point().position() == until.position() && scan.point().chain() != until.chain())
-                    return Optional.of(new Found(before, "it does not match the record in the durable mark, " + until));
+                    return Optional.of(new FirstDamage(before, "it does not match the record in the durable mark, " + until));
             }
             return Optional.empty();
         }
@@ -166,7 +166,7 @@ final class Recovery {
                 long room = finder.room();
                 if (files.available(finder.next()) < room) return List.of();
                 var piece = chunk.asSlice(0, Math.min(chunkBytes, room));
-                files.readWhatIsThere(finder.next(), piece);
+                files.salvage(finder.next(), piece);
                 finder.take(piece);
                 found.addAll(finder.takeFound());
             }
@@ -174,35 +174,35 @@ final class Recovery {
         return found.stream().allMatch(CorruptRange::isRepairable) ? found : List.of();
     }
 
-    private void giveUpFrom(Found found, DamagePolicy policy) throws IOException {
+    private void truncateAtDamage(FirstDamage found, DamagePolicy policy) throws IOException {
         var good = found.good();
-        var once = mark.point();
+        var oldMark = mark.point();
         String file = "log/" + Segment.name(files().segmentStart(good.position()));
         context.meter().add(StorageMetric.DAMAGED_RECORDS_FOUND, 1);
         var rejection = new DamagedLogException(file, good.position(), found.why());
         if (policy == DamagePolicy.REFUSE) throw rejection;
-        long bytes = once.position() - good.position();
+        long bytes = oldMark.position() - good.position();
         if (context.disk().usableBytes() < 2 * bytes)
             throw new IOException(
                     "not enough disk space to save " + bytes
                             + " damaged bytes in diverged/: free some space outside this directory",
                     rejection);
-        LOG.error("log damaged, will be refetched file={} from={} until={} why={}", file, good, once, found.why());
+        LOG.error("log damaged, will be refetched file={} from={} until={} why={}", file, good, oldMark, found.why());
         try (var files = files()) {
-            long written = new BrokenTail(files, once.position()).end();
+            long written = new BrokenTail(files, oldMark.position()).end();
             long wanted = Math.min(written, notes.unrepairable().orElse(Long.MAX_VALUE));
             notes.damaged(new LostRange(good.position(), Math.max(good.position(), wanted)));
-            DivergedTails.keep(context, config.diverged(), files, good, once.position());
+            DivergedTails.keep(context, config.diverged(), files, good, oldMark.position());
         }
         mark.setDurably(good);
-        voidHeader(good.position());
+        zeroHeader(good.position());
         context.meter().add(StorageMetric.DAMAGED_BYTES_CUT, bytes);
         notes.clearSuspect();
     }
 
     /// Zeroes the header at `position` and the rest of its page, because an unreadable page cannot be partially
     /// overwritten.
-    private void voidHeader(long position) throws IOException {
+    private void zeroHeader(long position) throws IOException {
         try (var files = files()) {
             long available = files.available(position);
             if (available < RecordLayout.HEADER_BYTES) return;
@@ -248,7 +248,7 @@ final class Recovery {
     }
 
     /// Deletes the segment files that start at or after `end`. Returns true if any of them held data.
-    private boolean dropSegmentsBehind(LogPoint end) throws IOException {
+    private boolean dropSegmentsAfter(LogPoint end) throws IOException {
         boolean found = false;
         boolean changed = false;
         try (var files = files()) {
@@ -333,11 +333,11 @@ final class Recovery {
     /// Zeroes the bytes after `end`, and returns true if any needed it. Writes whole pages, because an unreadable
     /// page cannot be partially overwritten; if `end` is in such a page, starts where the unreadable part starts.
     /// After a torn tail it checks the whole segment, because stale bytes would later look like corruption.
-    private boolean wipeBehind(Segments segments, long end, boolean isTorn) throws IOException {
+    private boolean zeroAfter(Segments segments, long end, boolean isTorn) throws IOException {
         var found = segments.at(end);
         if (found.isEmpty()) return false;
         var segment = found.get();
-        long near = SectorSalvage.pageEnd(end + Math.max(config.fillAheadBytes(), MIN_VOID_BYTES));
+        long near = SectorSalvage.pageEnd(end + Math.max(config.fillAheadBytes(), MIN_ZEROED_BYTES));
         long stop = isTorn ? segment.end() : Math.min(segment.end(), near);
         boolean wiped = false;
         var chunk = MemorySegment.ofArray(new byte[chunkBytes]);

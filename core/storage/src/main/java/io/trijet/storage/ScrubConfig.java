@@ -10,12 +10,12 @@ import java.time.Duration;
 ///   checked.
 /// - `passEvery`: pause after a complete pass.
 public record ScrubConfig(long bytesPerSecond, Duration passEvery) {
-    private static final Duration LONGEST_REST = Duration.ofDays(365);
+    private static final Duration MAX_PASS_INTERVAL = Duration.ofDays(365);
 
     public ScrubConfig {
         if (bytesPerSecond < 0)
             throw new IllegalArgumentException("scrub-bytes-per-second must be 0 or more, was " + bytesPerSecond);
-        if (passEvery.isNegative() || passEvery.compareTo(LONGEST_REST) > 0)
+        if (passEvery.isNegative() || passEvery.compareTo(MAX_PASS_INTERVAL) > 0)
             throw new IllegalArgumentException("scrub-every must be 0 to 365 days, was " + passEvery);
     }
 

@@ -25,16 +25,16 @@ final class Scrubber {
     /// The fsync duration above which the disk is considered busy.
     static final long BUSY_NANOS = Duration.ofMillis(50).toNanos();
     /// Pause while the disk is busy.
-    static final long REST_NANOS = Duration.ofSeconds(1).toNanos();
+    static final long BACKOFF_NANOS = Duration.ofSeconds(1).toNanos();
     /// The delay between startup and the first full scan.
-    static final long FIRST_AFTER_NANOS = Duration.ofSeconds(60).toNanos();
+    static final long INITIAL_DELAY_NANOS = Duration.ofSeconds(60).toNanos();
 
-    private static final long HURRY_NANOS = Duration.ofMillis(1).toNanos();
+    private static final long MIN_PAUSE_NANOS = Duration.ofMillis(1).toNanos();
     /// Pause after a slow read, as a multiple of the read's duration.
-    private static final int REST_PER_READ = 20;
+    private static final int BACKOFF_FACTOR = 20;
 
     /// Longest pause after a slow read.
-    private static final long MAX_REST_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final long SECOND_NANOS = 1_000_000_000L;
 
@@ -54,8 +54,8 @@ final class Scrubber {
     private ScrubbedFiles included = ScrubbedFiles.NONE;
     private ScrubPace pace = new ScrubPace();
     private boolean isIncludedNext;
-    private final Schedule ofLog = new Schedule();
-    private final Schedule ofIncluded = new Schedule();
+    private final Schedule logSchedule = new Schedule();
+    private final Schedule includedSchedule = new Schedule();
     private long passes;
 
     /// The schedule of full scans, either for the log or for the additional files registered with the scrubber.
@@ -83,7 +83,7 @@ final class Scrubber {
             isRunning = false;
             dueNanos = now + config.passEvery().toNanos();
             completeIn = begunIn;
-            if (ofLog.completeIn < passes || ofIncluded.completeIn < passes) return;
+            if (logSchedule.completeIn < passes || includedSchedule.completeIn < passes) return;
             passes++;
             context.meter().add(StorageMetric.SCRUB_PASSES, 1);
         }
@@ -100,7 +100,7 @@ final class Scrubber {
     void include(ScrubbedFiles others) {
         included = others;
         others.onSuspect(() -> {
-            if (isStarted) comeBackIn(HURRY_NANOS);
+            if (isStarted) scheduleStep(MIN_PAUSE_NANOS);
         });
     }
 
@@ -114,9 +114,9 @@ final class Scrubber {
 
     void start() {
         isStarted = true;
-        long rest = Math.min(FIRST_AFTER_NANOS, config.passEvery().toNanos());
-        ofLog.dueNanos = ofIncluded.dueNanos = context.clock().nanos() + rest;
-        comeBackIn(suspect.isPresent() || included.hasSuspects() ? HURRY_NANOS : rest);
+        long delay = Math.min(INITIAL_DELAY_NANOS, config.passEvery().toNanos());
+        logSchedule.dueNanos = includedSchedule.dueNanos = context.clock().nanos() + delay;
+        scheduleStep(suspect.isPresent() || included.hasSuspects() ? MIN_PAUSE_NANOS : delay);
     }
 
     void stop() {
@@ -135,58 +135,58 @@ final class Scrubber {
         suspect = OptionalLong.of(Math.min(position, suspect.orElse(position)));
         if (isCovered || !isStarted) return;
         finder = null;
-        comeBackIn(HURRY_NANOS);
+        scheduleStep(MIN_PAUSE_NANOS);
     }
 
     /// Abandons the current scan after the log was truncated or reset, because its range may no longer exist.
-    void beginAgain() {
+    void restart() {
         finder = null;
         isUrgent = false;
         suspect = OptionalLong.empty();
     }
 
-    private void comeBackIn(long nanos) {
+    private void scheduleStep(long nanos) {
         if (timer != null) timer.cancel();
-        timer = context.lane().at(context.clock().nanos() + nanos, this::beat);
+        timer = context.lane().at(context.clock().nanos() + nanos, this::tick);
     }
 
-    private void beat() {
-        if (isStarted) comeBackIn(work());
+    private void tick() {
+        if (isStarted) scheduleStep(work());
     }
 
     /// Performs one step and returns the pause before the next, in nanoseconds.
     private long work() {
         long now = context.clock().nanos();
-        if (files.isSlow(now, BUSY_NANOS)) return REST_NANOS;
+        if (files.isSlow(now, BUSY_NANOS)) return BACKOFF_NANOS;
         if (finder == null) finder = begin(now);
-        if (!ofIncluded.isRunning && ofIncluded.isDue(now)) {
-            ofIncluded.begin();
+        if (!includedSchedule.isRunning && includedSchedule.isDue(now)) {
+            includedSchedule.begin();
             included.beginPass();
         }
-        if (ofIncluded.isRunning && included.isPassDone()) ofIncluded.end(now);
+        if (includedSchedule.isRunning && included.isPassDone()) includedSchedule.end(now);
         var walking = finder;
         if (walking != null && isUrgent) return checkLog(walking, now);
-        isIncludedNext = ofIncluded.isRunning && (walking == null || !isIncludedNext);
+        isIncludedNext = includedSchedule.isRunning && (walking == null || !isIncludedNext);
         if (isIncludedNext || included.hasSuspects()) return checkIncluded(now);
         if (walking != null) return checkLog(walking, now);
-        if (config.bytesPerSecond() == 0) return FIRST_AFTER_NANOS;
-        return Math.max(HURRY_NANOS, Math.min(ofLog.dueNanos, ofIncluded.dueNanos) - now);
+        if (config.bytesPerSecond() == 0) return INITIAL_DELAY_NANOS;
+        return Math.max(MIN_PAUSE_NANOS, Math.min(logSchedule.dueNanos, includedSchedule.dueNanos) - now);
     }
 
     private long checkIncluded(long now) {
         boolean isSuspect = included.hasSuspects();
         long bytes = included.checkNext(buffer);
         context.meter().add(StorageMetric.SCRUBBED_BYTES, bytes);
-        return pause(now, isSuspect ? HURRY_NANOS : Math.max(HURRY_NANOS, pacedNanos(now, bytes)));
+        return pause(now, isSuspect ? MIN_PAUSE_NANOS : Math.max(MIN_PAUSE_NANOS, pacedNanos(now, bytes)));
     }
 
     private long checkLog(CorruptRangeFinder walking, long now) {
         if (!walking.isDone() && !read(walking)) {
             finder = null;
-            return REST_NANOS;
+            return BACKOFF_NANOS;
         }
         walking.takeFound().forEach(found);
-        long paced = isUrgent ? HURRY_NANOS : pacedNanos(now, context.tuned(STEP_BYTES));
+        long paced = isUrgent ? MIN_PAUSE_NANOS : pacedNanos(now, context.tuned(STEP_BYTES));
         if (isOver(walking)) end(now);
         return pause(now, paced);
     }
@@ -198,14 +198,14 @@ final class Scrubber {
     /// Returns the pause after a step that began at `begunNanos`: longer than `pacedNanos` if the step was slow.
     private long pause(long begunNanos, long pacedNanos) {
         long took = context.clock().nanos() - begunNanos;
-        return Math.max(pacedNanos, Math.min(took * REST_PER_READ, MAX_REST_NANOS));
+        return Math.max(pacedNanos, Math.min(took * BACKOFF_FACTOR, MAX_BACKOFF_NANOS));
     }
 
     private @Nullable CorruptRangeFinder begin(long now) {
         isUrgent = suspect.isPresent();
-        if (isUrgent) return files.finderFrom(files.soundBefore(suspect.getAsLong()));
-        if (!ofLog.isDue(now)) return null;
-        ofLog.begin();
+        if (isUrgent) return files.finderFrom(files.intactPointBefore(suspect.getAsLong()));
+        if (!logSchedule.isDue(now)) return null;
+        logSchedule.begin();
         return files.finderFrom(files.base());
     }
 
@@ -219,7 +219,7 @@ final class Scrubber {
     }
 
     private boolean isOver(CorruptRangeFinder walking) {
-        boolean isPast = isUrgent && !walking.isLost() && walking.soundUntil() > lastSuspect;
+        boolean isPast = isUrgent && !walking.isSearching() && walking.checkedUntil() > lastSuspect;
         return isPast || walking.isDone();
     }
 
@@ -230,6 +230,6 @@ final class Scrubber {
             suspect = OptionalLong.empty();
             return;
         }
-        ofLog.end(now);
+        logSchedule.end(now);
     }
 }

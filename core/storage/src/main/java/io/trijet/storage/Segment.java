@@ -19,7 +19,7 @@ final class Segment {
 
     /// The open file; null while the file is closed.
     private @Nullable OpenSegment open;
-    private long fsyncAsked;
+    private long fsyncRequested;
     private long fsynced;
     private boolean retired;
 
@@ -34,7 +34,7 @@ final class Segment {
         this.size = size;
         this.opener = opener;
         this.fsynced = fsynced;
-        this.fsyncAsked = fsynced;
+        this.fsyncRequested = fsynced;
     }
 
     /// Returns the file's name: its first position in 20 digits, so that names sort like positions.
@@ -88,11 +88,11 @@ final class Segment {
 
     /// Returns true if no fsync has been requested yet for some bytes below `written`.
     boolean needsFsync(long written) {
-        return fsyncAsked < Math.min(written, end());
+        return fsyncRequested < Math.min(written, end());
     }
 
     void fsync(long written, Lane lane, Fsynced whenFsynced) {
-        fsyncAsked = Math.min(written, end());
+        fsyncRequested = Math.min(written, end());
         try {
             file().fsync(lane, whenFsynced);
         } catch (IOException e) {
@@ -111,9 +111,9 @@ final class Segment {
 
     /// Lowers the fsynced position after a truncation at `position`, so that bytes rewritten there are fsynced
     /// again.
-    void cutTo(long position) {
+    void truncateTo(long position) {
         fsynced = Math.min(fsynced, position);
-        fsyncAsked = fsynced;
+        fsyncRequested = fsynced;
     }
 
     /// Returns true if the segment is full and durable, so that only readers still need its file.
@@ -122,7 +122,7 @@ final class Segment {
     }
 
     /// Closes the file until it is needed again.
-    void rest() {
+    void closeFile() {
         var known = open;
         open = null;
         if (known != null) known.release();
@@ -131,7 +131,7 @@ final class Segment {
     /// Marks the segment as removed from the log, and releases its file.
     void retire() {
         retired = true;
-        rest();
+        closeFile();
     }
 
     boolean isRetired() {

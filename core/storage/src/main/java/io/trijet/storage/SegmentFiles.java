@@ -63,7 +63,7 @@ final class SegmentFiles implements AutoCloseable {
     }
 
     /// Reads like `read`, but replaces unreadable bytes with pseudo-random ones.
-    void readWhatIsThere(long position, MemorySegment target) {
+    void salvage(long position, MemorySegment target) {
         SectorSalvage.read(this::read, position, target);
     }
 

@@ -84,7 +84,7 @@ final class Segments {
         var file = disk.open(segment.name());
         for (int left = open.size(); left > 0 && open.size() >= maxOpen; left--) {
             var oldest = open.removeFirst();
-            if (oldest.isSettled()) oldest.rest();
+            if (oldest.isSettled()) oldest.closeFile();
             else open.addLast(oldest);
         }
         open.addLast(segment);
@@ -117,9 +117,9 @@ final class Segments {
     void deleteFrom(long position) throws IOException {
         boolean changed = false;
         while (all.length > 0 && all[all.length - 1].start() >= position) {
-            var youngest = all[all.length - 1];
+            var newest = all[all.length - 1];
             all = Arrays.copyOf(all, all.length - 1);
-            delete(youngest);
+            delete(newest);
             changed = true;
         }
         if (changed) disk.fsyncNames();

@@ -31,15 +31,15 @@ final class TailBuffer implements AutoCloseable {
     private long first;
     private int written;
     private int used;
-    private int glances;
+    private int openViews;
 
     /// A view for code on the lane. The buffer's content must not move while one is open.
-    private final class Glance implements LogView {
+    private final class TransientView implements LogView {
         private final MemorySegment shown;
 
-        Glance(MemorySegment shown) {
+        TransientView(MemorySegment shown) {
             this.shown = shown;
-            glances++;
+            openViews++;
         }
 
         @Override
@@ -49,8 +49,8 @@ final class TailBuffer implements AutoCloseable {
 
         @Override
         public void close() {
-            assert glances > 0 : "a view of " + shown.byteSize() + " bytes was closed twice";
-            glances--;
+            assert openViews > 0 : "a view of " + shown.byteSize() + " bytes was closed twice";
+            openViews--;
         }
     }
 
@@ -89,10 +89,10 @@ final class TailBuffer implements AutoCloseable {
 
     /// Returns a view of as many whole records from `position` on as fit into `maxBytes`, but at least one.
     /// `length` is the number of bytes available.
-    LogView glance(long position, long length, int maxBytes) {
+    LogView transientView(long position, long length, int maxBytes) {
         var records = from(position, length);
         long whole = MappedReads.wholeRecords(records, length, maxBytes);
-        return new Glance(records.asSlice(0, whole).asReadOnly());
+        return new TransientView(records.asSlice(0, whole).asReadOnly());
     }
 
     /// Returns true if the record at `position` is in the buffer.
@@ -151,7 +151,7 @@ final class TailBuffer implements AutoCloseable {
 
     /// Moves the unwritten bytes to the start of `memory` and discards the written bytes.
     private void moveTo(MemorySegment memory) {
-        assert glances == 0 : "the log was appended to while it was being read";
+        assert openViews == 0 : "the log was appended to while it was being read";
         MemorySegment.copy(bytes, written, memory, 0, used - written);
         first += written;
         used -= written;

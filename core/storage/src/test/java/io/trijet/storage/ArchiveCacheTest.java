@@ -38,7 +38,7 @@ final class ArchiveCacheTest {
                 found.add(
                         test.replica.read(test.replica.queues.get(QUEUE, offset).orElseThrow()));
             } catch (ArchivedRecordException e) {
-                if (!e.isOnItsWay()) found.add(e.toString());
+                if (!e.isBeingFetched()) found.add(e.toString());
             }
         });
         return found.stream().findFirst();
@@ -64,7 +64,7 @@ final class ArchiveCacheTest {
                             Duration.ofSeconds(1).toNanos()))
                     .isTrue();
         }
-        machine.root().leave(LogFixture.SEGMENT_BYTES / 4 - 1);
+        machine.root().limitFreeSpace(LogFixture.SEGMENT_BYTES / 4 - 1);
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -82,7 +82,7 @@ final class ArchiveCacheTest {
         for (int offset = 0; offset < ARCHIVED_MESSAGES; offset++) found.add(read(offset));
         assertThat(found).startsWith(KeptFixture.text(0)).anyMatch(text -> text.contains("not enough disk space"));
 
-        machine.root().leaveAll();
+        machine.root().restoreFreeSpace();
         machine.world.runFor(Duration.ofSeconds(6).toNanos());
         for (int offset = 0; offset < ARCHIVED_MESSAGES; offset++)
             assertThat(read(offset)).isEqualTo(KeptFixture.text(4 * offset));

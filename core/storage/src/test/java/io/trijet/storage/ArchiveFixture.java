@@ -76,7 +76,7 @@ final class ArchiveFixture implements KeptArchive.Listener {
         replica.fixture.powerCut();
         replica.open();
         archive = archive();
-        replica.fixture.on(() -> archive.become(new TreeMap<>(archived)));
+        replica.fixture.on(() -> archive.setFiles(new TreeMap<>(archived)));
     }
 
     /// Stores the next file, if one is due, and says so. The replica does not act on it yet.
@@ -87,9 +87,9 @@ final class ArchiveFixture implements KeptArchive.Listener {
         replica.fixture.on(() -> archive.next(maxBytes, end).ifPresent(upload -> {
             uploads.add(upload);
             storage.put(
-                    "object " + upload.from(), upload.content(), replica.fixture.lane(), new ObjectStorage.Answer<>() {
+                    "object " + upload.from(), upload.content(), replica.fixture.lane(), new ObjectStorage.Callback<>() {
                         @Override
-                        public void came(Long bytes) {
+                        public void completed(Long bytes) {
                             stored.add(bytes);
                         }
 
@@ -110,7 +110,7 @@ final class ArchiveFixture implements KeptArchive.Listener {
     /// Lets the replica follow the list.
     void follow() throws IOException {
         replica.fixture.on(() -> {
-            archive.become(new TreeMap<>(archived));
+            archive.setFiles(new TreeMap<>(archived));
             archive.replaceNext();
         });
         replica.fixture.settle();
@@ -133,7 +133,7 @@ final class ArchiveFixture implements KeptArchive.Listener {
                 try {
                     found.add(replica.read(entry));
                 } catch (ArchivedRecordException e) {
-                    if (!e.isOnItsWay()) throw e;
+                    if (!e.isBeingFetched()) throw e;
                 }
             });
             if (found.size() > before) offset++;

@@ -114,7 +114,7 @@ final class ArchivedMessagesTest {
     @Test
     void reading_goes_on_once_the_archive_is_back() throws IOException {
         test.archiveAll();
-        test.storage.breakDown(Duration.ofSeconds(30).toNanos());
+        test.storage.startOutage(Duration.ofSeconds(30).toNanos());
         assertThatThrownBy(() -> test.read(QUEUES.get(0))).hasMessageContaining("the archive is down");
         test.replica.fixture.world.runFor(Duration.ofSeconds(40).toNanos());
         assertThat(test.read(QUEUES.get(0))).isEqualTo(texts(0));
@@ -213,14 +213,14 @@ final class ArchivedMessagesTest {
         long place = lastPlace(kept.bytes(name));
         switch (fault) {
             case "missing" -> kept.delete(name);
-            case "unreadable" -> kept.spoil(name, place);
+            case "unreadable" -> kept.makeUnreadable(name, place);
             default -> kept.rot(name, place, 1);
         }
         test.replica.fixture.on(() -> {
             var upload = test.archive.next(0, 0);
             // The archiver reads the file's time there.
             if (upload.isPresent())
-                test.replica.log.glance(upload.get().lastRecord(), 1).close();
+                test.replica.log.transientView(upload.get().lastRecord(), 1).close();
         });
         assertThat(test.replica.exchange.damagedFiles()).hasSize(1);
     }
@@ -280,7 +280,7 @@ final class ArchivedMessagesTest {
         test.follow();
         test.archived.replaceAll((end, file) -> new ArchivedFile(
                 "other", file.from() + fromShift, end, file.bytes(), file.checksum() + checksumShift, 0, 0));
-        test.archive.become(test.archived);
+        test.archive.setFiles(test.archived);
 
         assertThat(test.archive.unserved(new TreeMap<>())).isEmpty();
     }
@@ -295,7 +295,7 @@ final class ArchivedMessagesTest {
         var fixture = lagging.replica.fixture;
         var kept = fixture.shard().directory("kept");
         fixture.on(() -> {
-            lagging.archive.become(lagging.archived);
+            lagging.archive.setFiles(lagging.archived);
             lagging.archive.replaceNext();
         });
         long patience = Duration.ofMinutes(1).toNanos();

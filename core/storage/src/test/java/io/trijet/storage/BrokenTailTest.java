@@ -90,7 +90,7 @@ final class BrokenTailTest {
     @Test
     void an_unreadable_or_misdirected_sector_is_damage() throws IOException {
         for (long at = firstSector(); at < sample.ends.getLast(); at += SECTOR) {
-            new Crashed().assertLostUntilRefetched(at, SimulatedDisk::spoil);
+            new Crashed().assertLostUntilRefetched(at, SimulatedDisk::makeUnreadable);
             if (at % LogFixture.SEGMENT_BYTES > 0)
                 new Crashed().assertLostUntilRefetched(at, (segments, name, to) -> segments.misplace(name, 0, to));
         }
@@ -103,7 +103,7 @@ final class BrokenTailTest {
         fixture.on(() -> LogFixture.append(log, 1, "\0".repeat(2 * SECTOR) + "x".repeat(SECTOR)));
         fixture.on(log::write);
         fixture.kill();
-        fixture.segments().spoil(Segment.name(0), 2 * SECTOR);
+        fixture.segments().makeUnreadable(Segment.name(0), 2 * SECTOR);
 
         assertThat(fixture.open(LogFixture.TINY, DamagePolicy.REPAIR).damage()).isPresent();
     }
@@ -112,7 +112,7 @@ final class BrokenTailTest {
     void a_sector_of_zeros_is_a_torn_write() throws IOException {
         for (long at = firstSector(); at < sample.ends.getLast(); at += SECTOR)
             assertThat(new Crashed()
-                            .open(at, SimulatedDisk::forget, DamagePolicy.REPAIR)
+                            .open(at, SimulatedDisk::zeroSector, DamagePolicy.REPAIR)
                             .damage())
                     .as("sector at %d", at)
                     .isEmpty();
@@ -128,7 +128,7 @@ final class BrokenTailTest {
         assertThat(LogInspection.verify(fixture.shard(), LogFixture.SEGMENT_BYTES)
                         .damage())
                 .isPresent();
-        fixture.segments().forget(name, position % LogFixture.SEGMENT_BYTES);
+        fixture.segments().zeroSector(name, position % LogFixture.SEGMENT_BYTES);
         assertThat(LogInspection.verify(fixture.shard(), LogFixture.SEGMENT_BYTES)
                         .damage())
                 .isEmpty();

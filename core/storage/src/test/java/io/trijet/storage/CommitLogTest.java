@@ -124,10 +124,10 @@ final class CommitLogTest {
     }
 
     private boolean isFilledAhead(CommitLog log) throws IOException {
-        fixture.root().leave(0);
+        fixture.root().limitFreeSpace(0);
         boolean[] has = new boolean[1];
         fixture.on(() -> has[0] = log.hasRoom(512));
-        fixture.root().leaveAll();
+        fixture.root().restoreFreeSpace();
         return has[0];
     }
 

@@ -76,7 +76,7 @@ final class DamagedArchiveIndexTest {
         other.follow();
         var sound = files.bytes(name);
         files.rot(name, placesAt + 7, 3);
-        test.storage.breakDown(Duration.ofHours(1).toNanos());
+        test.storage.startOutage(Duration.ofHours(1).toNanos());
         scrub();
         test.replica.takeCopiesFrom(other.replica);
         assertThat(damage()).isEmpty();

@@ -46,9 +46,9 @@ final class DuplicatedValueTest {
         for (int sector : new int[] {0, 4096}) {
             var disk = disk();
             write(disk, "one", "two");
-            disk.spoil("v", sector);
+            disk.makeUnreadable("v", sector);
             assertThat(read(disk)).isEqualTo("two");
-            disk.spoil("v", 4096 - sector);
+            disk.makeUnreadable("v", 4096 - sector);
             assertThat(read(disk)).isEqualTo("two");
         }
     }
@@ -126,7 +126,7 @@ final class DuplicatedValueTest {
     void on_a_full_disk_a_value_can_be_changed() throws IOException {
         var disk = disk();
         write(disk, "one");
-        disk.leave(0);
+        disk.limitFreeSpace(0);
         write(disk, "two");
         assertThat(read(disk)).isEqualTo("two");
     }

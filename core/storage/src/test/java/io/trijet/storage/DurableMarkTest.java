@@ -86,7 +86,7 @@ final class DurableMarkTest {
             fixture.on(() -> mark.moveTo(at(30)));
             fixture.world.runFor(INTERVAL + chance.nextLong(INTERVAL / 10));
             fixture.on(() -> mark.moveTo(at(100)));
-            fixture.on(() -> mark.cutTo(at(40)));
+            fixture.on(() -> mark.truncateTo(at(40)));
             fixture.world.runFor(5 * INTERVAL);
             fixture.powerCut();
             assertThat(DurableMark.inspect(fixture.shard()).orElseThrow().position())
@@ -139,7 +139,7 @@ final class DurableMarkTest {
             fixture.on(() -> mark.setDurably(at(position)));
         }
         mark.close();
-        fixture.shard().spoil(DurableMark.NAME, 20);
+        fixture.shard().makeUnreadable(DurableMark.NAME, 20);
         var again = reopen(fixture);
         assertThat(again.point()).isIn(at(24), at(32));
         for (int i = 5; i <= 8; i++) {

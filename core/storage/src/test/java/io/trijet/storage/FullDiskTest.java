@@ -21,7 +21,7 @@ final class FullDiskTest {
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
         fixture.persist(log);
-        fixture.root().leave(1024);
+        fixture.root().limitFreeSpace(1024);
         boolean stopped = false;
         int number = 5;
         while (!stopped) {
@@ -46,7 +46,7 @@ final class FullDiskTest {
         assertThat(full.end()).isGreaterThanOrEqualTo(reported);
         var kept = LogFixture.texts(full);
         assertThat(kept).isEqualTo(LogFixture.texts(0, kept.size()));
-        fixture.root().leaveAll();
+        fixture.root().restoreFreeSpace();
         fixture.on(() -> LogFixture.append(full, 1, "room again"));
         fixture.persist(full);
         assertThat(full.persistedEnd()).isEqualTo(full.end());
@@ -58,12 +58,12 @@ final class FullDiskTest {
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
         fixture.persist(log);
-        fixture.root().leave(0);
+        fixture.root().limitFreeSpace(0);
         fixture.on(() -> {
             assertThat(log.hasRoom(1)).isTrue();
             assertThat(log.hasRoom(1 << 20)).isFalse();
         });
-        fixture.root().leave(3 << 20);
+        fixture.root().limitFreeSpace(3 << 20);
         fixture.on(() -> {
             assertThat(log.hasRoom(1 << 20)).isTrue();
             assertThat(log.hasRoom(3 << 20)).as("and some for others").isFalse();
@@ -78,7 +78,7 @@ final class FullDiskTest {
         fixture.appendAll(log, 1, 0, 5);
         fixture.persist(log);
         long second = log.end();
-        fixture.root().leave(0);
+        fixture.root().limitFreeSpace(0);
         fixture.on(() -> LogFixture.append(log, 2, "of a new term"));
         fixture.persist(log);
         assertThat(fixture.failures).isEmpty();
@@ -91,7 +91,7 @@ final class FullDiskTest {
             assertThat(again.terms()).containsExactly(new TermStart(1, 0), new TermStart(2, second));
         }
         fixture.powerCut();
-        fixture.root().leaveAll();
+        fixture.root().restoreFreeSpace();
         var again = fixture.open();
         fixture.on(() -> LogFixture.append(again, 2, "with room"));
         fixture.persist(again);
@@ -107,7 +107,7 @@ final class FullDiskTest {
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
         fixture.persist(log);
-        fixture.root().leave(0);
+        fixture.root().limitFreeSpace(0);
         fixture.on(() -> LogFixture.append(log, 2, "of a new term"));
         long confirmed = log.end();
         fixture.on(() -> LogFixture.append(log, 2, "confirmed, too"));
@@ -127,10 +127,10 @@ final class FullDiskTest {
             fixture.appendAll(log, 1, 0, 5);
             fixture.persist(log);
             long cut = log.end();
-            if (seed % 2 == 0) fixture.root().leave((1 << 16) - 1);
+            if (seed % 2 == 0) fixture.root().limitFreeSpace((1 << 16) - 1);
             fixture.on(() -> LogFixture.append(log, 2, "of a leader that fell"));
             fixture.persist(log);
-            fixture.root().leave((1 << 16) - 1);
+            fixture.root().limitFreeSpace((1 << 16) - 1);
             fixture.on(() -> log.truncateTo(cut));
             long term = seed % 3 == 0 ? 1 : 3;
             fixture.on(() -> LogFixture.append(log, term, "what its follower has instead, which is longer"));
@@ -150,8 +150,8 @@ final class FullDiskTest {
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
         fixture.persist(log);
-        fixture.root().leave((1 << 16) - 1);
-        int last = 1 + DurableMark.MAX_YOUNG_TERMS;
+        fixture.root().limitFreeSpace((1 << 16) - 1);
+        int last = 1 + DurableMark.MAX_RECENT_TERMS;
         for (int term = 2; term <= last; term++) {
             long next = term;
             fixture.on(() -> LogFixture.append(log, next, "of term " + next));
@@ -167,7 +167,7 @@ final class FullDiskTest {
         var again = fixture.open();
         assertThat(again.end()).isEqualTo(log.end());
         assertThat(again.terms()).isEqualTo(log.terms()).hasSize(last + 1);
-        fixture.root().leaveAll();
+        fixture.root().restoreFreeSpace();
         fixture.on(() -> LogFixture.append(again, last + 1, "with room"));
         fixture.persist(again);
         assertThat(mark(fixture)).isEqualTo(again.end());
@@ -181,7 +181,7 @@ final class FullDiskTest {
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
         fixture.persist(log);
-        fixture.root().leave((1 << 16) - 1);
+        fixture.root().limitFreeSpace((1 << 16) - 1);
         while (log.end() <= LogFixture.SEGMENT_BYTES) {
             fixture.appendAll(log, 1, 0, 1);
             fixture.persist(log);
@@ -196,10 +196,10 @@ final class FullDiskTest {
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 200);
         fixture.persist(log);
-        fixture.root().leave(0);
+        fixture.root().limitFreeSpace(0);
         fixture.on(() -> log.deleteBelow(2L * LogFixture.SEGMENT_BYTES));
         assertThat(log.startPosition()).isZero();
-        fixture.root().leaveAll();
+        fixture.root().restoreFreeSpace();
         fixture.on(() -> log.deleteBelow(2L * LogFixture.SEGMENT_BYTES));
         assertThat(log.startPosition()).isEqualTo(2L * LogFixture.SEGMENT_BYTES);
     }
@@ -212,14 +212,14 @@ final class FullDiskTest {
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
         fixture.persist(log);
-        fixture.root().leave(4 * 512);
+        fixture.root().limitFreeSpace(4 * 512);
         fixture.on(() -> assertThat(log.hasRoom(1)).isFalse());
         // What is no message is not asked for room.
         fixture.on(() -> LogFixture.append(log, 1, "progress"));
         fixture.persist(log);
         assertThat(fixture.failures).isEmpty();
         assertThat(log.persistedEnd()).isEqualTo(log.end());
-        fixture.root().leaveAll();
+        fixture.root().restoreFreeSpace();
         fixture.on(() -> assertThat(log.hasRoom(1)).isTrue());
         fixture.appendAll(log, 1, 5, 6);
         fixture.persist(log);

@@ -90,13 +90,13 @@ final class KeptDeletionTest {
         var replica = sharing(4);
         long replacedTo = shorter.exchange.point().end();
         replica.fixture.on(() -> {
-            var file = shorter.exchange.after(replica.exchange.ask(new KeptPoint(0, -1, 0), 0), 1 << 20, true);
-            replica.exchange.take((KeptFetchResponse.Piece) file, 0, false, _ -> {});
+            var file = shorter.exchange.handleFetch(replica.exchange.nextRequest(new KeptPoint(0, -1, 0), 0), 1 << 20, true);
+            replica.exchange.receive((KeptFetchResponse.Piece) file, 0, false, _ -> {});
         });
         replica.fixture.settle();
         assertThat(replica.exchange.lastFileStart()).hasValue(replacedTo);
 
-        assertThat(replica.give(shorter.exchange.ask(new KeptPoint(replacedTo, -1, 0), 0)))
+        assertThat(replica.give(shorter.exchange.nextRequest(new KeptPoint(replacedTo, -1, 0), 0)))
                 .isInstanceOf(KeptFetchResponse.Whole.class);
     }
 
@@ -104,7 +104,7 @@ final class KeptDeletionTest {
     private static KeptFixture sharing(int messages) throws IOException {
         var replica = new KeptFixture(1);
         replica.write(messages);
-        replica.fixture.on(() -> replica.keeper.isSharedBelow(replica.queues.position(), true));
+        replica.fixture.on(() -> replica.keeper.isFetchableBelow(replica.queues.position(), true));
         replica.fixture.settle();
         return replica;
     }
@@ -212,7 +212,7 @@ final class KeptDeletionTest {
             test.delete(3L * SEGMENT_BYTES);
             test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position());
             test.keeper.deleteUnserved();
-            assertThat(test.keeper.isSharedBelow(4L * SEGMENT_BYTES, true)).isFalse();
+            assertThat(test.keeper.isFetchableBelow(4L * SEGMENT_BYTES, true)).isFalse();
         });
 
         assertThat(files(test).names()).hasSize(1);
@@ -232,17 +232,17 @@ final class KeptDeletionTest {
         test.fixture.on(() -> {
             test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position());
 
-            assertThat(test.keeper.isSharedBelow(test.queues.position(), true)).isTrue();
-            assertThat(test.keeper.isSharedBelow(test.queues.position() + 1, true))
+            assertThat(test.keeper.isFetchableBelow(test.queues.position(), true)).isTrue();
+            assertThat(test.keeper.isFetchableBelow(test.queues.position() + 1, true))
                     .isFalse();
         });
     }
 
     private void assertSharedAfterCopying(long position) throws IOException {
         test.fixture.on(
-                () -> assertThat(test.keeper.isSharedBelow(position, true)).isFalse());
+                () -> assertThat(test.keeper.isFetchableBelow(position, true)).isFalse());
         test.fixture.settle();
         test.fixture.on(
-                () -> assertThat(test.keeper.isSharedBelow(position, true)).isTrue());
+                () -> assertThat(test.keeper.isFetchableBelow(position, true)).isTrue());
     }
 }

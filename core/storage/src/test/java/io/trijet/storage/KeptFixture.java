@@ -148,23 +148,23 @@ final class KeptFixture {
     /// Takes the files of a replica that overlap the first damaged file, and lets the repair go on with them.
     void takeCopiesFrom(KeptFixture other) throws IOException {
         var range = exchange.damagedFiles().getFirst();
-        for (long position = range.from(); position < range.to(); position = exchange.takenTo()) {
+        for (long position = range.from(); position < range.to(); position = exchange.receivedTo()) {
             var point = new KeptPoint(position, -1, 0);
-            var outcomes = new ArrayList<KeptExchange.Taken>();
-            while (!outcomes.contains(KeptExchange.Taken.FILE)) {
-                var answer = other.give(exchange.ask(point, range.to()));
+            var outcomes = new ArrayList<KeptExchange.ReceiveResult>();
+            while (!outcomes.contains(KeptExchange.ReceiveResult.FILE)) {
+                var answer = other.give(exchange.nextRequest(point, range.to()));
                 if (!(answer instanceof KeptFetchResponse.Piece piece)) return;
-                fixture.on(() -> exchange.takeCopy(piece, range, outcomes::add));
+                fixture.on(() -> exchange.receiveCopy(piece, range, outcomes::add));
                 fixture.settle();
-                if (outcomes.contains(KeptExchange.Taken.DAMAGED) || !fixture.node.isUp()) return;
+                if (outcomes.contains(KeptExchange.ReceiveResult.DAMAGED) || !fixture.node.isUp()) return;
             }
-            exchange.copiesTaken(range);
+            exchange.copiesReceived(range);
         }
     }
 
     KeptFetchResponse give(KeptFetchRequest ask) throws IOException {
         var answers = new ArrayList<KeptFetchResponse>();
-        fixture.on(() -> answers.add(exchange.after(ask, 1000, false)));
+        fixture.on(() -> answers.add(exchange.handleFetch(ask, 1000, false)));
         return answers.getFirst();
     }
 
@@ -180,15 +180,15 @@ final class KeptFixture {
         if (lacking.isEmpty()) return false;
         var here = exchange.point();
         var point = new KeptPoint(lacking.get().from(), here.record(), here.crc());
-        var outcomes = new ArrayList<KeptExchange.Taken>();
-        while (!outcomes.contains(KeptExchange.Taken.FILE)) {
+        var outcomes = new ArrayList<KeptExchange.ReceiveResult>();
+        while (!outcomes.contains(KeptExchange.ReceiveResult.FILE)) {
             fixture.on(() -> {
-                var ask = exchange.ask(point, lacking.get().to());
-                var piece = (KeptFetchResponse.Piece) other.exchange.after(ask, 1000, false);
-                exchange.take(piece, point.end(), false, outcomes::add);
+                var ask = exchange.nextRequest(point, lacking.get().to());
+                var piece = (KeptFetchResponse.Piece) other.exchange.handleFetch(ask, 1000, false);
+                exchange.receive(piece, point.end(), false, outcomes::add);
             });
             fixture.settle();
-            assertThat(outcomes).doesNotContain(KeptExchange.Taken.DAMAGED, KeptExchange.Taken.NO_ROOM);
+            assertThat(outcomes).doesNotContain(KeptExchange.ReceiveResult.DAMAGED, KeptExchange.ReceiveResult.NO_ROOM);
         }
         return true;
     }

@@ -154,11 +154,11 @@ final class KeptMessagesTest {
     @Test
     void without_room_for_copies_the_log_stays() throws IOException {
         test.write(100);
-        test.fixture.root().leave(0);
+        test.fixture.root().limitFreeSpace(0);
         test.deleteSegments(2);
         assertThat(test.log.startPosition()).isZero();
         assertThat(test.fixture.meter().count(StorageMetric.KEPT_PUT_OFF)).isPositive();
-        test.fixture.root().leaveAll();
+        test.fixture.root().restoreFreeSpace();
         test.deleteSegments(2);
         assertThat(test.log.startPosition()).isEqualTo(2L * SEGMENT_BYTES);
         test.assertKeptFrom(0);
@@ -238,15 +238,15 @@ final class KeptMessagesTest {
         test.write(100);
         var ask = new KeptFetchRequest(KeptPoint.NOTHING, 2L * SEGMENT_BYTES, -1, 0);
         test.fixture.on(
-                () -> assertThat(test.exchange.after(ask, 1000, false)).isEqualTo(new KeptFetchResponse.Whole(0)));
+                () -> assertThat(test.exchange.handleFetch(ask, 1000, false)).isEqualTo(new KeptFetchResponse.Whole(0)));
         test.fixture.on(() -> {
             test.queues.topicBegins("audit", 0, test.queues.position());
             test.queues.logBegins(ask.until(), test.queues.position());
-            test.exchange.after(ask, 1000, false);
+            test.exchange.handleFetch(ask, 1000, false);
         });
         test.fixture.settle();
         test.fixture.on(
-                () -> assertThat(test.exchange.after(ask, 1000, false)).isInstanceOf(KeptFetchResponse.Piece.class));
+                () -> assertThat(test.exchange.handleFetch(ask, 1000, false)).isInstanceOf(KeptFetchResponse.Piece.class));
     }
 
     @Test
@@ -255,10 +255,10 @@ final class KeptMessagesTest {
         long position = 2L * SEGMENT_BYTES;
         for (boolean leads : new boolean[] {false, true}) {
             test.fixture.on(
-                    () -> assertThat(test.keeper.isSharedBelow(position, leads)).isFalse());
+                    () -> assertThat(test.keeper.isFetchableBelow(position, leads)).isFalse());
             test.fixture.settle();
             test.fixture.on(
-                    () -> assertThat(test.keeper.isSharedBelow(position, leads)).isEqualTo(leads));
+                    () -> assertThat(test.keeper.isFetchableBelow(position, leads)).isEqualTo(leads));
         }
     }
 
@@ -270,7 +270,7 @@ final class KeptMessagesTest {
         var empty = new KeptFixture(2);
         var ask = new KeptFetchRequest(test.exchange.point(), 3L * SEGMENT_BYTES, -1, 0);
         empty.fixture.on(
-                () -> assertThat(empty.exchange.after(ask, 1000, false)).isEqualTo(new KeptFetchResponse.Whole(0)));
+                () -> assertThat(empty.exchange.handleFetch(ask, 1000, false)).isEqualTo(new KeptFetchResponse.Whole(0)));
     }
 
     @Test

@@ -108,8 +108,8 @@ final class KeptRepairTest {
     void an_unreadable_sector_a_shortened_file_and_a_deleted_one_are_repaired() throws IOException {
         var other = replica(2, 3);
         var names = files(test).names();
-        files(test).spoil(names.get(0), 1024);
-        files(test).shorten(names.get(1), 1000);
+        files(test).makeUnreadable(names.get(0), 1024);
+        files(test).truncate(names.get(1), 1000);
         files(test).delete(names.get(2));
         scrub(test);
         assertThat(damaged(test)).hasSize(3);
@@ -122,7 +122,7 @@ final class KeptRepairTest {
         var other = replica(2, 2);
         rot(test, 8);
         rot(other, 12);
-        files(other).spoil(files(other).names().getFirst(), 3000);
+        files(other).makeUnreadable(files(other).names().getFirst(), 3000);
         for (var each : List.of(test, other)) {
             scrub(each);
             each.fixture.settle();
@@ -191,7 +191,7 @@ final class KeptRepairTest {
         var entry = test.queues.get(QUEUES.get(0), 0).orElseThrow();
         long next = test.queues.get(QUEUES.get(2), 0).orElseThrow().record();
         assertThat(next - 1).isGreaterThan(entry.position() + entry.size() + 8);
-        test.fixture.on(() -> assertThatThrownBy(() -> test.log.glance(next - 1, 1))
+        test.fixture.on(() -> assertThatThrownBy(() -> test.log.transientView(next - 1, 1))
                 .hasMessageContaining("it is not among the kept records"));
         assertThat(damaged(test)).isEmpty();
         assertThat(test.fixture.meter().count(StorageMetric.KEPT_RECORDS_DAMAGED))
@@ -241,7 +241,7 @@ final class KeptRepairTest {
         for (int segments = 4; segments <= 80; segments += 4) large.deleteSegments(segments);
         large.fixture.on(() -> large.log.startScrubbing());
         large.fixture.world.runFor(
-                Scrubber.FIRST_AFTER_NANOS + Duration.ofMillis(10).toNanos());
+                Scrubber.INITIAL_DELAY_NANOS + Duration.ofMillis(10).toNanos());
         long allowed = ScrubConfig.defaults().bytesPerSecond() / 100 + 4L * SEGMENT_BYTES;
         assertThat(large.kept.bytes()).isGreaterThan(2 * allowed);
         assertThat(large.fixture.meter().count(StorageMetric.SCRUBBED_BYTES)).isBetween(1L, allowed);
@@ -289,7 +289,7 @@ final class KeptRepairTest {
     void a_file_without_tables_that_a_power_cut_brings_back_after_its_repair_is_deleted() throws IOException {
         var name = files(test).names().getLast();
         var bytes = files(test).bytes(name);
-        files(test).shorten(name, OlderKeptFiles.tableAt(bytes));
+        files(test).truncate(name, OlderKeptFiles.tableAt(bytes));
         var shortened = files(test).read(name);
         scrub(test);
         test.fixture.settle();

@@ -22,7 +22,7 @@ final class ReadBuffersTest {
         for (int step = 0; step < 300; step++) {
             if (!taken.isEmpty() && random.nextBoolean()) {
                 returned.add(taken.remove(random.nextInt(taken.size())));
-                pool.giveBack(returned.getLast());
+                pool.release(returned.getLast());
                 continue;
             }
             int bytes = 1 + random.nextInt(400);

@@ -290,7 +290,7 @@ final class RecoveryTest {
             fixture.node.start();
             switch (how) {
                 case 0 -> overwrite(fixture, segment + 512, new byte[512]);
-                case 1 -> fixture.segments().shorten(Segment.name(segment), 700);
+                case 1 -> fixture.segments().truncate(Segment.name(segment), 700);
                 case 2 -> fixture.segments().delete(Segment.name(0));
                 default -> fixture.segments().delete(Segment.name(segment));
             }

@@ -232,7 +232,7 @@ final class ScrubTest {
     void a_start_gives_up_from_there_on_what_cannot_be_repaired_in_place() throws IOException {
         fixture.on(log::close);
         fixture.kill();
-        fixture.segments().shorten(Segment.name(LogFixture.SEGMENT_BYTES), 700);
+        fixture.segments().truncate(Segment.name(LogFixture.SEGMENT_BYTES), 700);
         log = fixture.open(
                 new StorageConfig(4096, 2048, 4096, 1024, Duration.ofMillis(100), true), DamagePolicy.REPAIR);
         assertThat(log.corruptRanges()).isEmpty();
@@ -310,7 +310,7 @@ final class ScrubTest {
     @Test
     void it_waits_while_other_logs_of_the_node_use_the_rate() throws IOException {
         var pace = new ScrubPace();
-        log.scrubAt(pace);
+        log.shareScrubPace(pace);
         pace.pauseAfter(fixture.node.clock().nanos(), Duration.ofSeconds(5).toNanos());
         scrub();
         assertThat(fixture.meter().count(StorageMetric.SCRUB_PASSES)).isZero();

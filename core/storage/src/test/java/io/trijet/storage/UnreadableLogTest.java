@@ -35,7 +35,7 @@ final class UnreadableLogTest {
 
     private void spoil(long position) {
         long start = position - position % LogFixture.SEGMENT_BYTES;
-        fixture.segments().spoil(Segment.name(start), position - start);
+        fixture.segments().makeUnreadable(Segment.name(start), position - start);
     }
 
     private void repairAll() throws IOException {
@@ -173,7 +173,7 @@ final class UnreadableLogTest {
         long last = log.end() - log.end() % LogFixture.SEGMENT_BYTES;
         for (long sector = last; sector < log.end(); sector += SECTOR) {
             var test = new UnreadableLogTest();
-            test.fixture.on(() -> test.log.giveUpCorruptRanges(0));
+            test.fixture.on(() -> test.log.abandonRepair(0));
             test.fixture.kill();
             test.spoil(sector);
             var log = test.fixture.open(LogFixture.TINY, DamagePolicy.REPAIR);

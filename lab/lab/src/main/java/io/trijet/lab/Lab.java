@@ -16,7 +16,7 @@ import io.trijet.harness.cluster.NodeProcess;
 import io.trijet.harness.cluster.NodeProcesses;
 import io.trijet.harness.cluster.PeerAddresses;
 import io.trijet.harness.cluster.PortPlan;
-import io.trijet.harness.cluster.StartWait.Patience;
+import io.trijet.harness.cluster.StartWait.WaitPolicy;
 import io.trijet.harness.relay.Relays;
 import io.trijet.lab.api.ChallengeEndpoints;
 import io.trijet.lab.api.ClusterReader;
@@ -64,7 +64,7 @@ public final class Lab implements AutoCloseable {
     /// The subdirectory of the data directory that holds the files of temporary clusters while they run.
     private static final String OTHERS = "other-clusters";
     private static final Duration BALANCER_READY = Duration.ofMinutes(2);
-    private static final Duration LEAVING = Duration.ofSeconds(5);
+    private static final Duration PORT_RELEASE_TIMEOUT = Duration.ofSeconds(5);
 
     private final FileChannel held;
     private final ClusterDirectory directory;
@@ -81,7 +81,7 @@ public final class Lab implements AutoCloseable {
             ListenAddress entrance,
             NodeCommand command,
             Forming forming,
-            Care care,
+            Supervision supervision,
             Optional<OneAddress> oneAddress) {}
 
     /// The settings of a new cluster, other than its replication mode. `shardCount` defaults to the mode's usual
@@ -94,17 +94,17 @@ public final class Lab implements AutoCloseable {
 
     /// The supervision options: whether hung nodes are killed, crashed nodes are restarted, and members connect
     /// through relays that can inject network faults.
-    public record Care(boolean watchdog, boolean restarts, boolean relays) {}
+    public record Supervision(boolean watchdog, boolean restarts, boolean relays) {}
 
     /// Parts of the lab that serve callers, or that observe the cluster on threads of their own.
     private record Front(
-            LabServer server, Watch watch, EventStream events, ToolRunner errands, Optional<Watchdog> watchdog) {
+            LabServer server, Watch watch, EventStream events, ToolRunner tools, Optional<Watchdog> watchdog) {
         /// Stops the lab's server and background threads, so that no new work starts.
         void close() {
             watchdog.ifPresent(Watchdog::close);
             watch.close();
             events.close();
-            errands.cancel();
+            tools.cancel();
             server.close();
         }
     }
@@ -126,7 +126,7 @@ public final class Lab implements AutoCloseable {
 
     /// Opens the lab without starting any node. If `fresh` is set, first discards the directory's existing cluster.
     public static Lab open(Settings settings, boolean fresh) throws ClusterException, InterruptedException {
-        var held = hold(settings.data());
+        var held = lock(settings.data());
         try {
             FreePorts.requireFree(settings.ports().lab(), "the lab");
             if (settings.oneAddress().isPresent()) settings.oneAddress().get().requireFree();
@@ -140,34 +140,34 @@ public final class Lab implements AutoCloseable {
     }
 
     private static Lab assemble(Settings settings, FileChannel held) throws ClusterException, InterruptedException {
-        var relays = settings.care().relays() ? Optional.of(new Relays()) : Optional.<Relays>empty();
+        var relays = settings.supervision().relays() ? Optional.of(new Relays()) : Optional.<Relays>empty();
         var security = ClusterSecurity.in(
                 ClusterDirectory.securityOf(settings.data()), settings.forming().security(), settings.command());
         security.use();
-        var ways = relays.isPresent() ? relays.get() : PeerAddresses.direct();
+        var peerAddresses = relays.isPresent() ? relays.get() : PeerAddresses.direct();
         var keys = new TreeMap<>(security.settings());
         settings.oneAddress().ifPresent(address -> keys.putAll(address.settings()));
-        var directory = new ClusterDirectory(settings.data(), ways, keys);
+        var directory = new ClusterDirectory(settings.data(), peerAddresses, keys);
         var processes = new NodeProcesses(settings.command(), process -> process.state() == NodeProcess.State.RUNNING);
         var http = processes.http();
         var events = new EventStream(EventStream.Limits.standard());
         var eventLog = new EventLog(System.currentTimeMillis(), events::publish);
-        var memory = new LabHistory(new Failovers(), eventLog);
+        var history = new LabHistory(new Failovers(), eventLog);
         var supervisor = new Supervisor(
-                directory, settings.ports(), processes, memory, settings.care().restarts());
+                directory, settings.ports(), processes, history, settings.supervision().restarts());
         supervisor.adopt();
         var evidence = new Evidence(
                 directory.path().resolve("ledger").resolve("acknowledged.tsv"),
                 http,
                 () -> supervisor.plan().map(ClusterPlan::namesrvAddresses).orElseThrow(),
                 why -> eventLog.add(Draft.ofAll(System.currentTimeMillis(), Kind.SEND_FAILED, why)));
-        var observer = new ClusterObserver(supervisor, http, memory.failovers());
+        var observer = new ClusterObserver(supervisor, http, history.failovers());
         var challenge = new Challenge(supervisor, observer, evidence, eventLog, settings.forming()::shape);
         var disks = new NodeDisks(supervisor, directory, processes.command());
         var strace = directory.path().resolve("logs").resolve("strace.log");
-        var faults = new ActiveFaults(relays, new NodeFaults(supervisor, disks, strace), memory);
+        var faults = new ActiveFaults(relays, new NodeFaults(supervisor, disks, strace), history);
         var cluster = new ClusterReader(supervisor, observer, challenge, evidence, faults);
-        var growth = new ClusterGrowth(supervisor, processes, ways, memory);
+        var growth = new ClusterGrowth(supervisor, processes, peerAddresses, history);
         var front = front(settings, processes, cluster, growth, eventLog, events);
         growth.resume();
         var balancer = settings.oneAddress()
@@ -192,24 +192,24 @@ public final class Lab implements AutoCloseable {
         int port = settings.ports().lab();
         var supervisor = cluster.supervisor();
         var pause = new ClusterPause(supervisor, cluster.evidence().traffic());
-        var errands = new ToolRunner(NodeCommand.ofHarness(), settings.data().resolve(OTHERS), pause);
+        var tools = new ToolRunner(NodeCommand.ofHarness(), settings.data().resolve(OTHERS), pause);
         var comparisons = new Comparisons(settings.data());
         var live = new LiveApi(watch, cluster, events, operations, comparisons);
         var server = LabServer.start(
                 settings.entrance(),
                 new ClusterUsers(supervisor, processes.http()),
                 port,
-                new ChallengeEndpoints(cluster.challenge(), cluster.observer(), operations, errands),
+                new ChallengeEndpoints(cluster.challenge(), cluster.observer(), operations, tools),
                 live,
-                new ControlEndpoints(cluster, growth, live, operations, errands, comparisons),
+                new ControlEndpoints(cluster, growth, live, operations, tools, comparisons),
                 new NodeConsole(supervisor, processes.http()),
                 new Page(settings.entrance().url(port)));
-        var watchdog = settings.care().watchdog() ? Optional.of(Watchdog.start(processes)) : Optional.<Watchdog>empty();
-        return new Front(server, watch, events, errands, watchdog);
+        var watchdog = settings.supervision().watchdog() ? Optional.of(Watchdog.start(processes)) : Optional.<Watchdog>empty();
+        return new Front(server, watch, events, tools, watchdog);
     }
 
     /// Locks the data directory, so that only one lab uses it at a time.
-    private static FileChannel hold(Path data) throws ClusterException {
+    private static FileChannel lock(Path data) throws ClusterException {
         try {
             Files.createDirectories(data);
             var channel =
@@ -243,14 +243,14 @@ public final class Lab implements AutoCloseable {
 
     /// Creates the cluster if there is none, starts all its nodes, and waits until they are ready.
     public ClusterPlan startAll(ClusterPlan wanted) throws ClusterException, InterruptedException {
-        return startAll(wanted, Patience.usual());
+        return startAll(wanted, WaitPolicy.usual());
     }
 
-    ClusterPlan startAll(ClusterPlan wanted, Patience patience) throws ClusterException, InterruptedException {
+    ClusterPlan startAll(ClusterPlan wanted, WaitPolicy policy) throws ClusterException, InterruptedException {
         var plan = cluster.supervisor().form(wanted.shape());
         // If a previous lab was killed, its nodes need a moment to notice and exit.
-        for (var node : plan.nodes()) FreePorts.awaitFree(node, LEAVING);
-        cluster.supervisor().start(plan.nodes(), patience);
+        for (var node : plan.nodes()) FreePorts.awaitFree(node, PORT_RELEASE_TIMEOUT);
+        cluster.supervisor().start(plan.nodes(), policy);
         if (balancer.isPresent() && !balancer.get().awaitKnown(plan.nodes(), BALANCER_READY))
             throw new ClusterException(
                     "the nodes did not report their ports to the load balancer",
@@ -260,11 +260,11 @@ public final class Lab implements AutoCloseable {
 
     /// Waits until the cluster has a leader, and returns it.
     public NodePlan awaitLeader() throws ClusterException, InterruptedException {
-        return awaitLeader(Patience.usual());
+        return awaitLeader(WaitPolicy.usual());
     }
 
-    NodePlan awaitLeader(Patience patience) throws ClusterException, InterruptedException {
-        return cluster.observer().awaitLeader(patience);
+    NodePlan awaitLeader(WaitPolicy policy) throws ClusterException, InterruptedException {
+        return cluster.observer().awaitLeader(policy);
     }
 
     /// Returns each shard's current leader, as the nodes report it. Omits shards without a leader.

@@ -15,7 +15,7 @@ import io.trijet.harness.cluster.PortBlock;
 import io.trijet.harness.cluster.PortPlan;
 import io.trijet.harness.cluster.SecurityOptions;
 import io.trijet.harness.cluster.StartLine;
-import io.trijet.harness.cluster.StartWait.Patience;
+import io.trijet.harness.cluster.StartWait.WaitPolicy;
 import io.trijet.lab.http.ListenAddress;
 import io.trijet.tools.cli.CommandLineProgram;
 import java.nio.file.Path;
@@ -106,7 +106,7 @@ public final class Main {
                     entrance(),
                     NodeCommand.ofThisProcess(),
                     new Lab.Forming(flush, shardCount, security.options()),
-                    new Lab.Care(!noWatchdog, !noRestart, !noFaults),
+                    new Lab.Supervision(!noWatchdog, !noRestart, !noFaults),
                     oneAddress);
             return Lab.open(settings, fresh);
         }
@@ -220,13 +220,13 @@ public final class Main {
         private static Map<String, String> start(Lab lab, ClusterPlan plan)
                 throws ClusterException, InterruptedException {
             try (var line = StartLine.onError()) {
-                var patience = Patience.endless(line);
+                var patience = WaitPolicy.endless(line);
                 lab.startAll(plan, patience);
                 return leaders(lab, patience);
             }
         }
 
-        private static Map<String, String> leaders(Lab lab, Patience patience) throws InterruptedException {
+        private static Map<String, String> leaders(Lab lab, WaitPolicy patience) throws InterruptedException {
             try {
                 lab.awaitLeader(patience);
                 return lab.leaders();

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 public record ApiAccess(Optional<String> token, List<Path> tokenFiles, User user) {
     private static final String TOKEN_FILE = "http-token";
     private static final Pattern TOKEN = Pattern.compile("[0-9a-f]{64}");
-    private static final int LONGEST_FILE = 100;
+    private static final int MAX_FILE_BYTES = 100;
 
     public ApiAccess {
         tokenFiles = List.copyOf(tokenFiles);
@@ -62,7 +62,7 @@ public record ApiAccess(Optional<String> token, List<Path> tokenFiles, User user
     private static Optional<String> ownToken(String named) {
         try {
             var file = Path.of(named);
-            if (!file.endsWith(TOKEN_FILE) || !Files.isRegularFile(file) || Files.size(file) > LONGEST_FILE)
+            if (!file.endsWith(TOKEN_FILE) || !Files.isRegularFile(file) || Files.size(file) > MAX_FILE_BYTES)
                 return Optional.empty();
             return Optional.of(Files.readString(file).strip())
                     .filter(text -> TOKEN.matcher(text).matches());

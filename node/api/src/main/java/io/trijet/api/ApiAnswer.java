@@ -28,7 +28,7 @@ public record ApiAnswer(String url, int status, Optional<String> date, MemorySeg
     /// Parses the body as JSON. Throws `IOException` if the server returned an error or is not Trijet.
     public JsonNode json() throws IOException {
         try {
-            return AnswerJson.MAPPER.readTree(served().body());
+            return AnswerJson.MAPPER.readTree(requireOk().body());
         } catch (JacksonException e) {
             throw new IOException(url + " did not respond with JSON: is it Trijet?", e);
         }
@@ -40,7 +40,7 @@ public record ApiAnswer(String url, int status, Optional<String> date, MemorySeg
     }
 
     /// Returns this response, or throws `IOException` with the server's message if it is an error.
-    public ApiAnswer served() throws IOException {
+    public ApiAnswer requireOk() throws IOException {
         if (isOk()) return this;
         var why = rejection();
         throw new IOException(

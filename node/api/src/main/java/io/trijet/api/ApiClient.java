@@ -33,15 +33,15 @@ public final class ApiClient implements AutoCloseable {
     /// Extra time for the first TLS connection of a process, which loads hundreds of classes and can take seconds
     /// on a busy machine. The JDK counts the handshake towards the connect timeout.
     private static final Duration TLS_START = Duration.ofSeconds(10);
-    private static final AtomicBoolean HAS_SPOKEN_TLS = new AtomicBoolean();
+    private static final AtomicBoolean HAS_USED_TLS = new AtomicBoolean();
 
-    private static final int REJECTED = 401;
+    private static final int UNAUTHORIZED = 401;
     private static final String AUTHORIZATION = "Authorization";
 
     private final HttpClient client;
     private final ApiAccess access;
     /// The `Authorization` header that each server accepted, by host and port.
-    private final Map<String, String> taken = new ConcurrentHashMap<>();
+    private final Map<String, String> acceptedAuthorizations = new ConcurrentHashMap<>();
 
     /// Creates a client with the given connect timeout, which is extended for HTTPS (`isSecured`).
     public ApiClient(boolean isSecured, Duration connect, ApiAccess access) {
@@ -55,33 +55,33 @@ public final class ApiClient implements AutoCloseable {
         return url.startsWith("https:");
     }
 
-    public ApiAnswer get(URI uri, Duration patience) throws IOException, InterruptedException {
-        return ask(HttpRequest.newBuilder(uri).build(), patience);
+    public ApiAnswer get(URI uri, Duration timeout) throws IOException, InterruptedException {
+        return execute(HttpRequest.newBuilder(uri).build(), timeout);
     }
 
     /// Sends a POST request with a JSON body.
-    public ApiAnswer post(URI uri, String json, Duration patience) throws IOException, InterruptedException {
-        return ask(
+    public ApiAnswer post(URI uri, String json, Duration timeout) throws IOException, InterruptedException {
+        return execute(
                 HttpRequest.newBuilder(uri)
                         .header("Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString(json))
                         .build(),
-                patience);
+                timeout);
     }
 
     /// Sends the request, and retries it with other credentials after status 401. A request that already has an
     /// `Authorization` header is not retried.
-    public ApiAnswer ask(HttpRequest request, Duration patience) throws IOException, InterruptedException {
-        if (request.headers().firstValue(AUTHORIZATION).isPresent()) return whole(request, patience);
+    public ApiAnswer execute(HttpRequest request, Duration timeout) throws IOException, InterruptedException {
+        if (request.headers().firstValue(AUTHORIZATION).isPresent()) return executeOnce(request, timeout);
         var server = request.uri().getAuthority();
-        var known = Optional.ofNullable(taken.get(server)).or(access::authorization);
-        var answer = whole(known.isEmpty() ? request : with(request, known.get()), patience);
-        if (answer.status() != REJECTED) return answer;
+        var known = Optional.ofNullable(acceptedAuthorizations.get(server)).or(access::authorization);
+        var answer = executeOnce(known.isEmpty() ? request : with(request, known.get()), timeout);
+        if (answer.status() != UNAUTHORIZED) return answer;
         for (var candidate : access.authorizations(
                 request.uri().getHost(), answer.rejection().tokenFile())) {
-            var again = whole(with(request, candidate), patience);
-            if (again.status() == REJECTED) continue;
-            taken.put(server, candidate);
+            var again = executeOnce(with(request, candidate), timeout);
+            if (again.status() == UNAUTHORIZED) continue;
+            acceptedAuthorizations.put(server, candidate);
             return again;
         }
         return answer;
@@ -93,8 +93,8 @@ public final class ApiClient implements AutoCloseable {
                 .build();
     }
 
-    private ApiAnswer whole(HttpRequest request, Duration patience) throws IOException, InterruptedException {
-        var response = send(request, BodyHandlers.ofByteArray(), patience);
+    private ApiAnswer executeOnce(HttpRequest request, Duration timeout) throws IOException, InterruptedException {
+        var response = send(request, BodyHandlers.ofByteArray(), timeout);
         return new ApiAnswer(
                 base(request.uri()),
                 response.statusCode(),
@@ -103,16 +103,16 @@ public final class ApiClient implements AutoCloseable {
     }
 
     /// Sends a POST request and waits for the response headers. The body is streamed until it is closed.
-    public HttpResponse<InputStream> follow(URI uri, Duration patience) throws IOException, InterruptedException {
+    public HttpResponse<InputStream> follow(URI uri, Duration timeout) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(uri).POST(HttpRequest.BodyPublishers.noBody());
         access.authorization().ifPresent(token -> request.header(AUTHORIZATION, token));
-        return send(request.build(), BodyHandlers.ofInputStream(), patience);
+        return send(request.build(), BodyHandlers.ofInputStream(), timeout);
     }
 
-    private <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> body, Duration patience)
+    private <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> body, Duration timeout)
             throws IOException, InterruptedException {
         boolean isSecured = isSecured(request.uri().toString());
-        var within = isSecured && !HAS_SPOKEN_TLS.get() ? patience.plus(TLS_START) : patience;
+        var within = isSecured && !HAS_USED_TLS.get() ? timeout.plus(TLS_START) : timeout;
         var answer = client.sendAsync(request, body);
         try {
             return answer.get(within.toNanos(), TimeUnit.NANOSECONDS);
@@ -124,16 +124,16 @@ public final class ApiClient implements AutoCloseable {
             throw explained(base(request.uri()), e.getCause() == null ? e : e.getCause());
         } finally {
             answer.cancel(true);
-            if (isSecured) HAS_SPOKEN_TLS.set(true);
+            if (isSecured) HAS_USED_TLS.set(true);
         }
     }
 
     private static IOException explained(String url, Throwable cause) {
         for (var each = cause; each != null; each = each.getCause())
             if (each instanceof SSLException tls) return new TlsFailure(url, tls);
-        var nothing = new ConnectException("cannot connect to " + url);
-        nothing.initCause(cause);
-        return nothing;
+        var failure = new ConnectException("cannot connect to " + url);
+        failure.initCause(cause);
+        return failure;
     }
 
     private static String base(URI uri) {

@@ -57,7 +57,7 @@ public record ApiTls(Path trust, Optional<Identity> identity) {
         var keys = identity.isPresent() ? keys(identity.get()) : new KeyManager[0];
         try {
             var context = SSLContext.getInstance("TLS");
-            context.init(keys, trusting(issuers).getTrustManagers(), null);
+            context.init(keys, trustManagers(issuers).getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException(trust + " cannot be used: " + e.getMessage(), e);
@@ -67,14 +67,14 @@ public record ApiTls(Path trust, Optional<Identity> identity) {
     private static KeyManager[] keys(Identity identity) throws IOException {
         var key = PrivateKeyFile.read(identity.key(), Optional.empty());
         try {
-            return showing(key, PemFile.read(identity.certificate()).chain()).getKeyManagers();
+            return keyManagers(key, PemFile.read(identity.certificate()).chain()).getKeyManagers();
         } catch (GeneralSecurityException e) {
             throw new IOException(identity.certificate() + " cannot be used: " + e.getMessage(), e);
         }
     }
 
     /// Returns key managers that present the given certificate chain.
-    public static KeyManagerFactory showing(PrivateKey key, List<X509Certificate> chain)
+    public static KeyManagerFactory keyManagers(PrivateKey key, List<X509Certificate> chain)
             throws GeneralSecurityException, IOException {
         var store = emptyStore();
         store.setKeyEntry("own", key, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
@@ -84,7 +84,7 @@ public record ApiTls(Path trust, Optional<Identity> identity) {
     }
 
     /// Returns trust managers that accept certificates signed by one of the given CAs.
-    public static TrustManagerFactory trusting(List<X509Certificate> issuers)
+    public static TrustManagerFactory trustManagers(List<X509Certificate> issuers)
             throws GeneralSecurityException, IOException {
         var store = emptyStore();
         for (int i = 0; i < issuers.size(); i++) store.setCertificateEntry("issuer" + i, issuers.get(i));

@@ -25,14 +25,14 @@ public final class TlsFailure extends SSLException {
         var text = new StringBuilder();
         for (Throwable each = cause; each != null; each = each.getCause())
             text.append(each).append(' ');
-        var said = text.toString().toLowerCase(Locale.ROOT);
-        if (said.contains("subject alternative") || said.contains("no name matching"))
+        var messages = text.toString().toLowerCase(Locale.ROOT);
+        if (messages.contains("subject alternative") || messages.contains("no name matching"))
             return "use a host name or address that is in its certificate ('trijet"
                     + " cert show' lists them), or issue it a new certificate";
-        if (said.contains("certificate_required") || said.contains("bad_certificate"))
+        if (messages.contains("certificate_required") || messages.contains("bad_certificate"))
             return "it requires a client certificate: set TRIJET_TLS_CERTIFICATE and TRIJET_TLS_KEY";
-        if (said.contains("unrecognized ssl message")) return "it does not use TLS: use an http:// URL";
-        if (said.contains("certificateexpired")) return "its certificate has expired: replace the file";
+        if (messages.contains("unrecognized ssl message")) return "it does not use TLS: use an http:// URL";
+        if (messages.contains("certificateexpired")) return "its certificate has expired: replace the file";
         return "set TRIJET_TLS_TRUST=FILE to the CA certificate that issued the nodes' certificates";
     }
 }

@@ -45,7 +45,7 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         for (int shard = 0; shard < all.size(); shard++) {
             int port = all.get(shard) - VIP_STEP;
             boolean isTaken =
-                    others.contains(port) || all.contains(port) || (shard >= shards && isUsualForAny(clients, port));
+                    others.contains(port) || all.contains(port) || (shard >= shards && isDefaultForAny(clients, port));
             if (port > 0 && !isTaken) vip.add(new Vip(port, shard));
         }
         return new ClientPorts(ofShards, spare, vip);
@@ -53,9 +53,9 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
 
     /// Returns whether a member whose first port is in `firstPorts` uses `port` by default, for an existing or a
     /// future shard.
-    private static boolean isUsualForAny(Set<Integer> firstPorts, int port) {
+    private static boolean isDefaultForAny(Set<Integer> firstPorts, int port) {
         return firstPorts.stream()
-                .anyMatch(first -> usual(first, NodeConfig.MAX_SHARDS).contains(port));
+                .anyMatch(first -> defaultPorts(first, NodeConfig.MAX_SHARDS).contains(port));
     }
 
     /// Returns the ports for future shards: the unused entries of `group-ports`, followed by default ports.
@@ -76,13 +76,13 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         if (shards == 1) return List.of();
         var given = values.get(Keys.SHARD_PORTS);
         if (given.isPresent()) return given(given.get(), first, shards);
-        var usual = usual(first, shards);
+        var usual = defaultPorts(first, shards);
         // If the configuration already uses a default port for something else, all shards keep sharing one port.
         boolean areFree = usual.getLast() <= HIGHEST && usual.stream().skip(1).noneMatch(port -> others.contains(port));
         return areFree ? usual : List.of();
     }
 
-    private static List<Integer> usual(int first, int shards) {
+    private static List<Integer> defaultPorts(int first, int shards) {
         return IntStream.range(0, shards)
                 .map(shard -> first + STEP * shard)
                 .boxed()
@@ -119,7 +119,7 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
                 throw new ConfigException("group-ports has " + port + ", which is 2 away from another broker's port "
                         + neighbour + ": clients that use RocketMQ's VIP channel would confuse them."
                         + " Choose ports that are not 2 apart, such as group-ports = "
-                        + usual(ports.getFirst(), ports.size()).stream()
+                        + defaultPorts(ports.getFirst(), ports.size()).stream()
                                 .skip(1)
                                 .map(String::valueOf)
                                 .collect(Collectors.joining(",")));
@@ -128,7 +128,7 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
     }
 
     /// Returns the default ports for all shards of a member whose first shard is at `broker`.
-    static List<Integer> usual(Address broker, int shards) {
-        return usual(broker.port(), shards);
+    static List<Integer> defaultPorts(Address broker, int shards) {
+        return defaultPorts(broker.port(), shards);
     }
 }

@@ -47,8 +47,8 @@ public final class Configuration {
         var problems = new ArrayList<String>();
         var notes = new ArrayList<String>();
         var names = new KeyNames();
-        var ofFlags = names.meant("flag -D", flags, problems, notes);
-        var ofFile = names.meant("file " + fileName, file, problems, notes);
+        var ofFlags = names.effectiveValues("flag -D", flags, problems, notes);
+        var ofFile = names.effectiveValues("file " + fileName, file, problems, notes);
         var ofEnvironment = ServiceLinks.removed(environment, notes);
         var entries = new LinkedHashMap<String, Entry>();
         for (var key : Keys.all()) {
@@ -85,7 +85,7 @@ public final class Configuration {
         if (isNamed && isReached) return;
         var members = new LinkedHashMap<>(value(entries, Keys.MEMBERS));
         value(entries, Keys.MEMBER_ADDRESS).ifPresent(own -> members.putIfAbsent(value(entries, Keys.NODE), own));
-        var found = LocalMember.of(members, LocalMember::isHere);
+        var found = LocalMember.of(members, LocalMember::isLocal);
         if (found.isEmpty() || (isNamed && !found.get().getKey().equals(value(entries, Keys.NODE)))) return;
         var source = "its address in members";
         if (!isNamed)
@@ -154,8 +154,8 @@ public final class Configuration {
     private static Entry read(Key<?> key, String text, String source, UnaryOperator<String> translation)
             throws ConfigException {
         try {
-            var meant = translation.apply(key.meant(text));
-            return new Entry(key, meant, source, key.read(meant));
+            var normalized = translation.apply(key.normalize(text));
+            return new Entry(key, normalized, source, key.read(normalized));
         } catch (NumberFormatException e) {
             throw new ConfigException(source + " = '" + text + "' (" + key.name() + "): expected a number", e);
         } catch (IllegalArgumentException e) {

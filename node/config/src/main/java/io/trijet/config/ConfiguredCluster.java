@@ -14,7 +14,7 @@ public final class ConfiguredCluster {
     /// readable.
     public static Optional<ClusterAddresses> find(Optional<Path> named) throws ConfigException {
         var file =
-                named.or(() -> Optional.of(Path.of(ClusterAddresses.USUAL_FILE)).filter(Files::isReadable));
+                named.or(() -> Optional.of(Path.of(ClusterAddresses.DEFAULT_FILE)).filter(Files::isReadable));
         if (file.isEmpty()) return Optional.empty();
         try {
             return Optional.of(ClusterAddresses.of(ConfigFile.read(file.get()), System.getenv()));

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
-import io.trijet.config.RocketKeys.Answer;
+import io.trijet.config.RocketKeys.Treatment;
 import io.trijet.protocol.config.ConfigText;
-import io.trijet.protocol.config.ConfigText.Remark;
+import io.trijet.protocol.config.ConfigText.Comment;
 import io.trijet.protocol.config.ConfigText.Setting;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,7 +45,7 @@ final class ConvertedFile {
         var file = new ConvertedFile(text);
         for (var line : text.lines()) {
             switch (line) {
-                case Remark(var remark) -> file.lines.add(remark);
+                case Comment(var remark) -> file.lines.add(remark);
                 case Setting setting -> file.add(setting);
             }
         }
@@ -54,20 +54,20 @@ final class ConvertedFile {
     }
 
     private void add(Setting setting) {
-        var spelled = names.spelled(setting.name());
+        var spelled = names.canonical(setting.name());
         if (spelled.isEmpty()) {
             toDo(setting, names.unknown(setting.name()));
             return;
         }
-        var answer = RocketKeys.answer(spelled.get(), setting.value());
-        if (answer.isEmpty()) {
+        var treatment = RocketKeys.treatment(spelled.get(), setting.value());
+        if (treatment.isEmpty()) {
             translate(setting, spelled.get());
             return;
         }
-        switch (answer.get()) {
-            case Answer.Ignored(var reason) -> comment(setting, reason);
-            case Answer.Rejected(var advice) -> toDo(setting, advice);
-            case Answer.Replaced(var key, var value, var _) -> translate(new Setting(key, value), key);
+        switch (treatment.get()) {
+            case Treatment.Ignored(var reason) -> comment(setting, reason);
+            case Treatment.Rejected(var advice) -> toDo(setting, advice);
+            case Treatment.Replaced(var key, var value, var _) -> translate(new Setting(key, value), key);
         }
     }
 
@@ -83,9 +83,9 @@ final class ConvertedFile {
 
     private void translate(Setting setting, Key<?> key, String name) {
         try {
-            var meant = key.meant(setting.value());
+            var normalized = key.normalize(setting.value());
             var alias = aliases.get(name);
-            var value = alias == null ? meant : alias.translation().apply(meant);
+            var value = alias == null ? normalized : alias.translation().apply(normalized);
             key.read(value);
             write(setting, key, value);
         } catch (NumberFormatException _) {

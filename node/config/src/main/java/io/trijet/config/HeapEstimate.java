@@ -27,7 +27,7 @@ public final class HeapEstimate {
         long locks = Math.max(0, limits.get(Limit.MAX_QUEUE_LOCKS) - Limit.MAX_QUEUE_LOCKS.standard());
         return TOPIC_BYTES * limits.get(Limit.MAX_TOPICS)
                 + GROUP_BYTES * limits.get(Limit.MAX_SUBSCRIPTION_GROUPS)
-                + (OFFSET_BYTES * limits.get(Limit.MAX_CONSUMER_OFFSETS) + LOCK_BYTES * locks) * keptCount(config);
+                + (OFFSET_BYTES * limits.get(Limit.MAX_CONSUMER_OFFSETS) + LOCK_BYTES * locks) * replicaCount(config);
     }
 
     private static long clientHeapMebibytes(NodeConfig config) {
@@ -37,9 +37,9 @@ public final class HeapEstimate {
     }
 
     /// Returns the number of shards that have a replica on this node. A node holds offsets and locks only for them.
-    private static long keptCount(NodeConfig config) {
+    private static long replicaCount(NodeConfig config) {
         return IntStream.range(0, config.shards().size())
-                .filter(shard -> config.nodes().keeps(shard, config.self()))
+                .filter(shard -> config.nodes().hasReplica(shard, config.self()))
                 .count();
     }
 

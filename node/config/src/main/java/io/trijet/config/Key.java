@@ -19,7 +19,7 @@ public final class Key<T> {
     private final String meaning;
     private final Function<String, T> reader;
     private final List<Alias> aliases = new ArrayList<>();
-    private UnaryOperator<String> meant = WrittenValue::plain;
+    private UnaryOperator<String> normalizer = WrittenValue::plain;
     private boolean isLive;
 
     /// RocketMQ's name for the same setting, and the conversion of its values.
@@ -43,7 +43,7 @@ public final class Key<T> {
 
     /// Marks the key's value as the path of a file or directory.
     Key<T> ofPath() {
-        meant = Key::path;
+        normalizer = Key::path;
         return this;
     }
 
@@ -58,10 +58,10 @@ public final class Key<T> {
     }
 
     private static String path(String text) {
-        return WrittenValue.path(text, System.getProperty("user.home"), Key::isThere);
+        return WrittenValue.path(text, System.getProperty("user.home"), Key::exists);
     }
 
-    private static boolean isThere(String path) {
+    private static boolean exists(String path) {
         try {
             return !path.isEmpty() && Files.exists(Path.of(path));
         } catch (InvalidPathException _) {
@@ -70,8 +70,8 @@ public final class Key<T> {
     }
 
     /// Normalizes a value as the operator wrote it; see `WrittenValue`.
-    String meant(String text) {
-        return meant.apply(text);
+    String normalize(String text) {
+        return normalizer.apply(text);
     }
 
     public String name() {

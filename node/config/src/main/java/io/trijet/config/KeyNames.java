@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
-import io.trijet.config.RocketKeys.Answer;
+import io.trijet.config.RocketKeys.Treatment;
 import io.trijet.protocol.text.NearestName;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,47 +13,47 @@ import java.util.TreeMap;
 final class KeyNames {
     private final Map<String, String> known = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     /// The key names and aliases that have an effect. Suggestions for a mistyped name come from this list.
-    private final List<String> useful = new ArrayList<>();
+    private final List<String> effectiveNames = new ArrayList<>();
 
     KeyNames() {
         for (var key : Keys.all()) {
-            useful.add(key.name());
-            for (var alias : key.aliases()) useful.add(alias.name());
+            effectiveNames.add(key.name());
+            for (var alias : key.aliases()) effectiveNames.add(alias.name());
         }
-        useful.forEach(name -> known.put(name, name));
+        effectiveNames.forEach(name -> known.put(name, name));
         RocketKeys.names().forEach(name -> known.put(name, name));
     }
 
     /// Returns the canonical spelling of a name; empty if the name is unknown.
-    Optional<String> spelled(String name) {
+    Optional<String> canonical(String name) {
         return Optional.ofNullable(known.get(name));
     }
 
     /// Returns the effective values by canonically spelled name. Adds errors to `problems`, and ignored settings to
     /// `notes`.
-    Map<String, String> meant(String where, Map<String, String> written, List<String> problems, List<String> notes) {
-        var meant = new TreeMap<String, String>();
+    Map<String, String> effectiveValues(String where, Map<String, String> written, List<String> problems, List<String> notes) {
+        var effective = new TreeMap<String, String>();
         for (var each : new TreeMap<>(written).entrySet()) {
             var name = known.get(each.getKey());
             if (name == null) {
                 problems.add(where + ": " + unknown(each.getKey()));
                 continue;
             }
-            var answer = RocketKeys.answer(name, each.getValue());
-            if (answer.isPresent()) {
-                switch (answer.get()) {
-                    case Answer.Ignored(var reason) -> notes.add(where + ": " + name + " is ignored: " + reason);
-                    case Answer.Rejected(var advice) -> problems.add(where + ": " + name + ": " + advice);
-                    case Answer.Replaced replaced -> problems.add(where + ": " + name + ": " + replaced.advice());
+            var treatment = RocketKeys.treatment(name, each.getValue());
+            if (treatment.isPresent()) {
+                switch (treatment.get()) {
+                    case Treatment.Ignored(var reason) -> notes.add(where + ": " + name + " is ignored: " + reason);
+                    case Treatment.Rejected(var advice) -> problems.add(where + ": " + name + ": " + advice);
+                    case Treatment.Replaced replaced -> problems.add(where + ": " + name + ": " + replaced.advice());
                 }
                 continue;
             }
-            var before = meant.put(name, each.getValue());
+            var before = effective.put(name, each.getValue());
             if (before != null && !before.equals(each.getValue()))
                 problems.add(where + ": " + name + " is set twice, to '" + before + "' and to '" + each.getValue()
                         + "': keep only one");
         }
-        return meant;
+        return effective;
     }
 
     /// Returns the error message for an unknown name.
@@ -61,7 +61,7 @@ final class KeyNames {
         if (name.startsWith("["))
             return "'" + name + "' is a section header, which this format does not support: delete the line";
         return "unknown key '" + name + "'"
-                + NearestName.of(name, useful)
+                + NearestName.of(name, effectiveNames)
                         .map(near -> ", did you mean '" + near + "'?")
                         .orElse("");
     }

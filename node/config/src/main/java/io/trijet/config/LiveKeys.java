@@ -16,11 +16,11 @@ final class LiveKeys {
     /// once.
     static SortedMap<String, String> values(Map<String, String> given) throws ConfigException {
         var problems = new ArrayList<String>();
-        var meant = new KeyNames().meant("not changed", given, problems, problems);
+        var effective = new KeyNames().effectiveValues("not changed", given, problems, problems);
         var values = new TreeMap<String, String>();
         for (var key : Keys.all()) {
             try {
-                var text = Configuration.text(key, meant);
+                var text = Configuration.text(key, effective);
                 if (text == null) continue;
                 if (key.isLive()) values.put(key.name(), text);
                 else problems.add(needsRestart(key));
@@ -36,12 +36,12 @@ final class LiveKeys {
     /// or needs a restart.
     static String key(String name) {
         var names = new KeyNames();
-        var spelled = names.spelled(name).orElse(name);
+        var spelled = names.canonical(name).orElse(name);
         for (var key : Keys.all()) {
-            boolean isMeant = key.name().equals(spelled)
+            boolean matches = key.name().equals(spelled)
                     || key.aliases().stream().anyMatch(alias -> alias.name().equals(spelled));
-            if (isMeant && key.isLive()) return key.name();
-            if (isMeant) throw new IllegalArgumentException(needsRestart(key));
+            if (matches && key.isLive()) return key.name();
+            if (matches) throw new IllegalArgumentException(needsRestart(key));
         }
         throw new IllegalArgumentException(names.unknown(name));
     }

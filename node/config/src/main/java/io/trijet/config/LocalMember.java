@@ -17,16 +17,16 @@ import java.util.function.Predicate;
 final class LocalMember {
     private LocalMember() {}
 
-    static Optional<Map.Entry<NodeId, Address>> of(SequencedMap<NodeId, Address> members, Predicate<String> isHere) {
+    static Optional<Map.Entry<NodeId, Address>> of(SequencedMap<NodeId, Address> members, Predicate<String> isLocal) {
         if (members.size() < 2) return Optional.empty();
         var own = members.entrySet().stream()
-                .filter(member -> isHere.test(member.getValue().host()))
+                .filter(member -> isLocal.test(member.getValue().host()))
                 .toList();
         return own.size() == 1 ? Optional.of(own.getFirst()) : Optional.empty();
     }
 
     /// Returns whether `host` is a non-loopback address of this machine.
-    static boolean isHere(String host) {
+    static boolean isLocal(String host) {
         try {
             var ip = InetAddress.getByName(host);
             return !ip.isLoopbackAddress() && NetworkInterface.getByInetAddress(ip) != null;

@@ -55,7 +55,7 @@ public record RemotingLimits(
 
     /// Returns whether a client must read its responses before it may send more requests. `queued` is the client's
     /// unsent bytes, and `total` those of all clients.
-    public boolean isCrowded(long queued, long total) {
+    public boolean mustPause(long queued, long total) {
         return total > totalOutboundBytes && queued > FAIR_BYTES;
     }
 

@@ -15,21 +15,21 @@ import java.util.function.Function;
 /// Table of the configuration keys of RocketMQ's brokers and name servers, 4 and 5, that have no counterpart here.
 final class RocketKeys {
     private static final String IGNORED_KEYS = "ignored-rocketmq-keys.txt";
-    private static final Answer NOT_NEEDED = new Answer.Ignored("a node already behaves this way");
+    private static final Treatment NOT_NEEDED = new Treatment.Ignored("a node already behaves this way");
     /// For each RocketMQ key, a function that decides from the key's value whether it is ignored, rejected or must
     /// be replaced.
-    private static final Map<String, Function<String, Answer>> ANSWERS = answers();
+    private static final Map<String, Function<String, Treatment>> TREATMENTS = treatments();
 
     /// How a RocketMQ setting is handled: it is ignored, is rejected, or must be replaced.
-    sealed interface Answer {
+    sealed interface Treatment {
         /// The key has no effect and may stay in the file.
-        record Ignored(String reason) implements Answer {}
+        record Ignored(String reason) implements Treatment {}
 
         /// The key is not supported; `advice` says what to do instead.
-        record Rejected(String advice) implements Answer {}
+        record Rejected(String advice) implements Treatment {}
 
         /// The key must be replaced by `key = value`. `more` is appended to the advice.
-        record Replaced(String key, String value, String more) implements Answer {
+        record Replaced(String key, String value, String more) implements Treatment {
             String advice() {
                 return "write " + key + " = " + value + " instead" + more;
             }
@@ -39,33 +39,33 @@ final class RocketKeys {
     private RocketKeys() {}
 
     static Iterable<String> names() {
-        return ANSWERS.keySet();
+        return TREATMENTS.keySet();
     }
 
     /// Returns whether a RocketMQ setting is ignored, rejected or must be replaced; empty if the key is not
     /// RocketMQ's, or is an alias of a Trijet key.
-    static Optional<Answer> answer(String name, String value) {
-        return Optional.ofNullable(ANSWERS.get(name)).map(answer -> answer.apply(WrittenValue.plain(value)));
+    static Optional<Treatment> treatment(String name, String value) {
+        return Optional.ofNullable(TREATMENTS.get(name)).map(treatment -> treatment.apply(WrittenValue.plain(value)));
     }
 
-    private static Map<String, Function<String, Answer>> answers() {
-        var answers = new LinkedHashMap<String, Function<String, Answer>>();
-        ignored().forEach((name, answer) -> answers.put(name, _ -> answer));
-        addCluster(answers);
-        addBehaviour(answers);
-        return answers;
+    private static Map<String, Function<String, Treatment>> treatments() {
+        var treatments = new LinkedHashMap<String, Function<String, Treatment>>();
+        ignored().forEach((name, treatment) -> treatments.put(name, _ -> treatment));
+        addCluster(treatments);
+        addBehaviour(treatments);
+        return treatments;
     }
 
     /// Loads the ignored keys from a resource, in which each reason ends in a colon and is followed by indented
     /// lines of keys.
-    private static Map<String, Answer> ignored() {
-        var ignored = new LinkedHashMap<String, Answer>();
+    private static Map<String, Treatment> ignored() {
+        var ignored = new LinkedHashMap<String, Treatment>();
         try (var stream = Objects.requireNonNull(RocketKeys.class.getResourceAsStream(IGNORED_KEYS), IGNORED_KEYS)) {
             var reason = "";
             for (var line : new String(stream.readAllBytes(), StandardCharsets.UTF_8).split("\n", -1)) {
                 if (line.isBlank() || line.startsWith("#")) continue;
                 if (!line.startsWith(" ")) reason = line.substring(0, line.length() - 1);
-                else for (var name : line.strip().split(" ", -1)) ignored.put(name, new Answer.Ignored(reason));
+                else for (var name : line.strip().split(" ", -1)) ignored.put(name, new Treatment.Ignored(reason));
             }
             return ignored;
         } catch (IOException e) {
@@ -74,21 +74,21 @@ final class RocketKeys {
     }
 
     /// Adds the keys for cluster membership, addresses and storage paths.
-    private static void addCluster(Map<String, Function<String, Answer>> answers) {
-        answers.put(
+    private static void addCluster(Map<String, Function<String, Treatment>> treatments) {
+        treatments.put(
                 "dLegerPeers",
-                peers -> new Answer.Replaced(
+                peers -> new Treatment.Replaced(
                         "members", members(peers), ", and set brokers to these nodes' client addresses"));
-        answers.put("dLegerSelfId", node -> new Answer.Replaced("node", node, ""));
-        answers.put("dLegerGroup", group -> new Answer.Replaced("brokerName", group, ""));
-        answers.put("bindAddress", host -> new Answer.Replaced("broker-listen", host + ":10911", ""));
+        treatments.put("dLegerSelfId", node -> new Treatment.Replaced("node", node, ""));
+        treatments.put("dLegerGroup", group -> new Treatment.Replaced("brokerName", group, ""));
+        treatments.put("bindAddress", host -> new Treatment.Replaced("broker-listen", host + ":10911", ""));
         reject(
-                answers,
+                treatments,
                 List.of("haMasterAddress"),
                 "",
                 "set members to all nodes with their addresses instead, identically on every node");
         reject(
-                answers,
+                treatments,
                 List.of(
                         "storePathCommitLog",
                         "storePathConsumeQueue",
@@ -102,7 +102,7 @@ final class RocketKeys {
                 "",
                 "a node stores all its data under storePathRootDir (data): remove this key");
         reject(
-                answers,
+                treatments,
                 List.of(
                         "enableControllerMode",
                         "enableControllerInNamesrv",
@@ -113,58 +113,58 @@ final class RocketKeys {
                         "controllerStorePath"),
                 "false",
                 "the nodes elect their own leader: set mode = raft instead");
-        reject(answers, List.of("inBrokerContainer"), "false", "start one node per broker: remove this key");
+        reject(treatments, List.of("inBrokerContainer"), "false", "start one node per broker: remove this key");
     }
 
-    private static void addBehaviour(Map<String, Function<String, Answer>> answers) {
+    private static void addBehaviour(Map<String, Function<String, Treatment>> treatments) {
         reject(
-                answers,
+                treatments,
                 List.of("inSyncReplicas", "minInSyncReplicas", "totalReplicas"),
                 "1",
                 "the mode determines how many replicas hold an"
                         + " acknowledged message: two in sync, a majority in raft");
         reject(
-                answers,
+                treatments,
                 List.of("allAckInSyncStateSet"),
                 "false",
                 "in mode raft, an acknowledged message is on a majority of replicas: remove this key");
         reject(
-                answers,
+                treatments,
                 List.of("tls.server.keyPassword"),
                 "",
                 "put the password in a separate file, and set tls-key-password-file to it");
-        reject(answers, List.of("tls.config.file"), "", "copy the lines of that file into this one");
+        reject(treatments, List.of("tls.config.file"), "", "copy the lines of that file into this one");
         reject(
-                answers,
+                treatments,
                 List.of("aclEnable", "enableAcl", "migrateAuthFromV1Enabled"),
                 "false",
                 "RocketMQ 4's plain_acl.yml is not read: set authentication = enforcing,"
                         + " and create users with createUser and createAcl");
         reject(
-                answers,
+                treatments,
                 List.of("initAuthenticationUser"),
                 "",
                 "set first-user-file to a file of mode 600 with the"
                         + " lines 'accessKey: name' and 'secretKey: secret'");
         reject(
-                answers,
+                treatments,
                 List.of("rejectTransactionMessage"),
                 "false",
                 "transactional messages are accepted: to reject them on a topic,"
                         + " give it the attribute message.type = NORMAL, and remove this key");
         reject(
-                answers,
+                treatments,
                 List.of("rejectPullConsumerEnable"),
                 "false",
                 "pull consumers are always served: remove this key");
         reject(
-                answers,
+                treatments,
                 List.of("brokerPermission"),
                 "6",
                 "use mqadmin wipeWritePerm to close a broker to producers, and remove this key");
-        reject(answers, List.of("messageStorePlugIn"), "", "plug-ins are not supported: remove this key");
+        reject(treatments, List.of("messageStorePlugIn"), "", "plug-ins are not supported: remove this key");
         reject(
-                answers,
+                treatments,
                 List.of("filterServerNums"),
                 "0",
                 "filter servers are not supported: consumers filter by tags or SQL");
@@ -172,10 +172,10 @@ final class RocketKeys {
 
     /// Rejects any value except the one that disables the feature.
     private static void reject(
-            Map<String, Function<String, Answer>> answers, List<String> names, String harmless, String advice) {
-        var rejected = new Answer.Rejected(advice);
+            Map<String, Function<String, Treatment>> treatments, List<String> names, String harmless, String advice) {
+        var rejected = new Treatment.Rejected(advice);
         for (var name : names)
-            answers.put(name, value -> value.isEmpty() || value.equalsIgnoreCase(harmless) ? NOT_NEEDED : rejected);
+            treatments.put(name, value -> value.isEmpty() || value.equalsIgnoreCase(harmless) ? NOT_NEEDED : rejected);
     }
 
     /// Converts `n0-host:port;n1-host:port` to `n0@host:port,n1@host:port`.

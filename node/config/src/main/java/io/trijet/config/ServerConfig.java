@@ -41,7 +41,7 @@ public record ServerConfig(
         NodeChanges changes,
         ChangedConfiguration configuration) {
     private static final int DEFAULT_MEMBER_PORT = 10_912;
-    private static final int USUAL_GRPC_PORT = 8081;
+    private static final int DEFAULT_GRPC_PORT = 8081;
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]");
 
     /// The addresses on which this node listens, except the member address, which is in `memberAddresses`.
@@ -68,9 +68,9 @@ public record ServerConfig(
     public record ClientAddress(Address listen, int shard, boolean isOptional) {}
 
     /// The settings for membership changes. `areAllowed` is true if operators may add or remove nodes through this
-    /// node, `isNew` if `members` does not list this node, and `asks` if this new node requests to join
+    /// node, `isNew` if `members` does not list this node, and `joinsAutomatically` if this new node requests to join
     /// automatically.
-    public record NodeChanges(boolean areAllowed, boolean isNew, boolean asks) {}
+    public record NodeChanges(boolean areAllowed, boolean isNew, boolean joinsAutomatically) {}
 
     /// The number of event loops, and the maximum number of requests that other loops may queue for one lane (a
     /// shard's single-threaded executor).
@@ -118,14 +118,14 @@ public record ServerConfig(
     private static SequencedMap<NodeId, Address> members(Configuration values) throws ConfigException {
         var members = values.get(Keys.MEMBERS);
         var self = values.get(Keys.NODE);
-        if (members.size() > NodeConfig.MAX_FORMED)
+        if (members.size() > NodeConfig.MAX_INITIAL_MEMBERS)
             throw new ConfigException("members lists " + members.size()
-                    + " nodes, but a cluster is formed with at most " + NodeConfig.MAX_FORMED
-                    + ": list any " + NodeConfig.MAX_FORMED + " of them; the others are known once they have joined");
+                    + " nodes, but a cluster is formed with at most " + NodeConfig.MAX_INITIAL_MEMBERS
+                    + ": list any " + NodeConfig.MAX_INITIAL_MEMBERS + " of them; the others are known once they have joined");
         if (members.containsKey(self)) return members;
         if (!members.isEmpty()) {
             var coming = new LinkedHashMap<>(members);
-            coming.put(self, values.get(Keys.MEMBER_ADDRESS).orElseThrow(() -> stranger(values)));
+            coming.put(self, values.get(Keys.MEMBER_ADDRESS).orElseThrow(() -> notAMember(values)));
             return coming;
         }
         if (values.get(Keys.MODE) != ReplicationMode.SINGLE) {
@@ -145,7 +145,7 @@ public record ServerConfig(
                 values.get(Keys.VOTER_CHANGES), !isNamed, !isNamed && values.get(Keys.JOIN) == Keys.Joining.AUTO);
     }
 
-    private static ConfigException stranger(Configuration values) {
+    private static ConfigException notAMember(Configuration values) {
         return new ConfigException("node " + values.get(Keys.NODE) + " (" + values.source(Keys.NODE)
                 + ") is not one of members " + values.get(Keys.MEMBERS).keySet()
                 + ": correct the name or, to add a new node, set member-address");
@@ -168,7 +168,7 @@ public record ServerConfig(
             throws ConfigException {
         var self = values.get(Keys.NODE);
         var own = advertised(values, broker);
-        checkIsReached(values, members, own);
+        checkIsReachable(values, members, own);
         var known = new ArrayList<Member>();
         for (var member : members.entrySet()) {
             var address = member.getKey().equals(self) ? own : other(values, member.getKey(), member.getValue());
@@ -229,7 +229,7 @@ public record ServerConfig(
         var written = values.get(Keys.GRPC_LISTEN);
         if (written.equalsIgnoreCase("none")) return Optional.empty();
         boolean isUsual = written.isEmpty();
-        var listen = isUsual ? new Address(broker.host(), USUAL_GRPC_PORT) : Address.parse(written);
+        var listen = isUsual ? new Address(broker.host(), DEFAULT_GRPC_PORT) : Address.parse(written);
         return Optional.of(new ClientAddress(listen, 0, isUsual));
     }
 
@@ -250,7 +250,7 @@ public record ServerConfig(
             if (isSelf) taken.add(member.getValue().port());
             else if (clients.host().equals(broker.host())) {
                 taken.add(member.getValue().port());
-                taken.addAll(ClientPorts.usual(clients, shards));
+                taken.addAll(ClientPorts.defaultPorts(clients, shards));
                 others.add(clients.port());
             }
         }
@@ -276,7 +276,7 @@ public record ServerConfig(
 
     /// Rejects a loopback client address if the members are on several machines, because remote clients could not
     /// connect. Setting `broker-host` to it is accepted as intentional.
-    private static void checkIsReached(Configuration values, SequencedMap<NodeId, Address> members, Address own)
+    private static void checkIsReachable(Configuration values, SequencedMap<NodeId, Address> members, Address own)
             throws ConfigException {
         if (!values.get(Keys.BROKER_HOST).isEmpty() || !HostNames.isLoopback(own)) return;
         for (var member : members.entrySet()) {

@@ -58,7 +58,7 @@ final class SiteKeys {
 
     private static String zone(String text) {
         var zone = text.strip();
-        if (NodeList.Listed.faultOfRack(zone).isEmpty()) return zone;
+        if (NodeList.Listed.rackNameError(zone).isEmpty()) return zone;
         throw new IllegalArgumentException(
                 "expected up to " + NodeList.Listed.MAX_RACK_CHARS + " letters, digits, dots, dashes or underscores");
     }

@@ -10,12 +10,12 @@ import java.time.Duration;
 /// Derives all timeouts between members from the few that an operator sets, in the proportions of the
 /// defaults. Pure.
 record TimeoutSettings(Duration heartbeat, Duration minElection, Duration maxElection) {
-    private static final Duration LONGEST_HEARTBEAT = Duration.ofMillis(500);
+    private static final Duration MAX_HEARTBEAT = Duration.ofMillis(500);
     private static final int MIN_HEARTBEATS = 3;
 
     TimeoutSettings {
-        if (heartbeat.compareTo(Duration.ofMillis(10)) < 0 || heartbeat.compareTo(LONGEST_HEARTBEAT) > 0)
-            throw new IllegalArgumentException("heartbeat must be 10ms to " + LONGEST_HEARTBEAT.toMillis() + "ms, was "
+        if (heartbeat.compareTo(Duration.ofMillis(10)) < 0 || heartbeat.compareTo(MAX_HEARTBEAT) > 0)
+            throw new IllegalArgumentException("heartbeat must be 10ms to " + MAX_HEARTBEAT.toMillis() + "ms, was "
                     + heartbeat.toMillis() + "ms");
         if (minElection.compareTo(heartbeat.multipliedBy(MIN_HEARTBEATS)) < 0)
             throw new IllegalArgumentException("election-timeout-min must be at least " + MIN_HEARTBEATS

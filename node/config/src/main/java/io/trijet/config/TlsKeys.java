@@ -72,7 +72,7 @@ public final class TlsKeys {
                 new CertificateFiles(file, key.orElseThrow(), values.get(KEY_PASSWORD_FILE), values.get(TRUST)));
         var clients = values.get(CLIENTS).orElse(files.isPresent() ? TlsMode.PERMISSIVE : TlsMode.DISABLED);
         var clientAuth = values.get(CLIENT_AUTH);
-        var asked = new TlsSettings.Asked(
+        var asked = new TlsSettings.ClientAuthPolicy(
                 clientAuth, values.get(GRPC_CLIENT_AUTH).orElse(clientAuth), values.get(HTTP_CLIENT_AUTH));
         return new TlsSettings(clients, values.get(MEMBERS).orElse(clients), values.get(HTTP), asked, files);
     }

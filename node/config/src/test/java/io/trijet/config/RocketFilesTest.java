@@ -71,7 +71,7 @@ class RocketFilesTest {
     void every_key_of_rocketmq_is_used_ignored_with_a_reason_or_rejected_with_what_to_do() throws Exception {
         var unknown = new ArrayList<String>();
         var names = new KeyNames();
-        for (var name : keysOfRocketMq()) if (names.spelled(name).isEmpty()) unknown.add(name);
+        for (var name : keysOfRocketMq()) if (names.canonical(name).isEmpty()) unknown.add(name);
         assertThat(keysOfRocketMq()).hasSizeGreaterThan(500);
         assertThat(unknown).isEmpty();
     }

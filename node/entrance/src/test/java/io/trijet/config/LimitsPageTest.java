@@ -76,7 +76,7 @@ class LimitsPageTest {
         for (var limit : Limit.values()) known.put(limit.key(), Long.toString(limit.standard()));
         for (var key : Keys.all()) known.put(key.name(), key.defaultText());
         known.put("nodes", Integer.toString(NodeConfig.MAX_MEMBERS));
-        known.put("voters", Integer.toString(NodeConfig.MAX_FORMED));
+        known.put("voters", Integer.toString(NodeConfig.MAX_INITIAL_MEMBERS));
         known.put("broker-names", Integer.toString(NodeConfig.MAX_SHARDS));
         known.put("call-entries", Integer.toString(Entries.MAX_COUNT));
         known.put("call-fields", Integer.toString(RequestParser.MAX_FIELDS));

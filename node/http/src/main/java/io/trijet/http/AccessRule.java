@@ -88,7 +88,7 @@ public final class AccessRule {
 
     /// Returns whether the caller is trusted because of its source address. `isLocal` is true if the peer is on
     /// this machine. A request for the public host name counts as proxied even without a proxy header.
-    public boolean trustsPlace(RequestSource source, boolean isLocal) {
+    public boolean trustsAddress(RequestSource source, boolean isLocal) {
         return !source.isProxied() && !isPublicName(source.hostName()) && (!isReachable || isLocal);
     }
 

@@ -17,8 +17,8 @@ import java.util.Map;
 public record Callers(boolean isInContainer) {
     public static Callers ofThisProcess() {
         return new Callers(isContainer(System.getenv())
-                || isThere("/.dockerenv")
-                || isThere("/run/.containerenv")
+                || exists("/.dockerenv")
+                || exists("/run/.containerenv")
                 || isContainer(systemd()));
     }
 
@@ -34,11 +34,11 @@ public record Callers(boolean isInContainer) {
 
     /// Returns whether systemd reports a container. WSL is reported as one but does not count, because remote calls
     /// never come from its own addresses.
-    static boolean isContainer(String systemdSays) {
-        return !systemdSays.isBlank() && !systemdSays.strip().equals("wsl");
+    static boolean isContainer(String containerType) {
+        return !containerType.isBlank() && !containerType.strip().equals("wsl");
     }
 
-    private static boolean isThere(String marker) {
+    private static boolean exists(String marker) {
         return Files.exists(Path.of(marker));
     }
 

@@ -119,7 +119,7 @@ public final class HttpConnections implements ServerConnectionSelector, AutoClos
     }
 
     private void close(PeerWait wait) {
-        if (wait.giveUp()) whenClosed.run();
+        if (wait.abort()) whenClosed.run();
     }
 
     private void watch() {

@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 /// The static files of a web page. They are built from `web` (`lab/web/build`) and committed, so using the page does
 /// not require Node.js.
 ///
-/// All files except the page itself are named by their content, so browsers may cache them; `keptBy` says which caches
+/// All files except the page itself are named by their content, so browsers may cache them; `cacheScope` says which caches
 /// may. They are read for each request and never held in memory. The page loads nothing from other origins, and its
 /// content security policy enforces that. `bundle` is the class path directory that contains the files.
-public record PageFiles(String bundle, String keptBy) {
+public record PageFiles(String bundle, String cacheScope) {
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
     private static final Pattern ASSET = Pattern.compile("[A-Za-z0-9_-]+\\.(js|css|svg)");
@@ -33,7 +33,7 @@ public record PageFiles(String bundle, String keptBy) {
         var content = matched.matches() ? file("assets/" + name) : Optional.<byte[]>empty();
         if (content.isEmpty()) return false;
         var type = TYPES.getOrDefault(matched.group(1), "application/octet-stream");
-        send(response, keptBy + ", max-age=31536000, immutable", type, content.get());
+        send(response, cacheScope + ", max-age=31536000, immutable", type, content.get());
         return true;
     }
 

@@ -15,10 +15,10 @@ final class PeerWait {
     private long sinceNanos;
     private long untilNanos;
 
-    synchronized void begin(Duration patience) {
+    synchronized void begin(Duration timeout) {
         thread = Thread.currentThread();
         sinceNanos = System.nanoTime();
-        untilNanos = sinceNanos + patience.toNanos();
+        untilNanos = sinceNanos + timeout.toNanos();
     }
 
     synchronized void end() {
@@ -35,7 +35,7 @@ final class PeerWait {
     }
 
     /// Aborts the wait by interrupting the thread. Returns false and does nothing if the wait has already ended.
-    synchronized boolean giveUp() {
+    synchronized boolean abort() {
         if (thread == null) return false;
         thread.interrupt();
         thread = null;

@@ -21,7 +21,7 @@ record RequestStart(String text) {
             Pattern.compile("(?s)[A-Za-z0-9!#$%&'*+.^_`|~-]{0,32}|" + "[A-Za-z0-9!#$%&'*+.^_`|~-]{1,32}[ \r\n].*");
     private static final Pattern EMPTY_LINES = Pattern.compile("^[\r\n]+");
 
-    private static final String OLD = " HTTP/1.0";
+    private static final String HTTP_10 = " HTTP/1.0";
     private static final String END_OF_HEADERS = "\r\n\r\n";
     /// The headers that are removed from an HTTP/1.0 request: the connection options, and `Expect`, because such a
     /// client does not wait for `100 Continue`.
@@ -42,12 +42,12 @@ record RequestStart(String text) {
     /// Returns whether more bytes are needed before the request can be passed to Helidon.
     boolean isPartial() {
         if (text.length() >= MAX_BYTES) return false;
-        return text.indexOf('\n') < 0 || (isOld() && !text.contains(END_OF_HEADERS));
+        return text.indexOf('\n') < 0 || (isHttp10() && !text.contains(END_OF_HEADERS));
     }
 
     /// Returns whether the request uses HTTP/1.0.
-    boolean isOld() {
-        return text.lines().findFirst().filter(line -> line.endsWith(OLD)).isPresent();
+    boolean isHttp10() {
+        return text.lines().findFirst().filter(line -> line.endsWith(HTTP_10)).isPresent();
     }
 
     byte[] bytes() {
@@ -56,7 +56,7 @@ record RequestStart(String text) {
 
     /// Rewrites the request as HTTP/1.1, using `host` if it has no `Host` header. Adds `Via`, as any gateway does
     /// (RFC 9110 7.6.3), so the request counts as proxied: HTTP/1.0 is the only sign of a plain nginx `proxy_pass`.
-    RequestStart modernised(String host) {
+    RequestStart toHttp11(String host) {
         int end = text.indexOf(END_OF_HEADERS);
         if (end < 0) return this;
         var lines = text.substring(0, end).split("\r\n", -1);

@@ -35,10 +35,10 @@ final class TimedContext implements ConnectionContext {
     private final DataReader reader = DataReader.create(this::read);
     private final AnswerWriter writer;
     /// The deadline for receiving the rest of the current request; empty until its first byte arrives.
-    private OptionalLong wholeUntilNanos = OptionalLong.empty();
+    private OptionalLong requestDeadlineNanos = OptionalLong.empty();
     private BooleanSupplier awaitsRequest = () -> false;
     /// Whether the caller uses HTTP/1.0.
-    private boolean isOld;
+    private boolean isHttp10;
     /// Whether the current request is the last one on this connection.
     private boolean isLast;
 
@@ -58,7 +58,7 @@ final class TimedContext implements ConnectionContext {
     void begin(Method method) {
         if (isLast) throw new CloseConnectionException("the caller asked to close the connection");
         boolean isHead = method.equals(Method.HEAD);
-        writer.begin(isHead ? AnswerForm.WITHOUT_BODY : isOld ? AnswerForm.WITHOUT_CHUNKS : AnswerForm.WHOLE);
+        writer.begin(isHead ? AnswerForm.WITHOUT_BODY : isHttp10 ? AnswerForm.WITHOUT_CHUNKS : AnswerForm.WHOLE);
     }
 
     /// Called once a request's headers were read.
@@ -80,8 +80,8 @@ final class TimedContext implements ConnectionContext {
             start = start.with(more);
             if (!start.isPossible()) return null;
         } while (start.isPartial());
-        isOld = start.isOld();
-        return (isOld ? start.modernised(localHost()) : start).bytes();
+        isHttp10 = start.isHttp10();
+        return (isHttp10 ? start.toHttp11(localHost()) : start).bytes();
     }
 
     /// Returns the connection's local address as `host:port` in URL syntax.
@@ -96,19 +96,19 @@ final class TimedContext implements ConnectionContext {
     private byte @Nullable [] receive() {
         // Once a response is written, further bytes belong to the next request, which may be partly buffered
         // already.
-        if (writer.hasWritten()) wholeUntilNanos = OptionalLong.empty();
-        if (wholeUntilNanos.isEmpty() && reader.available() > 0) wholeUntilNanos = deadline();
-        var patience = wholeUntilNanos.isEmpty()
+        if (writer.hasWritten()) requestDeadlineNanos = OptionalLong.empty();
+        if (requestDeadlineNanos.isEmpty() && reader.available() > 0) requestDeadlineNanos = deadline();
+        var timeout = requestDeadlineNanos.isEmpty()
                 ? limits.idle()
-                : Duration.ofNanos(wholeUntilNanos.getAsLong() - System.nanoTime());
-        wait.begin(patience);
+                : Duration.ofNanos(requestDeadlineNanos.getAsLong() - System.nanoTime());
+        wait.begin(timeout);
         try {
             return context.serverSocket().get();
         } catch (UncheckedIOException e) {
             throw new ServerConnectionException("cannot read from the peer", e);
         } finally {
             wait.end();
-            if (wholeUntilNanos.isEmpty()) wholeUntilNanos = deadline();
+            if (requestDeadlineNanos.isEmpty()) requestDeadlineNanos = deadline();
         }
     }
 

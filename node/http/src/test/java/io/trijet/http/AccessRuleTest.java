@@ -75,7 +75,7 @@ class AccessRuleTest {
         var token = new AccessToken("0123456789abcdef");
         var rule = new AccessRule(Set.of("host"), isReachable, isReachable ? Optional.of(token) : Optional.empty());
         var direct = new RequestSource("host", "", "", false);
-        assertThat(rule.trustsPlace(direct, isLocal) || rule.hasToken(authorization))
+        assertThat(rule.trustsAddress(direct, isLocal) || rule.hasToken(authorization))
                 .isEqualTo(isTrusted);
     }
 
@@ -128,7 +128,7 @@ class AccessRuleTest {
     @ParameterizedTest
     @CsvSource({"mq.example.com, false", "mq.example.com:1, false", "localhost:8071, true"})
     void a_request_for_the_public_name_is_never_a_local_one(String host, boolean isTrusted) {
-        assertThat(behind("https://mq.example.com").trustsPlace(new RequestSource(host, "", "", false), true))
+        assertThat(behind("https://mq.example.com").trustsAddress(new RequestSource(host, "", "", false), true))
                 .isEqualTo(isTrusted);
     }
 

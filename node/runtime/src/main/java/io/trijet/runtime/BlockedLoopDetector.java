@@ -40,7 +40,7 @@ public final class BlockedLoopDetector implements AutoCloseable {
     private static final class Watched {
         private final SingleThreadEventLoop loop;
         private volatile BlockedLoopRule.State state = BlockedLoopRule.State.AT_START;
-        private volatile boolean isAsked;
+        private volatile boolean isProbePending;
         private volatile long ranNanos;
         /// The loop's kernel thread; null until the loop has run its first probe.
         private volatile @Nullable KernelThread thread;
@@ -50,12 +50,12 @@ public final class BlockedLoopDetector implements AutoCloseable {
             this.ranNanos = nowNanos;
         }
 
-        private void ask(Clock clock) {
-            isAsked = true;
+        private void probe(Clock clock) {
+            isProbePending = true;
             loop.execute(() -> {
                 if (thread == null) thread = KernelThread.current();
                 ranNanos = clock.nanos();
-                isAsked = false;
+                isProbePending = false;
             });
         }
 
@@ -90,11 +90,11 @@ public final class BlockedLoopDetector implements AutoCloseable {
     }
 
     /// Waits until every loop has run a task, and returns false on timeout. Must not be called on an event loop.
-    public boolean areAllRunning(Duration patience) {
+    public boolean areAllRunning(Duration timeout) {
         var ran = new CountDownLatch(loops.size());
         try {
             for (var one : loops) one.loop.execute(ran::countDown);
-            return ran.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return ran.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException _) {
             return false;
         } catch (InterruptedException _) {
@@ -116,7 +116,7 @@ public final class BlockedLoopDetector implements AutoCloseable {
             while (true) {
                 Thread.sleep(INTERVAL);
                 long now = clock.nanos();
-                look(Math.min(now - lookedNanos, LONGEST_STEP_NANOS));
+                observe(Math.min(now - lookedNanos, LONGEST_STEP_NANOS));
                 lookedNanos = now;
             }
         } catch (InterruptedException e) {
@@ -126,14 +126,14 @@ public final class BlockedLoopDetector implements AutoCloseable {
         }
     }
 
-    private void look(long awakeNanos) {
+    private void observe(long awakeNanos) {
         boolean wasBlocked = isAnyBlocked();
         for (var one : loops) {
-            boolean hasRun = !one.isAsked;
+            boolean hasRun = !one.isProbePending;
             boolean isRunnable = !hasRun && one.kernelState() == State.RUNNABLE;
             one.state = BlockedLoopRule.next(
-                    one.state, new BlockedLoopRule.Look(hasRun, isRunnable, awakeNanos), thresholds);
-            if (hasRun) one.ask(clock);
+                    one.state, new BlockedLoopRule.Observation(hasRun, isRunnable, awakeNanos), thresholds);
+            if (hasRun) one.probe(clock);
         }
         if (isAnyBlocked() != wasBlocked) changed(!wasBlocked);
     }
@@ -161,7 +161,7 @@ public final class BlockedLoopDetector implements AutoCloseable {
     }
 
     /// Describes why the node cannot respond at present; empty while its loops are running. Thread-safe.
-    public Optional<String> trouble() {
+    public Optional<String> stallReason() {
         long silentMillis = silentNanos() / 1_000_000;
         if (silentMillis <= INTERVAL.toMillis() * 5) return Optional.empty();
         return Optional.of("this node's event loop has not run for " + silentMillis + " ms: "
@@ -170,11 +170,11 @@ public final class BlockedLoopDetector implements AutoCloseable {
                         : "the machine is overloaded, or the process is hung"));
     }
 
-    /// Describes why the node is hung. Unlike `trouble`, returns empty if the loops are merely busy, because their
+    /// Describes why the node is hung. Unlike `stallReason`, returns empty if the loops are merely busy, because their
     /// clients would be served no better elsewhere. Thread-safe.
-    public Optional<String> hang() {
+    public Optional<String> hangReason() {
         long now = clock.nanos();
-        return trouble()
+        return stallReason()
                 .filter(_ -> loops.stream().anyMatch(one -> BlockedLoopRule.isHung(one.state, now - one.ranNanos)));
     }
 

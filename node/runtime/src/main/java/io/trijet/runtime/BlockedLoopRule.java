@@ -16,7 +16,7 @@ final class BlockedLoopRule {
 
     /// One observation, `awakeNanos` after the previous one: whether the loop has run a probe since then, and
     /// whether its thread is running or waiting for a processor.
-    record Look(boolean hasRun, boolean isRunnable, long awakeNanos) {}
+    record Observation(boolean hasRun, boolean isRunnable, long awakeNanos) {}
 
     /// How long a loop must stall to count as blocked, and how long it must run to count as recovered.
     public record Thresholds(Duration blocked, Duration running) {
@@ -37,19 +37,19 @@ final class BlockedLoopRule {
         return state.isBlocked || state.contraryNanos >= HUNG_WAITING_NANOS || silentNanos >= HUNG_SILENT_NANOS;
     }
 
-    static State next(State before, Look look, Thresholds thresholds) {
-        return before.isBlocked ? blocked(before, look, thresholds) : running(before, look, thresholds);
+    static State next(State before, Observation observation, Thresholds thresholds) {
+        return before.isBlocked ? blocked(before, observation, thresholds) : running(before, observation, thresholds);
     }
 
-    private static State running(State before, Look look, Thresholds thresholds) {
-        if (look.hasRun) return State.AT_START;
-        long still = before.contraryNanos + (look.isRunnable ? 0 : look.awakeNanos);
+    private static State running(State before, Observation observation, Thresholds thresholds) {
+        if (observation.hasRun) return State.AT_START;
+        long still = before.contraryNanos + (observation.isRunnable ? 0 : observation.awakeNanos);
         return still >= thresholds.blocked.toNanos() ? new State(true, 0) : new State(false, still);
     }
 
-    private static State blocked(State before, Look look, Thresholds thresholds) {
-        if (!look.hasRun) return new State(true, 0);
-        long running = before.contraryNanos + look.awakeNanos;
+    private static State blocked(State before, Observation observation, Thresholds thresholds) {
+        if (!observation.hasRun) return new State(true, 0);
+        long running = before.contraryNanos + observation.awakeNanos;
         return running >= thresholds.running.toNanos() ? State.AT_START : new State(true, running);
     }
 }

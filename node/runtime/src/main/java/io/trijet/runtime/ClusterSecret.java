@@ -15,7 +15,7 @@ import javax.crypto.spec.SecretKeySpec;
 /// process and is never printed.
 public final class ClusterSecret {
     /// The minimum length of a secret. A shorter one could be guessed from one recorded handshake.
-    static final int SHORTEST_BYTES = 16;
+    static final int MIN_BYTES = 16;
 
     private static final String ALGORITHM = "HmacSHA256";
 
@@ -37,9 +37,9 @@ public final class ClusterSecret {
             throw new IOException("secret file " + file + " does not exist: create it once with 'openssl rand -hex 32',"
                     + " with mode 600, and copy it to every node");
         var bytes = SecretFile.read("secret file", file).stripTrailing().getBytes(StandardCharsets.ISO_8859_1);
-        if (bytes.length < SHORTEST_BYTES) {
+        if (bytes.length < MIN_BYTES) {
             throw new IOException(
-                    "secret file " + file + " has " + bytes.length + " bytes, but at least " + SHORTEST_BYTES
+                    "secret file " + file + " has " + bytes.length + " bytes, but at least " + MIN_BYTES
                             + " are required: fill it with random text, for example from openssl rand -hex 32");
         }
         return new ClusterSecret(bytes);

@@ -24,7 +24,7 @@ import java.util.Set;
 /// its users. Only lanes, fsync threads and command line tools call it; the HTTP server asks a lane.
 public final class FileDisk implements Disk, AutoCloseable {
     /// Copy-on-write file systems.
-    private static final Set<String> COPYING = Set.of("btrfs", "zfs", "bcachefs");
+    private static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs");
 
     private static final Set<StandardOpenOption> NEW =
             Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -82,9 +82,9 @@ public final class FileDisk implements Disk, AutoCloseable {
     @Override
     public DiskFile create(String name, long size) throws IOException {
         var path = file(name);
-        var channel = FileChannel.open(path, NEW, NewFiles.CLOSED);
+        var channel = FileChannel.open(path, NEW, NewFiles.FILE_PERMISSIONS);
         try {
-            newFiles.give(path);
+            newFiles.assignOwner(path);
             if (size > 0) channel.write(ByteBuffer.allocate(1), size - 1);
             return new RealFile(path, channel, flusher);
         } catch (IOException e) {
@@ -120,8 +120,8 @@ public final class FileDisk implements Disk, AutoCloseable {
     public void replace(String name, MemorySegment content) throws IOException {
         var target = file(name);
         var replacing = directory.resolve(name + FileNames.REPLACING);
-        try (var channel = FileChannel.open(replacing, REPLACED, NewFiles.CLOSED)) {
-            newFiles.give(replacing);
+        try (var channel = FileChannel.open(replacing, REPLACED, NewFiles.FILE_PERMISSIONS)) {
+            newFiles.assignOwner(replacing);
             var source = content.asByteBuffer();
             while (source.hasRemaining()) channel.write(source);
             channel.force(true);
@@ -172,7 +172,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         if (isReadOnly) return readOnly(file(name));
         var below = at(file(name));
         // Earlier versions left the subdirectory accessible to all users.
-        NewFiles.close(below.directory);
+        NewFiles.restrictAccess(below.directory);
         return below;
     }
 
@@ -188,15 +188,15 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     @Override
     public boolean writesInPlace() {
-        return !COPYING.contains(store.type());
+        return !COPY_ON_WRITE.contains(store.type());
     }
 
     @Override
     public boolean lock(String name, String holder) throws IOException {
-        var channel = FileChannel.open(file(name), KEPT, NewFiles.CLOSED);
+        var channel = FileChannel.open(file(name), KEPT, NewFiles.FILE_PERMISSIONS);
         lockFiles.add(channel);
-        newFiles.give(file(name));
-        if (!isMine(channel)) return false;
+        newFiles.assignOwner(file(name));
+        if (!tryLock(channel)) return false;
         var text = holder + ", pid " + ProcessHandle.current().pid() + "\n";
         channel.truncate(0);
         channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)), 0);
@@ -209,7 +209,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         for (var file : lockFiles) file.close();
     }
 
-    private static boolean isMine(FileChannel channel) throws IOException {
+    private static boolean tryLock(FileChannel channel) throws IOException {
         try {
             return channel.tryLock() != null;
         } catch (OverlappingFileLockException e) {

@@ -20,7 +20,7 @@ final class FsyncThread {
     }
 
     /// One request with its callback.
-    private record Request(Syncable file, Lane lane, Fsynced forced) {}
+    private record Request(Syncable file, Lane lane, Fsynced callback) {}
 
     private final LinkedBlockingQueue<Request> requests = new LinkedBlockingQueue<>();
     private final AtomicBoolean started = new AtomicBoolean();
@@ -66,10 +66,10 @@ final class FsyncThread {
     private static void serve(Iterable<Request> sameFile) {
         try {
             sameFile.iterator().next().file().fsync();
-            for (var request : sameFile) request.lane().post(request.forced()::done);
+            for (var request : sameFile) request.lane().post(request.callback()::done);
         } catch (IOException e) {
             for (var request : sameFile)
-                request.lane().post(() -> request.forced().failed(e));
+                request.lane().post(() -> request.callback().failed(e));
         }
     }
 }

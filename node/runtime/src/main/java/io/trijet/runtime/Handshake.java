@@ -27,7 +27,7 @@ final class Handshake {
     /// The only protocol version that this build supports.
     static final int VERSION = 1;
     /// The value that a non-member sends in place of `VERSION` when it requests to join. Earlier builds reject it.
-    static final int VISIT = 2;
+    static final int JOIN = 2;
 
     private static final int MAGIC = 0x54724a74; // TrJt
 
@@ -92,7 +92,7 @@ final class Handshake {
 
     /// Returns why `hello` is rejected, or empty if it is accepted. Its claims are not authenticated yet.
     static Optional<String> rejection(Hello hello, String clusterId, NodeId self) {
-        if (hello.version() != VERSION && hello.version() != VISIT) {
+        if (hello.version() != VERSION && hello.version() != JOIN) {
             return Optional.of("uses member protocol " + hello.version() + ", but this node uses " + VERSION);
         }
         if (!hello.clusterId().equals(clusterId)) {

@@ -46,7 +46,7 @@ abstract sealed class HandshakeSide {
     abstract Step step(byte[] message);
 
     /// Returns whether the dialler is a non-member that requests to join.
-    abstract boolean isVisit();
+    abstract boolean isJoin();
 
     /// The side that opened the connection.
     static final class Dialler extends HandshakeSide {
@@ -71,8 +71,8 @@ abstract sealed class HandshakeSide {
         }
 
         @Override
-        boolean isVisit() {
-            return hello.version() == Handshake.VISIT;
+        boolean isJoin() {
+            return hello.version() == Handshake.JOIN;
         }
 
         byte[] hello() {
@@ -121,31 +121,31 @@ abstract sealed class HandshakeSide {
         }
 
         @Override
-        boolean isVisit() {
+        boolean isJoin() {
             var known = hello;
-            return known != null && known.version() == Handshake.VISIT;
+            return known != null && known.version() == Handshake.JOIN;
         }
 
         @Override
         Step step(byte[] message) {
             var known = hello;
-            return known == null ? greeted(message) : proven(known, message);
+            return known == null ? onHello(message) : onProof(known, message);
         }
 
-        private Step greeted(byte[] message) {
+        private Step onHello(byte[] message) {
             var decoded = Hello.decode(message);
             if (decoded.isEmpty()) return new Step.Rejected("does not use the member protocol");
             var rejection = Handshake.rejection(decoded.get(), clusterId, self);
             if (rejection.isPresent()) return new Step.Rejected(rejection.get());
             var from = decoded.get().from();
-            boolean isVisit = decoded.get().version() == Handshake.VISIT;
-            if (!isVisit && !mayDial.test(from))
+            boolean isJoin = decoded.get().version() == Handshake.JOIN;
+            if (!isJoin && !mayDial.test(from))
                 return new Step.Rejected("claims to be " + from + ", which is not expected to connect to this node");
             hello = decoded.get();
             return new Step.Answer(Arrays.copyOf(nonce, nonce.length));
         }
 
-        private Step proven(Hello known, byte[] message) {
+        private Step onProof(Hello known, byte[] message) {
             var transcript = known.encoded();
             var challenge = bound(nonce);
             if (!ClusterSecret.same(message, Handshake.dialProof(secret, transcript, challenge))) {

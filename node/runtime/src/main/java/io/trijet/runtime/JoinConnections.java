@@ -49,7 +49,7 @@ final class JoinConnections {
     /// Registers an authenticated connection, replacing any older one to the same peer. The number of peers is
     /// bounded by the limit on unauthenticated connections.
     void established(MemberConnection connection, NodeId peer) {
-        boolean isRoom = links.containsKey(peer) || links.size() < limits.unproven();
+        boolean isRoom = links.containsKey(peer) || links.size() < limits.maxUnauthenticated();
         if (!isRoom) {
             connection.close();
             return;
@@ -57,7 +57,7 @@ final class JoinConnections {
         var link = links.computeIfAbsent(peer, _ -> new MemberLink(peer, addresses.listen(), limits));
         var old = link.connection;
         link.connection = connection;
-        link.reached();
+        link.onConnected();
         if (old != null) old.close();
     }
 

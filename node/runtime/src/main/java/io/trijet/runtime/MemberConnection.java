@@ -33,9 +33,9 @@ final class MemberConnection extends ByteToMessageDecoder {
         /// Called once when the connection has closed. `peer` is null if the peer never authenticated.
         void closed(MemberConnection connection, @Nullable NodeId peer);
 
-        /// Called before the connection is closed because of invalid data or a failed handshake. `proven` is true
+        /// Called before the connection is closed because of invalid data or a failed handshake. `isAuthenticated` is true
         /// if the peer had authenticated.
-        void rejected(MemberConnection connection, boolean proven, String why);
+        void rejected(MemberConnection connection, boolean isAuthenticated, String why);
 
         /// Called before the connection is closed because nothing was received within the timeout.
         void silent(MemberConnection connection);
@@ -108,7 +108,7 @@ final class MemberConnection extends ByteToMessageDecoder {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
-        silence.heard();
+        silence.onBytesReceived();
         super.channelRead(ctx, message);
         unread.set(internalBuffer());
     }
@@ -135,7 +135,7 @@ final class MemberConnection extends ByteToMessageDecoder {
         if (known == null) {
             var message = new byte[frame.readableBytes()];
             frame.readBytes(message);
-            shake(ctx, message);
+            continueHandshake(ctx, message);
             return;
         }
         try {
@@ -147,7 +147,7 @@ final class MemberConnection extends ByteToMessageDecoder {
         }
     }
 
-    private void shake(ChannelHandlerContext ctx, byte[] message) {
+    private void continueHandshake(ChannelHandlerContext ctx, byte[] message) {
         switch (side.step(message)) {
             case Step.Answer(var bytes) -> sendHandshake(ctx, bytes);
             case Step.Rejected(var why) -> reject(why);
@@ -178,7 +178,7 @@ final class MemberConnection extends ByteToMessageDecoder {
         long size = MemberFrame.size(channel, head.byteSize() + body.byteSize());
         boolean fits = size <= limits.frameBytes() && box.queuedBytes() + size <= limits.outboundBytes();
         if (!fits || !memory.mayQueue(size, box.queuedBytes())) return false;
-        MemberFrame.write(box.room((int) size), known.sending(), channel, head, body);
+        MemberFrame.write(box.reserve((int) size), known.sending(), channel, head, body);
         return true;
     }
 
@@ -188,8 +188,8 @@ final class MemberConnection extends ByteToMessageDecoder {
     }
 
     /// Returns whether one end is a non-member that requests to join.
-    boolean isVisit() {
-        return side.isVisit();
+    boolean isJoin() {
+        return side.isJoin();
     }
 
     Object remote() {

@@ -20,7 +20,7 @@ import java.util.zip.CRC32C;
 final class MemberFrame {
     static final int LENGTH_BYTES = 4;
     static final int CHECKSUM_BYTES = 4;
-    static final int LONGEST_CHANNEL = 127;
+    static final int MAX_CHANNEL_BYTES = 127;
 
     private MemberFrame() {}
 

@@ -20,7 +20,7 @@ final class MemberLink {
     final AtomicLong handedOverBytes = new AtomicLong();
 
     private final MemberLimits limits;
-    private Duration pause;
+    private Duration backoff;
     private boolean wasTls;
     /// The current connection; null while disconnected.
     volatile @Nullable MemberConnection connection;
@@ -29,7 +29,7 @@ final class MemberLink {
         this.peer = peer;
         this.address = address;
         this.limits = limits;
-        this.pause = limits.firstPause();
+        this.backoff = limits.initialBackoff();
     }
 
     /// Decides whether the next connection attempt uses TLS. In permissive mode, attempts alternate between TLS and
@@ -40,17 +40,17 @@ final class MemberLink {
         return wasTls;
     }
 
-    void reached() {
+    void onConnected() {
         wasTls = false;
-        pause = limits.firstPause();
+        backoff = limits.initialBackoff();
     }
 
     /// Returns the delay before the next connection attempt, with exponential backoff. `chance` is a random number
     /// in `[0, 1)` that adds jitter.
-    Duration nextPause(double chance) {
-        var now = pause;
-        var doubled = pause.multipliedBy(2);
-        pause = doubled.compareTo(limits.longestPause()) > 0 ? limits.longestPause() : doubled;
+    Duration nextBackoff(double chance) {
+        var now = backoff;
+        var doubled = backoff.multipliedBy(2);
+        backoff = doubled.compareTo(limits.maxBackoff()) > 0 ? limits.maxBackoff() : doubled;
         return Duration.ofNanos((long) (now.toNanos() * (0.75 + chance / 2)));
     }
 

@@ -22,7 +22,7 @@ final class MemberSilence {
     private final Runnable sendKeepAlive;
     private final Runnable whenSilent;
     private boolean isExpected;
-    private boolean hasHeard;
+    private boolean hasReceived;
     private int silentKeepAlives;
     private @Nullable Future<?> keepAlives;
 
@@ -45,8 +45,8 @@ final class MemberSilence {
     }
 
     /// Called whenever bytes are received from the peer.
-    void heard() {
-        hasHeard = true;
+    void onBytesReceived() {
+        hasReceived = true;
     }
 
     /// Called when a keep-alive is received, which shows that the peer supports them. Enables the timeout.
@@ -56,8 +56,8 @@ final class MemberSilence {
 
     private void keepAlive() {
         if (!isExpected) return;
-        silentKeepAlives = hasHeard ? 0 : silentKeepAlives + 1;
-        hasHeard = false;
+        silentKeepAlives = hasReceived ? 0 : silentKeepAlives + 1;
+        hasReceived = false;
         if (silentKeepAlives < KEEP_ALIVES) sendKeepAlive.run();
         else whenSilent.run();
     }

@@ -19,10 +19,10 @@ import java.util.Set;
 /// the service, which runs as another user.
 public final class NewFiles {
     /// The permissions of a new file.
-    static final FileAttribute<Set<PosixFilePermission>> CLOSED =
+    static final FileAttribute<Set<PosixFilePermission>> FILE_PERMISSIONS =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----"));
 
-    private static final FileAttribute<Set<PosixFilePermission>> CLOSED_DIRECTORY =
+    private static final FileAttribute<Set<PosixFilePermission>> DIRECTORY_PERMISSIONS =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---"));
     private static final Set<PosixFilePermission> OTHERS = Set.of(
             PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE, PosixFilePermission.OTHERS_EXECUTE);
@@ -37,10 +37,10 @@ public final class NewFiles {
     }
 
     /// The owner to assign to new files; empty if their ownership needs no change.
-    private final Optional<Owner> heir;
+    private final Optional<Owner> newOwner;
 
-    private NewFiles(Optional<Owner> heir) {
-        this.heir = heir;
+    private NewFiles(Optional<Owner> newOwner) {
+        this.newOwner = newOwner;
     }
 
     /// Returns the ownership policy for files created in an existing directory.
@@ -51,10 +51,10 @@ public final class NewFiles {
     }
 
     /// Assigns a file to the directory's owner if necessary. Must be called for every new file.
-    public void give(Path file) throws IOException {
-        if (heir.isEmpty()) return;
-        Files.setAttribute(file, "unix:gid", heir.get().group());
-        Files.setAttribute(file, "unix:uid", heir.get().user());
+    public void assignOwner(Path file) throws IOException {
+        if (newOwner.isEmpty()) return;
+        Files.setAttribute(file, "unix:gid", newOwner.get().group());
+        Files.setAttribute(file, "unix:uid", newOwner.get().user());
     }
 
     /// Creates a directory and any missing parents.
@@ -62,12 +62,12 @@ public final class NewFiles {
         var parent = directory.getParent();
         if (parent == null || Files.isDirectory(directory)) return;
         createDirectories(parent);
-        Files.createDirectory(directory, CLOSED_DIRECTORY);
-        in(parent).give(directory);
+        Files.createDirectory(directory, DIRECTORY_PERMISSIONS);
+        in(parent).assignOwner(directory);
     }
 
     /// Removes other users' permissions from an existing directory. Does nothing if another user owns it.
-    static void close(Path directory) throws IOException {
+    static void restrictAccess(Path directory) throws IOException {
         var permissions = EnumSet.noneOf(PosixFilePermission.class);
         permissions.addAll(Files.getPosixFilePermissions(directory));
         if (!permissions.removeAll(OTHERS)) return;

@@ -41,7 +41,7 @@ public final class SocketWriter {
     /// The buffer that collects outgoing bytes; null while there are none.
     private @Nullable ByteBuf gathering;
 
-    private boolean writeAsked;
+    private boolean isWriteScheduled;
     private long sent;
     private long borrowed;
 
@@ -88,7 +88,7 @@ public final class SocketWriter {
         if (isClosed()) return;
         for (long at = 0; at < bytes.byteSize(); at += CHUNK) {
             int size = (int) Math.min(CHUNK, bytes.byteSize() - at);
-            room(size).writeBytes(bytes.asSlice(at, size).asByteBuffer());
+            reserve(size).writeBytes(bytes.asSlice(at, size).asByteBuffer());
         }
     }
 
@@ -144,13 +144,13 @@ public final class SocketWriter {
             borrowed += size;
             count(BufferPool.MIN_WRITE_BYTES);
             channel.write(Unpooled.wrappedBuffer(body.asByteBuffer())).addListener(_ -> {
-                left(size);
+                onSent(size);
                 borrowed -= size;
                 count(-BufferPool.MIN_WRITE_BYTES);
                 encrypted(Math.max(0, encryptedBytes - size));
                 whenDone.run();
             });
-            askWrite();
+            scheduleWrite();
         }
     }
 
@@ -160,7 +160,7 @@ public final class SocketWriter {
     }
 
     /// Reserves space, and returns a buffer into which the caller must immediately write exactly `bytes` bytes.
-    ByteBuf room(int bytes) {
+    ByteBuf reserve(int bytes) {
         if (gathering != null && gathering.readableBytes() + bytes > CHUNK) handOver();
         if (gathering == null) gathering = channel.alloc().ioBuffer(Math.max(FIRST_SIZE, bytes));
         int capacity = Math.max(
@@ -168,7 +168,7 @@ public final class SocketWriter {
         count(capacity - gatheringBytes);
         gatheringBytes = capacity;
         queued.addAndGet(bytes);
-        askWrite();
+        scheduleWrite();
         return gathering;
     }
 
@@ -176,9 +176,9 @@ public final class SocketWriter {
         return isDropping || !channel.isActive();
     }
 
-    private void askWrite() {
-        if (writeAsked) return;
-        writeAsked = true;
+    private void scheduleWrite() {
+        if (isWriteScheduled) return;
+        isWriteScheduled = true;
         passEnd.write(this::writeAll);
     }
 
@@ -190,19 +190,19 @@ public final class SocketWriter {
         int capacity = gatheringBytes;
         gatheringBytes = 0;
         channel.write(full).addListener(_ -> {
-            left(size);
+            onSent(size);
             count(-capacity);
         });
     }
 
-    private void left(long bytes) {
+    private void onSent(long bytes) {
         queued.addAndGet(-bytes);
         sent += bytes;
     }
 
     /// Writes the collected bytes now.
     public void writeAll() {
-        writeAsked = false;
+        isWriteScheduled = false;
         try {
             handOver();
             if (borrowed > 0 && channel.pipeline().get(SslHandler.class) != null) encrypted(borrowed);

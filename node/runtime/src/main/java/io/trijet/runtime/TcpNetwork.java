@@ -55,9 +55,9 @@ public final class TcpNetwork implements Network, AutoCloseable {
     /// The link to each other member. Modified only on the network's loop.
     private final Map<NodeId, MemberLink> links = new ConcurrentSkipListMap<>();
     private final ChannelReceivers receivers;
-    private final JoinConnections visits;
+    private final JoinConnections joins;
     private volatile boolean isMuted;
-    private int unproven;
+    private int unauthenticated;
     private boolean closed;
     private boolean dials;
     private boolean isOpen;
@@ -83,7 +83,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
         this.meter = meter;
         this.rejections = new RejectionLog(LOG, clock);
         this.receivers = new ChannelReceivers(meter, limits.outboundBytes() / 2, memory);
-        this.visits = new JoinConnections(addresses, limits);
+        this.joins = new JoinConnections(addresses, limits);
         addresses.members().forEach((node, address) -> {
             if (!node.equals(addresses.self())) links.put(node, new MemberLink(node, address, limits));
         });
@@ -112,10 +112,10 @@ public final class TcpNetwork implements Network, AutoCloseable {
 
     /// Opens or closes the connections over which this non-member requests to join the configured members. They
     /// carry only the `JOINING` channel.
-    public void visit(boolean asks) {
+    public void setJoining(boolean isJoining) {
         loop.execute(() -> {
-            if (asks) visits.begin().forEach(this::resolve);
-            else visits.end();
+            if (isJoining) joins.begin().forEach(this::resolve);
+            else joins.end();
         });
     }
 
@@ -125,14 +125,14 @@ public final class TcpNetwork implements Network, AutoCloseable {
 
     @Override
     public void send(NodeId to, String channel, MemorySegment head, MemorySegment body) {
-        var link = channel.equals(JOINING) ? visits.find(to) : links.get(to);
+        var link = channel.equals(JOINING) ? joins.find(to) : links.get(to);
         // A node without a link has left the cluster, or has not joined yet.
         if (link == null || isMuted || link.handedOverBytes.get() > limits.outboundBytes()) {
             meter.add(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);
             return;
         }
         var name = channel.getBytes(StandardCharsets.UTF_8);
-        assert name.length <= MemberFrame.LONGEST_CHANNEL : "channel name too long: " + channel;
+        assert name.length <= MemberFrame.MAX_CHANNEL_BYTES : "channel name too long: " + channel;
         if (loop.inEventLoop()) sendHere(link, name, head, body);
         else if (memory.mayCopy(head.byteSize() + body.byteSize()))
             handOver(link, name, ChannelReceivers.copyOf(head, body));
@@ -208,7 +208,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     }
 
     private boolean isMember(MemberLink link) {
-        return links.get(link.peer) == link || visits.find(link.peer) == link;
+        return links.get(link.peer) == link || joins.find(link.peer) == link;
     }
 
     /// Resolves the peer's host name and then connects. Resolves on another thread, so that slow DNS cannot block
@@ -235,7 +235,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     private void dialled(Channel channel, MemberLink link) {
         if (link.usesTls(tls.mode())) tls.dial(channel);
         var nonce = nonce();
-        int version = visits.find(link.peer) == link ? Handshake.VISIT : Handshake.VERSION;
+        int version = joins.find(link.peer) == link ? Handshake.JOIN : Handshake.VERSION;
         var hello = new Handshake.Hello(version, addresses.clusterId(), addresses.self(), link.peer, nonce);
         var side = new Dialler(secret, nonce, () -> ChannelBinding.of(channel), hello);
         channel.pipeline().addLast(new MemberConnection(side, limits, memory, loops, new Owner(link)));
@@ -243,19 +243,19 @@ public final class TcpNetwork implements Network, AutoCloseable {
 
     private void dialLater(MemberLink link) {
         if (closed || !isMember(link)) return;
-        long millis = link.nextPause(random.nextDouble()).toMillis();
+        long millis = link.nextBackoff(random.nextDouble()).toMillis();
         var _ = loop.schedule(() -> resolve(link), millis, TimeUnit.MILLISECONDS);
     }
 
     private void accept(Channel channel) {
-        if (unproven >= limits.unproven()) {
+        if (unauthenticated >= limits.maxUnauthenticated()) {
             meter.add(ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
             rejections.rejected(
                     "member connection rejected", channel.remoteAddress(), "too many unauthenticated connections");
             var _ = channel.close();
             return;
         }
-        unproven++;
+        unauthenticated++;
         tls.accept(channel, () -> plain(channel));
         var side = new Acceptor(
                 secret,
@@ -298,11 +298,11 @@ public final class TcpNetwork implements Network, AutoCloseable {
 
         @Override
         public void established(MemberConnection connection, NodeId peer) {
-            if (dialled == null) unproven--;
-            if (connection.isVisit()) {
+            if (dialled == null) unauthenticated--;
+            if (connection.isJoin()) {
                 boolean isOver = dialled != null && !isMember(dialled);
                 if (isOver) connection.close();
-                else visits.established(connection, peer);
+                else joins.established(connection, peer);
                 return;
             }
             // A peer that is admitted this way is never dialled, so its address is a placeholder.
@@ -314,8 +314,8 @@ public final class TcpNetwork implements Network, AutoCloseable {
 
         @Override
         public void received(MemberConnection connection, NodeId peer, Received message) {
-            boolean isHeard = !connection.isVisit() || message.channel().equals(JOINING);
-            if (isHeard) {
+            boolean isAllowed = !connection.isJoin() || message.channel().equals(JOINING);
+            if (isAllowed) {
                 receivers.deliver(peer, message);
                 return;
             }
@@ -325,16 +325,16 @@ public final class TcpNetwork implements Network, AutoCloseable {
 
         @Override
         public void closed(MemberConnection connection, @Nullable NodeId peer) {
-            if (dialled == null && peer == null) unproven--;
-            var link = peer == null || connection.isVisit() ? null : links.get(peer);
+            if (dialled == null && peer == null) unauthenticated--;
+            var link = peer == null || connection.isJoin() ? null : links.get(peer);
             if (link != null) down(link, connection);
-            if (peer != null && connection.isVisit()) visits.closed(connection, peer);
+            if (peer != null && connection.isJoin()) joins.closed(connection, peer);
             if (dialled != null) dialLater(dialled);
         }
 
         @Override
-        public void rejected(MemberConnection connection, boolean proven, String why) {
-            meter.add(proven ? ServerMetric.MEMBER_FRAMES_REFUSED : ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
+        public void rejected(MemberConnection connection, boolean isAuthenticated, String why) {
+            meter.add(isAuthenticated ? ServerMetric.MEMBER_FRAMES_REFUSED : ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
             rejections.rejected("member connection rejected", connection.remote(), why);
         }
 
@@ -348,7 +348,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     private void up(MemberLink link, MemberConnection connection) {
         var old = link.connection;
         link.connection = connection;
-        link.reached();
+        link.onConnected();
         if (old != null) {
             meter.add(ServerMetric.MEMBER_CONNECTIONS_REPLACED, 1);
             old.close();
@@ -386,6 +386,6 @@ public final class TcpNetwork implements Network, AutoCloseable {
             var up = link.connection;
             if (up != null) up.close();
         }
-        visits.end();
+        joins.end();
     }
 }

@@ -4,7 +4,7 @@ package io.trijet.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trijet.runtime.BlockedLoopRule.Look;
+import io.trijet.runtime.BlockedLoopRule.Observation;
 import io.trijet.runtime.BlockedLoopRule.State;
 import io.trijet.runtime.BlockedLoopRule.Thresholds;
 import java.time.Duration;
@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 class BlockedLoopRuleTest {
     private static final long STEP = Duration.ofMillis(100).toNanos();
     private static final Thresholds THRESHOLDS = new Thresholds(Duration.ofSeconds(1), Duration.ofMillis(500));
-    private static final Look RUNS = new Look(true, false, STEP);
-    private static final Look WAITS = new Look(false, false, STEP);
-    private static final Look WANTS_PROCESSOR = new Look(false, true, STEP);
+    private static final Observation RUNS = new Observation(true, false, STEP);
+    private static final Observation WAITS = new Observation(false, false, STEP);
+    private static final Observation WANTS_PROCESSOR = new Observation(false, true, STEP);
 
     private State state = State.AT_START;
 
-    private boolean isBlockedAfter(int looks, Look look) {
+    private boolean isBlockedAfter(int looks, Observation look) {
         for (int i = 0; i < looks; i++) state = BlockedLoopRule.next(state, look, THRESHOLDS);
         return state.isBlocked();
     }

@@ -40,7 +40,7 @@ class MemberSilenceTest {
     @Test
     void a_member_that_has_beaten_and_says_nothing_any_more_is_gone_after_the_limit() {
         silence.expect();
-        silence.heard();
+        silence.onBytesReceived();
         for (int i = 0; i < 4; i++) pass(1_000);
         assertThat(silent).isZero();
         pass(1_000);
@@ -52,7 +52,7 @@ class MemberSilenceTest {
         silence.expect();
         for (int i = 0; i < 100; i++) {
             pass(1_000);
-            if (i % 3 == 0) silence.heard();
+            if (i % 3 == 0) silence.onBytesReceived();
         }
         assertThat(silent).isZero();
         assertThat(sent).isEqualTo(101);
@@ -68,9 +68,9 @@ class MemberSilenceTest {
     @Test
     void a_pause_of_this_process_is_no_silence_of_the_other() {
         silence.expect();
-        silence.heard();
+        silence.onBytesReceived();
         pass(60_000);
-        silence.heard();
+        silence.onBytesReceived();
         pass(1_000);
         assertThat(silent).isZero();
     }

@@ -135,11 +135,11 @@ final class SeveralLoopsTest {
         var reaction = new BlockedLoopDetector.Reaction(() -> {}, () -> {});
         try (var detector = BlockedLoopDetector.start(loops, clock, PATIENCE, PATIENCE, reaction)) {
             b.post(gate::acquireUninterruptibly);
-            var hang = Awaitility.await().atMost(PATIENCE).until(detector::hang, Optional::isPresent);
+            var hang = Awaitility.await().atMost(PATIENCE).until(detector::hangReason, Optional::isPresent);
             assertThat(hang.orElseThrow()).contains("event loop has not run");
 
             gate.release();
-            Awaitility.await().atMost(PATIENCE).until(detector::hang, Optional::isEmpty);
+            Awaitility.await().atMost(PATIENCE).until(detector::hangReason, Optional::isEmpty);
         }
     }
 }

@@ -246,7 +246,7 @@ class TcpNetworkTest {
         var host = new Member(N0, "secret");
         host.network.onReceive(Network.JOINING, host.loops.lane("broker-a"), host.receiver());
 
-        guest.network.visit(true);
+        guest.network.setJoining(true);
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
             guest.network.send(N0, Network.JOINING, bytes("let me in"), MemorySegment.NULL);
             return !host.heard.isEmpty();
@@ -257,7 +257,7 @@ class TcpNetworkTest {
 
         host.send(stranger, "no member hears this", "");
         host.awaitCount(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);
-        guest.network.visit(false);
+        guest.network.setJoining(false);
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
             long dropped = host.count(ServerMetric.MEMBER_MESSAGES_DROPPED);
             host.network.send(stranger, Network.JOINING, bytes("gone?"), MemorySegment.NULL);
@@ -273,7 +273,7 @@ class TcpNetworkTest {
         var guest = new Member(stranger, "another secret");
         members.remove(stranger);
         var host = new Member(N0, "secret");
-        guest.network.visit(true);
+        guest.network.setJoining(true);
         host.awaitCount(ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
         guest.network.send(N0, Network.JOINING, bytes("let me in"), MemorySegment.NULL);
         guest.awaitCount(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);

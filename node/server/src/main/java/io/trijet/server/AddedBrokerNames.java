@@ -2,7 +2,7 @@
 package io.trijet.server;
 
 import io.trijet.broker.node.ShardOpener;
-import io.trijet.broker.node.ShardOpener.Lacking;
+import io.trijet.broker.node.ShardOpener.MissingShard;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /// Opens the broker names that are added to the cluster while this node runs: first the port, then the log. The other
 /// nodes are notified only when both are open. Owned by a dedicated thread, which starts on demand.
 final class AddedBrokerNames implements AutoCloseable {
-    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration RETRY_BACKOFF = Duration.ofSeconds(1);
     private static final Duration STOP = Duration.ofSeconds(2);
 
     private final Consumer<Throwable> whenFailed;
@@ -24,10 +24,10 @@ final class AddedBrokerNames implements AutoCloseable {
     /// The steps that the process performs for a new shard, other than opening its log.
     interface Host {
         /// Opens the shard's client ports. Called again after a failure.
-        void listen(Lacking shard) throws IOException;
+        void listen(MissingShard shard) throws IOException;
 
         /// Called once the node serves the shard.
-        void served(Lacking shard);
+        void served(MissingShard shard);
     }
 
     AddedBrokerNames(Consumer<Throwable> whenFailed) {
@@ -46,9 +46,9 @@ final class AddedBrokerNames implements AutoCloseable {
             host.listen(next.get());
             opener.open(next.get(), shard -> after(Duration.ZERO, () -> host.served(shard)));
         } catch (IOException e) {
-            opener.cannot(next.get(), String.valueOf(e.getMessage()));
+            opener.reportFailure(next.get(), String.valueOf(e.getMessage()));
             isWaiting = true;
-            after(AGAIN, () -> {
+            after(RETRY_BACKOFF, () -> {
                 isWaiting = false;
                 openNext(opener, host);
             });

@@ -55,7 +55,7 @@ final class Bootstrap {
         network.open(false);
         var asked = joining;
         if (asked != null) {
-            network.visit(false);
+            network.setJoining(false);
             lane.post(asked::stop);
         }
         if (failure.isPresent()) throw failure.get();
@@ -66,12 +66,12 @@ final class Bootstrap {
         var others = members().stream().filter(member -> !member.equals(self)).toList();
         var own = config.memberAddresses().members().get(self);
         if (own == null) throw new IllegalStateException("node " + self + " has no member address");
-        boolean asks = config.changes().asks();
+        boolean asks = config.changes().joinsAutomatically();
         if (asks) LOG.info("requesting to join the cluster of {}", others);
         else LOG.info("waiting until this node is added to {}: trijet node add {}@{}", others, self, own);
         var begun = new ClusterJoining(others, Optional.of(own).filter(_ -> asks), environment, lane);
         joining = begun;
-        network.visit(true);
+        network.setJoining(true);
         lane.post(begun::start);
     }
 

@@ -313,7 +313,7 @@ public final class Node implements AutoCloseable {
 
     private final class ForAddedNames implements AddedBrokerNames.Host {
         @Override
-        public void listen(ShardOpener.Lacking shard) throws IOException {
+        public void listen(ShardOpener.MissingShard shard) throws IOException {
             var addresses = new LinkedHashMap<>(report.facts().addresses());
             ports.openAdded(shard.name(), shard.number(), addresses);
             report.setAddresses(addresses);
@@ -321,7 +321,7 @@ public final class Node implements AutoCloseable {
         }
 
         @Override
-        public void served(ShardOpener.Lacking shard) {
+        public void served(ShardOpener.MissingShard shard) {
             registrations.start(recovered(), shard.name());
         }
     }

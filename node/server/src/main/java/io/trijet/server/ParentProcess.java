@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 final class ParentProcess implements Watchdog.Nodes {
     private static final Logger LOG = LoggerFactory.getLogger(ParentProcess.class);
     /// The time that the node gets to shut down before it is killed; longer than its drain timeout.
-    private static final Duration LEAVES_WITHIN = Duration.ofSeconds(10);
-    private static final Duration DIES_WITHIN = Duration.ofSeconds(5);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
     private final String name;
 
@@ -39,7 +39,7 @@ final class ParentProcess implements Watchdog.Nodes {
     private final ReentrantLock lock = new ReentrantLock();
     private List<String> command;
     private volatile Optional<Process> child = Optional.empty();
-    private volatile boolean isLeaving;
+    private volatile boolean isStopping;
 
     /// Creates the parent of the node that `command` starts. `data` is the node's data directory, and `live` its
     /// liveness URL.
@@ -53,7 +53,7 @@ final class ParentProcess implements Watchdog.Nodes {
     /// Runs until the node has stopped on request, has rejected its configuration, or has died too often. Returns
     /// its exit code.
     int run() throws IOException, InterruptedException {
-        Runtime.getRuntime().addShutdownHook(new Thread(this::leave, "leave"));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::shutDown, "leave"));
         var watchdog = Watchdog.start(this);
         try {
             return keepRunning();
@@ -67,10 +67,10 @@ final class ParentProcess implements Watchdog.Nodes {
         var line = command;
         while (true) {
             long began = System.nanoTime();
-            int code = begin(line).waitFor();
+            int code = startChild(line).waitFor();
             // The shutdown hook ends this process.
-            if (isLeaving) new CountDownLatch(1).await();
-            if (hasLeft(code)) {
+            if (isStopping) new CountDownLatch(1).await();
+            if (isRequestedStop(code)) {
                 LOG.info("node stopped on request node={} exit={}", name, code);
                 return code;
             }
@@ -83,7 +83,7 @@ final class ParentProcess implements Watchdog.Nodes {
             LOG.error("node died, restarting it node={} exit={} pauseMillis={}", name, code, pause.toMillis());
             Thread.sleep(pause);
             ChosenHeap.in(command).ifPresent(this::fitToState);
-            line = after(code);
+            line = restartCommand(code);
         }
     }
 
@@ -103,14 +103,14 @@ final class ParentProcess implements Watchdog.Nodes {
 
     /// Returns the command line for a restart. It passes on the exit code, because the previous run may have been
     /// unable to record a reason.
-    private List<String> after(int code) {
+    private List<String> restartCommand(int code) {
         var line = new ArrayList<>(command);
         line.addAll(List.of(ProcessCommand.LAST_EXIT, Integer.toString(code)));
         return line;
     }
 
     /// Returns whether the exit code means that the node was asked to stop, which does not count as a crash.
-    private static boolean hasLeft(int code) {
+    private static boolean isRequestedStop(int code) {
         return code == Exit.DONE || code == Exit.INTERRUPTED || code == Exit.TERMINATED;
     }
 
@@ -120,10 +120,10 @@ final class ParentProcess implements Watchdog.Nodes {
         else LOG.error("node keeps dying, not restarting it node={} exit={} shortLives={}", name, code, quickDeaths);
     }
 
-    private Process begin(List<String> line) throws IOException, InterruptedException {
+    private Process startChild(List<String> line) throws IOException, InterruptedException {
         lock.lockInterruptibly();
         try {
-            if (isLeaving) new CountDownLatch(1).await();
+            if (isStopping) new CountDownLatch(1).await();
             var process = new ProcessBuilder(line)
                     .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -139,7 +139,7 @@ final class ParentProcess implements Watchdog.Nodes {
     @Override
     public List<Watchdog.Watched> watched() {
         return child
-                .filter(process -> process.isAlive() && !isLeaving)
+                .filter(process -> process.isAlive() && !isStopping)
                 .map(process -> new Watchdog.Watched(name, process.pid()))
                 .stream()
                 .toList();
@@ -152,18 +152,18 @@ final class ParentProcess implements Watchdog.Nodes {
 
     @Override
     public void kill(Watchdog.Watched hung) throws InterruptedException {
-        var process = child.filter(one -> one.pid() == hung.pid() && !isLeaving);
+        var process = child.filter(one -> one.pid() == hung.pid() && !isStopping);
         if (process.isEmpty()) return;
         LOG.error("node is not responding, killing it node={} pid={}", name, hung.pid());
-        process.get().destroyForcibly().waitFor(DIES_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+        process.get().destroyForcibly().waitFor(KILL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /// Runs as the shutdown hook: stops the node and exits with its code. If no node is running, this process keeps
     /// its own exit code.
-    private void leave() {
+    private void shutDown() {
         lock.lock();
         try {
-            isLeaving = true;
+            isStopping = true;
         } finally {
             lock.unlock();
         }
@@ -174,7 +174,7 @@ final class ParentProcess implements Watchdog.Nodes {
     private int ended(Process process) {
         process.destroy();
         try {
-            if (process.waitFor(LEAVES_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) return process.exitValue();
+            if (process.waitFor(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) return process.exitValue();
             LOG.error("node did not stop in time, killing it node={} pid={}", name, process.pid());
             return process.destroyForcibly().waitFor();
         } catch (InterruptedException e) {

@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 
 /// A configuration as `--print-config` shows it, including runtime changes if its node is running.
 final class RunningSettings {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private RunningSettings() {}
 
     static String print(Configuration values) throws InterruptedException {
         try {
             var config = ServerConfig.of(values, "any");
-            boolean isRunning = LivenessSocket.ask(config.data(), PATIENCE).isPresent();
+            boolean isRunning = LivenessSocket.probe(config.data(), TIMEOUT).isPresent();
             return (isRunning ? new ChangedConfiguration(values).with(changes(config)) : values).print();
         } catch (ConfigException _) {
             // No node can run with an invalid configuration; the printed values help to find the error.
@@ -39,7 +39,7 @@ final class RunningSettings {
                 .getOrDefault(
                         config.node().self().name(),
                         NodeUrl.of(config, config.listening().http().host()));
-        try (var node = new NodeHttp(url, PATIENCE, NodeHttp.Access.ofProcess())) {
+        try (var node = new NodeHttp(url, TIMEOUT, NodeHttp.Access.ofProcess())) {
             var reported = node.get("/v1/config").read(NodeSettings.class);
             return new LiveSettings.Changes(from(NodeSettings.CLUSTER, reported), from(NodeSettings.NODE, reported));
         }

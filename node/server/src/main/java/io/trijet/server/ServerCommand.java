@@ -55,10 +55,10 @@ import picocli.CommandLine.Option;
 final class ServerCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
     /// The maximum time that a failed node spends recording the reason before it halts.
-    private static final Duration LAST_WORDS = Duration.ofMillis(300);
+    private static final Duration FAILURE_REPORT_TIMEOUT = Duration.ofMillis(300);
     /// The maximum age at which a recorded failure is attributed to the previous run. It exceeds the watchdog's
     /// longest restart backoff.
-    private static final Duration JUST_NOW = Duration.ofSeconds(30);
+    private static final Duration RECENT_FAILURE_AGE = Duration.ofSeconds(30);
 
     @Option(
             names = {"-c", "--config"},
@@ -114,7 +114,7 @@ final class ServerCommand implements Callable<Integer> {
         if (printHeap) {
             var config = ServerConfig.of(values, "any");
             System.out.println(
-                    Math.max(HeapEstimate.mebibytes(grown(config)), StoredState.heapMebibytes(config.data())));
+                    Math.max(HeapEstimate.mebibytes(withAddedShards(config)), StoredState.heapMebibytes(config.data())));
             return Exit.DONE;
         }
         LogEncoders.use(values);
@@ -141,7 +141,7 @@ final class ServerCommand implements Callable<Integer> {
         // Otherwise the child would read the same argument file and start its own child, endlessly.
         if (!ProcessCommand.has(ProcessCommand.WATCHDOG))
             throw new ConfigException("--watchdog must be on the command line: move it out of the argument file");
-        if (stopWithParent) leaveWithParent();
+        if (stopWithParent) exitWithParent();
         var live = NodeUrl.of(values.get(TlsKeys.HTTP), http.host(), http.port(), "/health/live");
         return new ParentProcess(values.get(Keys.NODE).name(), ProcessCommand.asChild(), values.get(Keys.DATA), live)
                 .run();
@@ -151,8 +151,8 @@ final class ServerCommand implements Callable<Integer> {
         var data = DataDirectoryCheck.of(values);
         var config = ServerConfig.of(values, data.identity().clusterId());
         StoredState.requireLoadable(config.data(), Runtime.getRuntime().maxMemory());
-        HeapEstimate.shortage(grown(config), Runtime.getRuntime().maxMemory()).ifPresent(why -> LOG.warn("{}", why));
-        if (stopWithParent) leaveWithParent();
+        HeapEstimate.shortage(withAddedShards(config), Runtime.getRuntime().maxMemory()).ifPresent(why -> LOG.warn("{}", why));
+        if (stopWithParent) exitWithParent();
         var audit = values.get(AccessKeys.AUDIT_FILE);
         if (audit.isPresent()) AuditFile.open(audit.get(), values.get(Keys.LOG_FORMAT));
         var failures = failures(config.data());
@@ -168,13 +168,13 @@ final class ServerCommand implements Callable<Integer> {
     }
 
     /// Returns the node's configuration, including the shards that were added since the cluster was formed.
-    private static NodeConfig grown(ServerConfig config) throws IOException {
+    private static NodeConfig withAddedShards(ServerConfig config) throws IOException {
         var node = config.node();
         if (!Files.exists(config.data().resolve(StoredNodes.FILE))) return node;
         try (var disk = FileDisk.readOnly(config.data())) {
-            node.nodes().become(StoredNodes.read(disk));
+            node.nodes().update(StoredNodes.read(disk));
         }
-        return node.grown();
+        return node.withAddedShards();
     }
 
     /// Opens the node. On a disk error the process exits with a code that allows a restart, because a disk error,
@@ -195,7 +195,7 @@ final class ServerCommand implements Callable<Integer> {
         var noted = LastFailure.in(data);
         var file = FailureFile.open(data);
         var isReported = noted.filter(
-                last -> last.isOfDisk() || last.at().isAfter(Instant.now().minus(JUST_NOW)));
+                last -> last.isOfDisk() || last.at().isAfter(Instant.now().minus(RECENT_FAILURE_AGE)));
         if (lastExit != null && isReported.isEmpty()) file.write(LastFailure.ofExit(lastExit, Instant.now()));
         return file;
     }
@@ -210,7 +210,7 @@ final class ServerCommand implements Callable<Integer> {
             if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) log.stop();
         });
         try {
-            lastWords.join(LAST_WORDS);
+            lastWords.join(FAILURE_REPORT_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -221,7 +221,7 @@ final class ServerCommand implements Callable<Integer> {
     /// throws.
     private static void serve(Node node, FailureFile failures) throws IOException {
         var hasFailed = new AtomicBoolean();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> leave(node, failures, hasFailed.get()), "leave"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(node, failures, hasFailed.get()), "leave"));
         try {
             node.serve();
         } catch (IOException | RuntimeException | Error e) {
@@ -232,7 +232,7 @@ final class ServerCommand implements Callable<Integer> {
 
     /// Drains and closes the node. A node that failed to start is drained too, but keeps its exit code and its
     /// recorded failure.
-    private static void leave(Node node, FailureFile failures, boolean hasFailed) {
+    private static void shutDown(Node node, FailureFile failures, boolean hasFailed) {
         LOG.info("node stopping");
         boolean drained = node.drain();
         boolean isClean = drained && !hasFailed;
@@ -243,7 +243,7 @@ final class ServerCommand implements Callable<Integer> {
         if (isClean) Runtime.getRuntime().halt(Exit.DONE);
     }
 
-    private static void leaveWithParent() {
+    private static void exitWithParent() {
         Thread.ofPlatform().name("parent").daemon(true).start(() -> {
             try {
                 System.in.skipNBytes(Long.MAX_VALUE);

@@ -88,7 +88,7 @@ final class AddedBrokerNamesTest extends ConsoleNode {
         var address = new Address("127.0.0.1", port);
         try (var broker = RemotingClient.connect(address, Duration.ofSeconds(60), CallerIdentity.ANONYMOUS)) {
             var settings =
-                    broker.ask(RequestCode.GET_BROKER_CONFIG, Fields.NONE).body();
+                    broker.call(RequestCode.GET_BROKER_CONFIG, Fields.NONE).body();
             assertThat(new String(settings.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8).lines())
                     .contains("brokerName=b");
         }

@@ -104,7 +104,7 @@ final class CallGuardTest {
     private static boolean administer(int code, Fields fields, MemorySegment body) throws IOException {
         var admin = new CallerIdentity(Optional.of(new Credentials("admin", SECRET)), Optional.empty(), "");
         try (var client = RemotingClient.connect(node.brokerAddress(), PATIENCE, admin)) {
-            return client.ask(code, fields, body).code() == ResponseCode.SUCCESS;
+            return client.call(code, fields, body).code() == ResponseCode.SUCCESS;
         }
     }
 

@@ -81,7 +81,7 @@ final class GrpcNode implements AutoCloseable {
         try (var client = RemotingClient.connect(broker, Duration.ofSeconds(10), CallerIdentity.ANONYMOUS)) {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
-                    .until(() -> client.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, topic)
+                    .until(() -> client.call(RequestCode.UPDATE_AND_CREATE_TOPIC, topic)
                                     .code()
                             == ResponseCode.SUCCESS);
         }

@@ -62,7 +62,7 @@ final class LoginNodeTest {
         var acl = new AclInfo(new Acl("Role:" + role, List.of(entry), List.of()));
         var node = Address.parse(Objects.requireNonNull(flags.get("broker-listen")));
         try (var client = RemotingClient.connect(node, Duration.ofSeconds(10), CallerIdentity.ANONYMOUS)) {
-            var answer = client.ask(RequestCode.AUTH_CREATE_ACL, Fields.of("subject", "Role:" + role), acl.encode());
+            var answer = client.call(RequestCode.AUTH_CREATE_ACL, Fields.of("subject", "Role:" + role), acl.encode());
             assertThat(answer.remark()).isNull();
         }
     }

@@ -76,7 +76,7 @@ final class NodeFaultReportsTest extends ConsoleNode {
     private void askBroker() throws IOException {
         var address = new Address("127.0.0.1", brokerPort);
         try (var broker = RemotingClient.connect(address, Duration.ofSeconds(5), CallerIdentity.ANONYMOUS)) {
-            assertThat(broker.ask(RequestCode.GET_BROKER_CONFIG, Fields.NONE).code())
+            assertThat(broker.call(RequestCode.GET_BROKER_CONFIG, Fields.NONE).code())
                     .isZero();
         }
     }
@@ -87,9 +87,9 @@ final class NodeFaultReportsTest extends ConsoleNode {
         restart();
         var lane = environment().lanes().apply("broker-a");
 
-        environment().objects().orElseThrow().get("object", 0, 1, lane, new ObjectStorage.Answer<>() {
+        environment().objects().orElseThrow().get("object", 0, 1, lane, new ObjectStorage.Callback<>() {
             @Override
-            public void came(MemorySegment content) {}
+            public void completed(MemorySegment content) {}
 
             @Override
             public void failed(IOException why) {}

@@ -123,7 +123,7 @@ final class ProxiedLoginTest {
         var entry = AclInfo.entry("Cluster:*", List.of("Get", "Update"), List.of(), "Allow");
         var acl = new AclInfo(new Acl("Role:operators", List.of(entry), List.of()));
         try (var client = RemotingClient.connect(node, Duration.ofSeconds(10), CallerIdentity.ANONYMOUS)) {
-            var answer = client.ask(RequestCode.AUTH_CREATE_ACL, Fields.of("subject", "Role:operators"), acl.encode());
+            var answer = client.call(RequestCode.AUTH_CREATE_ACL, Fields.of("subject", "Role:operators"), acl.encode());
             assertThat(answer.remark()).isNull();
         }
     }

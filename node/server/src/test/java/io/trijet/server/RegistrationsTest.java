@@ -104,7 +104,7 @@ final class RegistrationsTest {
     private void ask(String key, int code, Fields fields) throws Exception {
         var address = Address.parse(Objects.requireNonNull(flags.get(key)));
         try (var client = RemotingClient.connect(address, Duration.ofSeconds(10), CallerIdentity.ANONYMOUS)) {
-            assertThat(client.ask(code, fields).code()).isEqualTo(ResponseCode.SUCCESS);
+            assertThat(client.call(code, fields).code()).isEqualTo(ResponseCode.SUCCESS);
         }
     }
 

@@ -87,7 +87,7 @@ final class SmallNameServer implements AutoCloseable {
 
     /// From now on only requests with a user's signature are answered.
     synchronized void requireUser(String secret) {
-        isAllowed = new RequestSignature(secret)::isOn;
+        isAllowed = new RequestSignature(secret)::matches;
     }
 
     void disconnectAll() throws IOException {

@@ -110,16 +110,16 @@ final class TeamAccessTest {
                 .add("sysFlag", 0)
                 .add("bornTimestamp", 1)
                 .add("flag", 0);
-        message = Objects.requireNonNull(require(broker.ask(
+        message = Objects.requireNonNull(require(broker.call(
                         RequestCode.SEND_MESSAGE, send.build(), MemorySegment.ofArray("body".getBytes(UTF_8))))
                 .fields()
                 .get("msgId"));
         for (var group : List.of("g", "h")) {
-            require(broker.ask(
+            require(broker.call(
                     RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
                     Fields.NONE,
                     GroupConfig.named(group).encode()));
-            require(broker.ask(
+            require(broker.call(
                     RequestCode.CONSUMER_SEND_MSG_BACK,
                     Fields.builder()
                             .add("offset", MessageId.parse(message).physicalOffset())
@@ -136,11 +136,11 @@ final class TeamAccessTest {
     private static void permit(RemotingClient broker, String user, String action, String... resources)
             throws IOException {
         var info = new UserInfo(user, Optional.of("secret-of-" + user), Optional.empty(), Optional.empty());
-        require(broker.ask(RequestCode.AUTH_CREATE_USER, Fields.of("username", user), info.encode()));
+        require(broker.call(RequestCode.AUTH_CREATE_USER, Fields.of("username", user), info.encode()));
         var entries = Stream.of(resources)
                 .map(resource -> AclInfo.entry(resource, List.of(action), List.of(), "Allow"))
                 .toList();
-        require(broker.ask(
+        require(broker.call(
                 RequestCode.AUTH_CREATE_ACL,
                 Fields.of("subject", "User:" + user),
                 new AclInfo(new Acl(user, entries, List.of())).encode()));

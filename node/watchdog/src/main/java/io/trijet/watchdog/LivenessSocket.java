@@ -78,11 +78,11 @@ public final class LivenessSocket implements AutoCloseable {
     /// Returns whether the node with this data directory is alive; false if it does not respond within the timeout.
     /// Returns empty if nothing is listening: the node is starting, has exited, or is a version without this
     /// socket.
-    public static Optional<Boolean> ask(Path data, Duration patience) throws InterruptedException {
+    public static Optional<Boolean> probe(Path data, Duration timeout) throws InterruptedException {
         var answer = new FutureTask<>(() -> read(data.resolve(NAME)));
         var asking = Thread.ofVirtual().name("liveness-question").start(answer);
         try {
-            return answer.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             return Optional.of(false);
         } catch (ExecutionException e) {

@@ -82,8 +82,8 @@ public final class Watchdog implements AutoCloseable {
         var answered = new ArrayList<Boolean>();
         for (var answer : answers) answered.add(isTrue(answer));
         boolean isWitnessed = watched.size() == 1 || answered.contains(true);
-        boolean isReporting = beganPunctually && endedPunctually && isWitnessed;
-        for (int i = 0; i < watched.size() && !isClosed; i++) judge(watched.get(i), answered.get(i), isReporting);
+        boolean isConclusive = beganPunctually && endedPunctually && isWitnessed;
+        for (int i = 0; i < watched.size() && !isClosed; i++) evaluate(watched.get(i), answered.get(i), isConclusive);
     }
 
     private boolean isTrue(Future<Boolean> answer) throws InterruptedException {
@@ -96,21 +96,21 @@ public final class Watchdog implements AutoCloseable {
         }
     }
 
-    private void judge(Watched node, boolean hasAnswered, boolean isReporting) throws InterruptedException {
+    private void evaluate(Watched node, boolean hasAnswered, boolean isConclusive) throws InterruptedException {
         var name = node.name();
         var before = pids.put(name, node.pid());
         boolean isAnother = before == null || before != node.pid();
         if (isAnother) rule.forget(name);
         if (isAnother || hasAnswered) waits.forget(name);
-        if (rule.mustKill(name, probe(node, hasAnswered, isReporting), System.nanoTime())) nodes.kill(node);
+        if (rule.mustKill(name, probe(node, hasAnswered, isConclusive), System.nanoTime())) nodes.kill(node);
     }
 
-    /// Classifies the result of a probe. `isReporting` is true if the watchdog was on time and, when it watches
+    /// Classifies the result of a probe. `isConclusive` is true if the watchdog was on time and, when it watches
     /// several nodes, at least one responded.
-    private Probe probe(Watched node, boolean hasAnswered, boolean isReporting) {
+    private Probe probe(Watched node, boolean hasAnswered, boolean isConclusive) {
         if (hasAnswered) return Probe.ANSWERED;
         boolean isStarved = waits.isStarved(node, System.nanoTime());
-        if (!isReporting) return Probe.TELLS_NOTHING;
+        if (!isConclusive) return Probe.TELLS_NOTHING;
         return isStarved ? Probe.STARVED : Probe.MISSED;
     }
 

@@ -14,12 +14,12 @@ import java.util.OptionalLong;
 /// wrong, no more nodes are killed than a cluster can tolerate.
 public final class WatchdogRule {
     private final Limits limits;
-    private final Map<String, Known> nodes = new HashMap<>();
+    private final Map<String, ProbeHistory> nodes = new HashMap<>();
     private final Map<String, Long> killedNanos = new HashMap<>();
     private OptionalLong lastKillNanos = OptionalLong.empty();
 
     /// The probe history of one process: its consecutive responses and misses.
-    private static final class Known {
+    private static final class ProbeHistory {
         private boolean isSettled;
         private int answers;
         private int missed;
@@ -58,7 +58,7 @@ public final class WatchdogRule {
     /// Records a probe, and returns whether the node must be killed now. If so, the rule assumes that the caller
     /// kills it.
     boolean mustKill(String node, Probe probe, long nowNanos) {
-        if (probe == Probe.ANSWERED) answered(nodes.computeIfAbsent(node, _ -> new Known()));
+        if (probe == Probe.ANSWERED) answered(nodes.computeIfAbsent(node, _ -> new ProbeHistory()));
         var known = nodes.get(node);
         if (known == null) return false;
         if (probe == Probe.ANSWERED || probe == Probe.TELLS_NOTHING) {
@@ -78,7 +78,7 @@ public final class WatchdogRule {
         return true;
     }
 
-    private void answered(Known known) {
+    private void answered(ProbeHistory known) {
         known.answers++;
         known.isSettled |= known.answers >= limits.settledProbes();
     }

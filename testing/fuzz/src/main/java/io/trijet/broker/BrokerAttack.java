@@ -19,11 +19,11 @@ import java.util.List;
 ///
 /// A field `flag` sets the frame's flag, so that a client may also send unexpected responses.
 public final class BrokerAttack implements FuzzTarget {
-    private static final byte NEXT = 30;
-    private static final int FEW = 16;
+    private static final byte SEPARATOR = 30;
+    private static final int MAX_FRAMES = 16;
 
     /// A client's connection that ignores everything it receives.
-    private static final class Deaf implements Connection {
+    private static final class DiscardingConnection implements Connection {
         private final List<Runnable> whenClosed = new ArrayList<>();
         private boolean isClosed;
 
@@ -49,7 +49,7 @@ public final class BrokerAttack implements FuzzTarget {
     @Override
     public void attack(byte[] input) throws Exception {
         var broker = new SimulatedBroker();
-        var client = new Deaf();
+        var client = new DiscardingConnection();
         for (var frame : frames(input)) {
             if (client.isClosed) break;
             broker.handle(frame, client);
@@ -61,9 +61,9 @@ public final class BrokerAttack implements FuzzTarget {
 
     private static List<Frame> frames(byte[] input) {
         var frames = new ArrayList<Frame>();
-        for (int at = 0; at < input.length && frames.size() < FEW; ) {
+        for (int at = 0; at < input.length && frames.size() < MAX_FRAMES; ) {
             int end = at;
-            while (end < input.length && input[end] != NEXT) end++;
+            while (end < input.length && input[end] != SEPARATOR) end++;
             var frame = RequestInputs.read(Arrays.copyOfRange(input, at, end));
             frames.add(new Frame(
                     frame.encoding(),
@@ -93,7 +93,7 @@ public final class BrokerAttack implements FuzzTarget {
         for (var request : RequestInputs.wellFormed()) {
             seeds.add(RequestInputs.write(request));
             some.writeBytes(RequestInputs.write(request));
-            some.write(NEXT);
+            some.write(SEPARATOR);
             if (++count % 8 != 0) continue;
             seeds.add(some.toByteArray());
             some.reset();

@@ -87,7 +87,7 @@ public final class SimulatedBroker {
     }
 
     /// Sends a request and returns its response, or empty if the node closed the connection.
-    public Optional<Frame> ask(int code, Fields fields, String body) {
+    public Optional<Frame> request(int code, Fields fields, String body) {
         var answers = new ArrayList<Optional<Frame>>();
         var bytes = MemorySegment.ofArray(body.getBytes(StandardCharsets.UTF_8));
         handle(

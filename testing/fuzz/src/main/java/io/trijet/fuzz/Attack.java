@@ -18,7 +18,7 @@ public final class Attack {
 
     Attack(Target target) {
         this.target = target;
-        this.reader = target.make();
+        this.reader = target.create();
     }
 
     /// Runs the input, and throws if the target fails or exceeds its allocation limit in all `RUNS` attempts.
@@ -27,10 +27,10 @@ public final class Attack {
         for (int run = 1; run < RUNS && min > target.allowedBytes(input.length); run++) {
             min = Math.min(min, cost(input));
         }
-        judge(target, input.length, min);
+        checkAllocation(target, input.length, min);
     }
 
-    static void judge(Target target, int inputBytes, long spentBytes) {
+    static void checkAllocation(Target target, int inputBytes, long spentBytes) {
         long allowed = target.allowedBytes(inputBytes);
         if (spentBytes > allowed)
             throw new IllegalStateException(

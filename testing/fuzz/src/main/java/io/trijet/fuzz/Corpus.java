@@ -15,12 +15,12 @@ import java.util.List;
 record Corpus(Path directory) {
     private static final HexFormat HEX = HexFormat.of();
 
-    /// One input; `why` is its comment.
+    /// One input; `comment` is its comment.
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Kept(String why, byte[] input) {}
+    record Kept(String comment, byte[] input) {}
 
     Path file(Target target) {
-        return directory.resolve(target.word() + ".txt");
+        return directory.resolve(target.cliName() + ".txt");
     }
 
     /// Returns the target's inputs, or an empty list if it has no corpus file.

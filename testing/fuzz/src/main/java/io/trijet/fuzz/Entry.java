@@ -7,16 +7,16 @@ import io.trijet.fuzz.input.FuzzTarget;
 public final class Entry {
     static final String TARGET = "trijet.fuzz.target";
 
-    private static final int FEW = 3;
+    private static final int WARMUP_SEED_COUNT = 3;
     private static final FuzzTarget READER = warm();
 
     private Entry() {}
 
     /// Loads the classes and lets Jazzer instrument them before attacks are timed.
     private static FuzzTarget warm() {
-        var reader = Target.of(System.getProperty(TARGET, "")).orElseThrow().make();
+        var reader = Target.of(System.getProperty(TARGET, "")).orElseThrow().create();
         try {
-            for (var seed : reader.seeds().stream().limit(FEW).toList()) reader.attack(seed);
+            for (var seed : reader.seeds().stream().limit(WARMUP_SEED_COUNT).toList()) reader.attack(seed);
         } catch (Exception e) {
             throw new IllegalStateException("a well-formed input fails", e);
         }

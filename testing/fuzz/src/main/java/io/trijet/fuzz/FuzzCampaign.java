@@ -23,7 +23,7 @@ final class FuzzCampaign {
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(15);
     private static final int LONGEST_ATTACK_SECONDS = 60;
     private static final int MAX_MEMORY_MIB = 3000;
-    private static final int STORY_LINES = 25;
+    private static final int MAX_REPORT_LINES = 25;
 
     private final Target target;
     private final Path inputs;
@@ -35,18 +35,18 @@ final class FuzzCampaign {
 
     FuzzCampaign(Target target, Path work, Consumer<String> progress) {
         this.target = target;
-        this.inputs = work.resolve(target.word()).resolve("inputs");
-        this.findings = work.resolve(target.word()).resolve("findings");
-        this.caught = work.resolve(target.word()).resolve("caught");
+        this.inputs = work.resolve(target.cliName()).resolve("inputs");
+        this.findings = work.resolve(target.cliName()).resolve("findings");
+        this.caught = work.resolve(target.cliName()).resolve("caught");
         this.progress = progress;
     }
 
-    /// The result of a run. `findings` are the files with failing inputs, and `story` is the output that describes
+    /// The result of a run. `findings` are the files with failing inputs, and `failureReport` is the output that describes
     /// the failure.
     record Result(
-            Target target, long executions, int newInputs, Duration took, List<Path> findings, List<String> story) {
+            Target target, long executions, int newInputs, Duration took, List<Path> findings, List<String> failureReport) {
         boolean isClean() {
-            return findings.isEmpty() && story.isEmpty();
+            return findings.isEmpty() && failureReport.isEmpty();
         }
     }
 
@@ -55,7 +55,7 @@ final class FuzzCampaign {
         Files.createDirectories(findings);
         Files.createDirectories(caught);
         for (var left : names(caught)) Files.delete(caught.resolve(left));
-        plant(corpus);
+        copySeeds(corpus);
         var inputsBefore = names(inputs);
         long began = System.nanoTime();
         var process =
@@ -71,25 +71,25 @@ final class FuzzCampaign {
         var found = keepCaught();
         var learned = names(inputs);
         learned.removeAll(inputsBefore);
-        var story = new ArrayList<>(reported.story(exit));
-        story.addAll(judgeCosts(learned, found));
+        var failureReport = new ArrayList<>(reported.failureReport(exit));
+        failureReport.addAll(checkAllocations(learned, found));
         return new Result(
                 target,
                 reported.executions(),
                 learned.size(),
                 Duration.ofNanos(System.nanoTime() - began),
                 found,
-                story);
+                failureReport);
     }
 
     /// Copies the well-formed inputs and those in the source tree to the work directory.
-    private void plant(Corpus corpus) throws IOException {
+    private void copySeeds(Corpus corpus) throws IOException {
         int number = 0;
         var begin = new ArrayList<byte[]>();
         try {
-            begin.addAll(target.make().seeds());
+            begin.addAll(target.create().seeds());
         } catch (Exception e) {
-            throw new IOException("target " + target.word() + " has no seeds: " + e, e);
+            throw new IOException("target " + target.cliName() + " has no seeds: " + e, e);
         }
         corpus.of(target).forEach(kept -> begin.add(kept.input()));
         for (var input : begin) Files.write(inputs.resolve("begin-" + number++), input);
@@ -97,19 +97,19 @@ final class FuzzCampaign {
 
     /// Checks the memory use afterwards, because Jazzer's own work, like copying compared values, allocates
     /// more than a decoder.
-    private List<String> judgeCosts(Set<String> learned, List<Path> found) throws IOException {
+    private List<String> checkAllocations(Set<String> learned, List<Path> found) throws IOException {
         var attack = new Attack(target);
-        var story = new ArrayList<String>();
+        var failureReport = new ArrayList<String>();
         for (var name : learned) {
             var input = Files.readAllBytes(inputs.resolve(name));
             try {
                 attack.run(input);
             } catch (Exception e) {
-                story.add(name + ": " + e);
+                failureReport.add(name + ": " + e);
                 found.add(Files.write(findings.resolve(name), input));
             }
         }
-        return story;
+        return failureReport;
     }
 
     private List<Path> keepCaught() throws IOException {
@@ -133,7 +133,7 @@ final class FuzzCampaign {
                 "-XX:+EnableDynamicAgentLoading",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
-                "-D" + Entry.TARGET + "=" + target.word(),
+                "-D" + Entry.TARGET + "=" + target.cliName(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 "com.code_intelligence.jazzer.Jazzer",
@@ -161,11 +161,11 @@ final class FuzzCampaign {
     private static final class JazzerOutput {
         private final Target target;
         private final Consumer<String> progress;
-        private final List<String> story = new ArrayList<>();
+        private final List<String> failureReport = new ArrayList<>();
         private final List<String> last = new ArrayList<>();
         private long reportedNanos = System.nanoTime();
         private long executions;
-        private boolean isStory;
+        private boolean isInReport;
 
         JazzerOutput(Target target, Consumer<String> progress) {
             this.target = target;
@@ -174,10 +174,10 @@ final class FuzzCampaign {
 
         void line(String line) {
             boolean isBegin = line.startsWith("== Java") || (line.startsWith("==") && line.contains("ERROR:"));
-            isStory |= isBegin;
-            if (line.startsWith("stat::")) isStory = false;
-            if (isStory && story.size() < STORY_LINES) story.add(line);
-            if (last.size() == STORY_LINES) last.removeFirst();
+            isInReport |= isBegin;
+            if (line.startsWith("stat::")) isInReport = false;
+            if (isInReport && failureReport.size() < MAX_REPORT_LINES) failureReport.add(line);
+            if (last.size() == MAX_REPORT_LINES) last.removeFirst();
             last.add(line);
             if (line.startsWith("stat::number_of_executed_units:")) executions = number(line);
             if (line.startsWith("#")) progressed(line);
@@ -187,7 +187,7 @@ final class FuzzCampaign {
             long now = System.nanoTime();
             if (now - reportedNanos < PROGRESS_EVERY.toNanos()) return;
             reportedNanos = now;
-            progress.accept(target.word() + " " + line.replaceAll("\\s+", " ").replaceAll(" L: .*", ""));
+            progress.accept(target.cliName() + " " + line.replaceAll("\\s+", " ").replaceAll(" L: .*", ""));
         }
 
         long executions() {
@@ -195,8 +195,8 @@ final class FuzzCampaign {
         }
 
         /// Returns the output lines that explain why the run failed, or an empty list if it reached its time limit.
-        List<String> story(int exit) {
-            return exit == 0 || !story.isEmpty() ? story : last;
+        List<String> failureReport(int exit) {
+            return exit == 0 || !failureReport.isEmpty() ? failureReport : last;
         }
 
         private static long number(String line) {

@@ -67,7 +67,7 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (list) {
-            for (var target : Target.values()) out.printf("%-18s %s%n", target.word(), target.meaning());
+            for (var target : Target.values()) out.printf("%-18s %s%n", target.cliName(), target.meaning());
             return 0;
         }
         var targets = new ArrayList<Target>();
@@ -103,12 +103,12 @@ public final class Main implements Callable<Integer> {
         out.printf(
                 Locale.ROOT,
                 "%-18s %,12d executions, %,6d new inputs, %3d found, %,5d s%n",
-                result.target().word(),
+                result.target().cliName(),
                 result.executions(),
                 result.newInputs(),
                 result.findings().size(),
                 result.took().toSeconds());
-        result.story().forEach(line -> out.println("    " + line));
+        result.failureReport().forEach(line -> out.println("    " + line));
         for (var finding : result.findings()) {
             out.println("  found: " + finding);
             out.println("  after the fix, keep it as a regression input: add this line to "

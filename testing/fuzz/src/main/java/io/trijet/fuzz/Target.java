@@ -80,21 +80,21 @@ public enum Target {
     STATE_CHANGE(StateChangeAttack::new, "a change of that state, as stored in the log", 400, 1 << 20);
 
     @SuppressWarnings("ImmutableEnumChecker") // A constructor.
-    private final Supplier<FuzzTarget> maker;
+    private final Supplier<FuzzTarget> factory;
 
     private final String meaning;
     private final long bytesPerByte;
-    private final long bytesBesides;
+    private final long baseBytes;
 
-    Target(Supplier<FuzzTarget> maker, String meaning, long bytesPerByte, long bytesBesides) {
-        this.maker = maker;
+    Target(Supplier<FuzzTarget> factory, String meaning, long bytesPerByte, long baseBytes) {
+        this.factory = factory;
         this.meaning = meaning;
         this.bytesPerByte = bytesPerByte;
-        this.bytesBesides = bytesBesides;
+        this.baseBytes = baseBytes;
     }
 
     /// Returns the target's name on the command line.
-    public String word() {
+    public String cliName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -102,16 +102,16 @@ public enum Target {
         return meaning;
     }
 
-    FuzzTarget make() {
-        return maker.get();
+    FuzzTarget create() {
+        return factory.get();
     }
 
     /// Returns the number of bytes that the target may allocate for an input of the given length.
     long allowedBytes(int inputBytes) {
-        return bytesBesides + bytesPerByte * inputBytes;
+        return baseBytes + bytesPerByte * inputBytes;
     }
 
     static Optional<Target> of(String word) {
-        return Arrays.stream(values()).filter(each -> each.word().equals(word)).findFirst();
+        return Arrays.stream(values()).filter(each -> each.cliName().equals(word)).findFirst();
     }
 }

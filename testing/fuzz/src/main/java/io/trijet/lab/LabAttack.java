@@ -30,20 +30,20 @@ public final class LabAttack implements FuzzTarget {
         var source = new RequestSource(lines[0], lines[1], lines[2], false);
         boolean isLocalPage = !source.host().isEmpty()
                 && (source.origin().isEmpty() || source.origin().endsWith("://" + source.host()));
-        if (getsIn(ListenAddress.LOCAL, source, lines[3]) && !isLocalPage)
+        if (isAdmitted(ListenAddress.LOCAL, source, lines[3]) && !isLocalPage)
             throw new AssertionError("a cross-site page is admitted: " + source);
-        if (getsIn(new ListenAddress("0.0.0.0", Optional.of(TOKEN)), source, lines[3]) && !knows(lines[3]))
+        if (isAdmitted(new ListenAddress("0.0.0.0", Optional.of(TOKEN)), source, lines[3]) && !containsToken(lines[3]))
             throw new AssertionError("admitted without the token: " + lines[3]);
     }
 
-    private static boolean getsIn(ListenAddress entrance, RequestSource source, String authorization) {
+    private static boolean isAdmitted(ListenAddress entrance, RequestSource source, String authorization) {
         var call = new LabAccess.Call(true, source, "/v1/state", false, authorization);
         return new LabAccess(entrance, (_, _) -> Optional.of("nobody"))
                 .rejection(call)
                 .isEmpty();
     }
 
-    private static boolean knows(String authorization) {
+    private static boolean containsToken(String authorization) {
         if (authorization.contains(TOKEN)) return true;
         try {
             var words = authorization.split(" ", 2);

@@ -26,7 +26,7 @@ public final class RequestAttack implements FuzzTarget {
             if (request instanceof Request.Send send && send.isBatch())
                 BatchBody.split(send.body(), Limits.DEFAULT.batchMessages());
             command.get().needs(request, CLUSTER);
-            if (SIGNATURE.isOn(frame)) throw new AssertionError("a stranger's signature: " + frame);
+            if (SIGNATURE.matches(frame)) throw new AssertionError("a stranger's signature: " + frame);
             if (request.toString().isEmpty()) throw new AssertionError("a request has an empty toString");
         } catch (InvalidRequestException | MalformedMessageException e) {
             if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);

@@ -63,7 +63,7 @@ public final class CallAttack implements FuzzTarget {
                 .add("readQueueNums", 2)
                 .add("writeQueueNums", 2)
                 .add("perm", Permission.READ_WRITE);
-        broker.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, topic.build(), "");
+        broker.request(RequestCode.UPDATE_AND_CREATE_TOPIC, topic.build(), "");
         var client = new SimulatedGrpcClient(broker);
         var calls = ByteBuffer.wrap(input);
         List<MessageLite> last = List.of();

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 /// A change has a byte for the file, two for the offset, one for the number of bytes, and the bytes. File
 /// number 255 truncates the previous file there; with 254 the rest of the input replaces that file.
 public final class DiskImage {
-    private static final int CUT = 255;
+    private static final int TRUNCATE = 255;
     private static final int REPLACE = 254;
     private static final String SHARD = "group-0";
 
@@ -97,7 +97,7 @@ public final class DiskImage {
                 var rest = new byte[input.remaining()];
                 input.get(rest);
                 image.contents.set(file, rest);
-            } else if (number == CUT) {
+            } else if (number == TRUNCATE) {
                 var content = image.contents.get(file);
                 image.contents.set(file, Arrays.copyOf(content, Math.min(at, content.length)));
             } else {

@@ -39,7 +39,7 @@ public final class RecoveryAttack implements FuzzTarget {
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
     private final List<String> written = new ArrayList<>();
-    private final DiskImage sound;
+    private final DiskImage original;
     private final long durableEnd;
 
     /// An action that runs on a lane and may throw an `IOException`.
@@ -61,7 +61,7 @@ public final class RecoveryAttack implements FuzzTarget {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        sound = DiskImage.of(machine);
+        original = DiskImage.of(machine);
     }
 
     private void fill(CommitLog log, int from, int until) throws IOException {
@@ -86,7 +86,7 @@ public final class RecoveryAttack implements FuzzTarget {
         if (input.length == 0) return;
         boolean isRepaired = (input[0] & 1) != 0;
         var onDamage = REACTIONS.get(((input[0] >> 1) & 3) % REACTIONS.size());
-        var image = sound.changed(ByteBuffer.wrap(input, 1, input.length - 1).slice());
+        var image = original.changed(ByteBuffer.wrap(input, 1, input.length - 1).slice());
         if (isRepaired) repair(image);
         var machine = Machine.started();
         image.writeTo(machine);
@@ -98,10 +98,10 @@ public final class RecoveryAttack implements FuzzTarget {
             return;
         }
         if (isRepaired) {
-            on(machine, () -> readSound(log));
+            on(machine, () -> readIntact(log));
             return;
         }
-        check(machine, log, onDamage == DamagePolicy.REFUSE && image.isSame(sound, RecoveryAttack::isNoSegment));
+        check(machine, log, onDamage == DamagePolicy.REFUSE && image.isSame(original, RecoveryAttack::isNoSegment));
     }
 
     private static boolean isNoSegment(String name) {
@@ -110,7 +110,7 @@ public final class RecoveryAttack implements FuzzTarget {
 
     private void check(Machine machine, CommitLog log, boolean mayBeNoShorter) throws IOException {
         on(machine, () -> {
-            var found = readSound(log);
+            var found = readIntact(log);
             boolean isWhole = log.corruptRanges().isEmpty();
             if (isWhole
                     && !written.subList(0, Math.min(found.size(), written.size()))
@@ -122,7 +122,7 @@ public final class RecoveryAttack implements FuzzTarget {
     }
 
     /// Returns the message texts up to the first corrupt record.
-    private static List<String> readSound(CommitLog log) throws IOException {
+    private static List<String> readIntact(CommitLog log) throws IOException {
         var found = new ArrayList<String>();
         for (long at = log.startPosition(); at < log.writtenEnd(); ) {
             try (var view = log.view(at, 1 << 16)) {
@@ -183,7 +183,7 @@ public final class RecoveryAttack implements FuzzTarget {
         var seeds = new ArrayList<byte[]>();
         for (int how = 0; how < 6; how++) {
             seeds.add(new byte[] {(byte) how});
-            for (int file = 0; file < sound.fileCount(); file++) {
+            for (int file = 0; file < original.fileCount(); file++) {
                 seeds.add(new byte[] {(byte) how, (byte) file, 0, 40, 2, 1, 2});
                 seeds.add(new byte[] {(byte) how, (byte) file, 0, 0, 0, (byte) 255, 3, 0, 0});
             }

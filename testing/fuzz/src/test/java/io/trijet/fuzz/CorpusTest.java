@@ -26,15 +26,15 @@ final class CorpusTest {
     void every_kept_input_is_read_or_rejected(Target target) throws Exception {
         var attack = new Attack(target);
         for (var kept : CORPUS.of(target))
-            assertThatCode(() -> attack.run(kept.input())).as(kept.why()).doesNotThrowAnyException();
+            assertThatCode(() -> attack.run(kept.input())).as(kept.comment()).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
     @EnumSource(Target.class)
     void what_is_as_it_should_be_is_read_and_so_is_what_differs_a_little(Target target) throws Exception {
         var attack = new Attack(target);
-        var chance = new Random(target.word().hashCode());
-        var seeds = target.make().seeds();
+        var chance = new Random(target.cliName().hashCode());
+        var seeds = target.create().seeds();
         assertThat(seeds).isNotEmpty();
         for (var seed : seeds) attack.run(seed);
         for (int i = 0; i < CHANGES; i++) attack.run(changed(seeds.get(chance.nextInt(seeds.size())), chance));
@@ -50,7 +50,7 @@ final class CorpusTest {
     @Test
     void every_file_of_the_corpus_belongs_to_a_target() throws IOException {
         var names = Arrays.stream(Target.values())
-                .map(target -> target.word() + ".txt")
+                .map(target -> target.cliName() + ".txt")
                 .collect(Collectors.toSet());
         try (Stream<Path> files = Files.list(CORPUS.directory())) {
             assertThat(files.map(file -> file.getFileName().toString())).allMatch(names::contains);
@@ -60,8 +60,8 @@ final class CorpusTest {
     @Test
     void an_attack_that_costs_too_much_is_a_finding() {
         long allowed = Target.FRAME.allowedBytes(10);
-        assertThatCode(() -> Attack.judge(Target.FRAME, 10, allowed)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> Attack.judge(Target.FRAME, 10, allowed + 1))
+        assertThatCode(() -> Attack.checkAllocation(Target.FRAME, 10, allowed)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> Attack.checkAllocation(Target.FRAME, 10, allowed + 1))
                 .hasMessageContaining("bytes were allocated");
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class AbsentGroup {
     static final String TOPIC = "events";
 
-    private static final long AGAIN_NANOS = 200 * RunPlan.MILLI;
+    private static final long RETRY_NANOS = 200 * RunPlan.MILLI;
 
     private final SimulatedClient caller;
     private final SimulatedCluster cluster;
@@ -33,7 +33,7 @@ final class AbsentGroup {
         this.history = history;
         cluster = caller.cluster();
         producer = new SimulatedProducer(caller, TOPIC, new ClientHistory());
-        producer.ease();
+        producer.slowDown();
         consumer = new PoppingConsumer(caller, PopGroup.RETURNING, history);
     }
 
@@ -49,24 +49,24 @@ final class AbsentGroup {
 
     private void when(BooleanSupplier condition, Runnable then) {
         if (condition.getAsBoolean()) then.run();
-        else cluster.world().after(AGAIN_NANOS, () -> when(condition, then));
+        else cluster.world().after(RETRY_NANOS, () -> when(condition, then));
     }
 
     /// Starts the group with one pop on each broker name, while the topic is still empty.
     private void startOn(List<String> brokers) {
         if (isFinishing) return;
         if (brokers.isEmpty()) {
-            goAway();
+            goOffline();
             return;
         }
-        Runnable again = () -> cluster.world().after(AGAIN_NANOS, () -> startOn(brokers));
+        Runnable again = () -> cluster.world().after(RETRY_NANOS, () -> startOn(brokers));
         var leader = cluster.leader(brokers.getFirst());
         if (leader.isEmpty()) {
             again.run();
             return;
         }
         long started = cluster.world().nanos();
-        caller.ask(leader.get(), PopProtocol.pop(PopGroup.RETURNING, brokers.getFirst(), 1, 1, 0), reply -> {
+        caller.request(leader.get(), PopProtocol.pop(PopGroup.RETURNING, brokers.getFirst(), 1, 1, 0), reply -> {
             // A lost pop may still be executed later, when the topic has messages.
             if (reply instanceof SimulatedClient.Reply.Lost) noteLost(started, leader.get(), brokers.getFirst());
             boolean hasStarted = reply instanceof SimulatedClient.Reply.Answered(var frame)
@@ -81,14 +81,14 @@ final class AbsentGroup {
                 new ClientCall.Span(startedNanos, cluster.world().nanos()),
                 caller.self().name(),
                 leader.id().name(),
-                PopGroup.RETURNING.named(),
+                PopGroup.RETURNING.groupName(),
                 broker,
                 RunPlan.MILLI,
                 false,
                 List.of()));
     }
 
-    private void goAway() {
+    private void goOffline() {
         // A broker name that was added meanwhile may be older than the group.
         boolean isAddedAlready = cluster.members().stream()
                 .flatMap(member -> member.broker().stream())

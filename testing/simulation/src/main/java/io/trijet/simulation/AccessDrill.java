@@ -96,9 +96,9 @@ final class AccessDrill implements Drill {
         check("a request outside the role", secret, stage.any(forbidden), false);
     }
 
-    private void check(String what, int secretNumber, SimulatedClient.Ask ask, boolean isAllowed) {
+    private void check(String what, int secretNumber, SimulatedClient.RequestSpec request, boolean isAllowed) {
         var user = new BlockingClient(stage, USER, credentials(secretNumber));
-        int code = user.call(stage.any(stage.cluster.members()), ask).code();
+        int code = user.call(stage.any(stage.cluster.members()), request).code();
         stage.expect(
                 what + " is judged by the latest change",
                 code,

@@ -114,7 +114,7 @@ final class ApplicationScenario {
         applications.sendMixed("before", 40);
         applications.crashLeader();
         applications.sendMixed("after", 40);
-        applications.stage().awaitWhole();
+        applications.stage().awaitHealthy();
     }
 
     /// Kills the producer before it sends its commits, then restarts it on a random node. Other producers of the

@@ -75,8 +75,8 @@ final class Applications {
         stage.pass(300);
     }
 
-    void onAllShards(SimulatedClient.Ask ask) {
-        for (var shard : stage.cluster.shards()) operator.succeed(shard, ask);
+    void onAllShards(SimulatedClient.RequestSpec request) {
+        for (var shard : stage.cluster.shards()) operator.succeed(shard, request);
     }
 
     ClientProcess newProcess() {
@@ -95,7 +95,7 @@ final class Applications {
     }
 
     void resume(Subscriber subscriber) {
-        subscriber.isStalled(false);
+        subscriber.setStalled(false);
         if (subscriber.process().isEmpty()) subscriber.start(newProcess(), stage.cluster.shards());
     }
 
@@ -179,6 +179,6 @@ final class Applications {
     void maybeChangeLeader() {
         if (!stage.has(Fault.KILL) || chance.nextInt(3) > 0) return;
         crashLeader();
-        stage.awaitWhole();
+        stage.awaitHealthy();
     }
 }

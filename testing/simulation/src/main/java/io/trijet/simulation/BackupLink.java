@@ -31,7 +31,7 @@ final class BackupLink implements SourceNode {
     /// The network behavior and state shared by all links of one `backup` run.
     interface Conditions {
         /// Advances time by the network delay of one request. Throws if the request is lost.
-        void travel(boolean isForKept) throws IOException;
+        void simulateTransit(boolean isForKept) throws IOException;
 
         /// Called when a node cannot confirm the log end with the leader, so the backup guarantees no particular
         /// end.
@@ -52,7 +52,7 @@ final class BackupLink implements SourceNode {
     @Override
     public Cluster cluster() throws IOException {
         var config = node(false).config();
-        if (config.added().areMissed()) throw new IOException(address() + " has not opened all broker names");
+        if (config.added().lacksAdvertisedShard()) throw new IOException(address() + " has not opened all broker names");
         return new Cluster(
                 config.cluster(),
                 config.clusterId(),
@@ -62,7 +62,7 @@ final class BackupLink implements SourceNode {
 
     @Override
     public ConfirmedEnd confirmedEnd(String shard) throws IOException {
-        ConfirmedEnd end = ask(shard, false, (node, answer) -> ConfirmedEnd.ask(node, shard, answer));
+        ConfirmedEnd end = ask(shard, false, (node, answer) -> ConfirmedEnd.request(node, shard, answer));
         if (end instanceof ConfirmedEnd.Unsupported) conditions.unconfirmed();
         return end;
     }
@@ -98,7 +98,7 @@ final class BackupLink implements SourceNode {
     }
 
     private BrokerNode node(boolean isForKept) throws IOException {
-        conditions.travel(isForKept);
+        conditions.simulateTransit(isForKept);
         return member.broker()
                 .filter(_ -> member.isServing())
                 .orElseThrow(() -> new IOException("cannot connect to " + address()));

@@ -26,13 +26,13 @@ record BasicLoad(int queues, int producers, int consumers, int maxBodyBytes, lon
 
     /// Returns a slower load for a cluster without faults, where full speed would take most of a run's CPU time.
     /// The load is still high enough to trigger retention.
-    BasicLoad eased() {
+    BasicLoad slowed() {
         long longer = Math.max(pauseNanos, producers * MAX_SHORT_PAUSE_NANOS);
         return new BasicLoad(queues, producers, consumers, maxBodyBytes, longer, hasTransactions);
     }
 
     /// Returns this load with one producer, at most `maxQueues` queues and no transactions.
-    BasicLoad reduced(int maxQueues, int itsConsumers) {
-        return new BasicLoad(Math.min(queues, maxQueues), 1, itsConsumers, maxBodyBytes, pauseNanos, false);
+    BasicLoad reduced(int maxQueues, int consumerCount) {
+        return new BasicLoad(Math.min(queues, maxQueues), 1, consumerCount, maxBodyBytes, pauseNanos, false);
     }
 }

@@ -36,16 +36,16 @@ final class BlockingClient {
         caller = new SimulatedClient(stage.cluster, new NodeId(name), user);
     }
 
-    Frame call(SimulatedMember node, SimulatedClient.Ask ask) {
-        return callAll(node, List.of(ask)).getFirst();
+    Frame call(SimulatedMember node, SimulatedClient.RequestSpec request) {
+        return callAll(node, List.of(request)).getFirst();
     }
 
     /// Pipelines the requests, and returns the responses in the same order.
-    List<Frame> callAll(SimulatedMember node, List<SimulatedClient.Ask> asks) {
+    List<Frame> callAll(SimulatedMember node, List<SimulatedClient.RequestSpec> asks) {
         reconnectAfterCrash();
         var replies = new TreeMap<Integer, SimulatedClient.Reply>();
         IntStream.range(0, asks.size())
-                .forEach(index -> caller.ask(node, asks.get(index), reply -> replies.put(index, reply)));
+                .forEach(index -> caller.request(node, asks.get(index), reply -> replies.put(index, reply)));
         stage.await("requests end", () -> replies.size() == asks.size());
         for (var reply : replies.values())
             stage.require(
@@ -62,40 +62,40 @@ final class BlockingClient {
     private void reconnectAfterCrash() {
         if (recoveries == stage.cluster.recoveries()) return;
         recoveries = stage.cluster.recoveries();
-        caller.hangUp();
+        caller.disconnect();
     }
 
     /// Sends the request to the shard's leader.
-    Frame call(String shard, SimulatedClient.Ask ask) {
-        return call(stage.leader(shard), ClientRequests.with(ask, "bname", shard));
+    Frame call(String shard, SimulatedClient.RequestSpec request) {
+        return call(stage.leader(shard), ClientRequests.with(request, "bname", shard));
     }
 
     /// Sends the request to the shard's leader, and requires a successful response.
-    Frame succeed(String shard, SimulatedClient.Ask ask) {
-        return expect("request " + ask.code() + " succeeds", ResponseCode.SUCCESS, shard, ask);
+    Frame succeed(String shard, SimulatedClient.RequestSpec request) {
+        return expect("request " + request.code() + " succeeds", ResponseCode.SUCCESS, shard, request);
     }
 
-    Frame expect(String check, int code, String shard, SimulatedClient.Ask ask) {
-        var response = call(shard, ask);
+    Frame expect(String check, int code, String shard, SimulatedClient.RequestSpec request) {
+        var response = call(shard, request);
         stage.require(check, response.code() == code, "code " + response.code() + ", " + response.remark());
         return response;
     }
 
-    JsonValue json(String shard, SimulatedClient.Ask ask) {
-        return Json.read(succeed(shard, ask).body());
+    JsonValue json(String shard, SimulatedClient.RequestSpec request) {
+        return Json.read(succeed(shard, request).body());
     }
 
     /// Like `json`, but repeats a query that fails, because the nodes may be balancing their leaderships.
-    JsonValue jsonWithRetry(String shard, SimulatedClient.Ask ask) {
+    JsonValue jsonWithRetry(String shard, SimulatedClient.RequestSpec request) {
         reconnectAfterCrash();
         var leader = stage.leader(shard);
         SimulatedClient.Reply reply =
-                stage.result(then -> caller.ask(leader, ClientRequests.with(ask, "bname", shard), then));
+                stage.result(then -> caller.request(leader, ClientRequests.with(request, "bname", shard), then));
         if (reply instanceof SimulatedClient.Reply.Answered(var frame) && frame.code() == ResponseCode.SUCCESS)
             return Json.read(frame.body());
         stage.pass(1_000);
         stage.require("a query fails only in a leader change", stage.leader(shard) != leader, reply);
-        return json(shard, ask);
+        return json(shard, request);
     }
 
     Frame send(QueueId queue, String id, int paddingBytes, MessageProperties properties) {
@@ -124,8 +124,8 @@ final class BlockingClient {
     }
 
     long offset(int code, String group, QueueId queue) {
-        var ask = ClientRequests.of(code, SimulatedConsumer.queueFields(group, queue));
-        return SimulatedConsumer.number(succeed(queue.broker(), ask), "offset");
+        var request = ClientRequests.of(code, SimulatedConsumer.queueFields(group, queue));
+        return SimulatedConsumer.number(succeed(queue.broker(), request), "offset");
     }
 
     /// Returns all messages in the queue.

@@ -26,7 +26,7 @@ final class BurstProducer {
     private static final int BURST_COUNT = 1_400;
     /// A burst size that is enough to fill the request memory budget of a node with a small heap.
     private static final int SMALL_BURST_COUNT = 500;
-    private static final long WITHIN_NANOS = 90 * RunPlan.SECOND;
+    private static final long TIMEOUT_NANOS = 90 * RunPlan.SECOND;
     private static final NodeId MACHINE = new NodeId("burst");
 
     private final SimulatedCluster cluster;
@@ -50,13 +50,13 @@ final class BurstProducer {
         var caller = new SimulatedClient(cluster, MACHINE);
         var setup = new TopicSetup(caller, TOPIC, 1, List.of());
         setup.start();
-        demands.demand("the topic of bursts is created", WITHIN_NANOS, setup::isDone);
+        demands.await("the topic of bursts is created", TIMEOUT_NANOS, setup::isDone);
         cluster.world().after(chance.nextLong(cluster.plan().faultNanos() + 1), () -> burst(caller));
     }
 
     private void burst(SimulatedClient caller) {
         var shard = any(cluster.initialShards());
-        var leader = cluster.leader(shard).filter(SimulatedMember::letsIn);
+        var leader = cluster.leader(shard).filter(SimulatedMember::acceptsClients);
         boolean isRaft = cluster.plan().mode() == ReplicationMode.RAFT;
         if (leader.isEmpty()) cluster.world().after(100 * RunPlan.MILLI, () -> burst(caller));
         else if (isRaft && !cluster.plan().faults().contains(Fault.UPGRADE) && chance.nextInt(3) == 0) sendOverGrpc();
@@ -72,7 +72,7 @@ final class BurstProducer {
             var id = "burst-" + number;
             var load = new SendProtocol.Load(
                     new QueueId(shard, TOPIC, 0), List.of(new SendProtocol.Draft(id, MessageBodies.of(id, 0))));
-            caller.ask(node, SendProtocol.ask(load, 1, cluster.world().nanos()), reply -> {
+            caller.request(node, SendProtocol.request(load, 1, cluster.world().nanos()), reply -> {
                 long position =
                         SendProtocol.positions(reply).stream().findFirst().orElse(-1L);
                 sends.add(id, SendProtocol.outcome(reply), shard, position);
@@ -93,14 +93,14 @@ final class BurstProducer {
     }
 
     void finish() {
-        demands.demand("the burst ends", WITHIN_NANOS, () -> sends.count() >= count);
+        demands.await("the burst ends", TIMEOUT_NANOS, () -> sends.count() >= count);
         if (sends.acknowledgedCount() > RING_COUNT) cluster.situations().met(Situation.BURST_ACKNOWLEDGED);
     }
 
     /// Checks the burst against the log of a stopped member. See `SimulatedLoad` for `starts`.
-    void check(Guarantee promise, Map<String, Long> starts, Consumer<Violation> violated) {
+    void check(Guarantee guarantee, Map<String, Long> starts, Consumer<Violation> violated) {
         if (count == 0) return;
         var stored = LogDump.of(cluster.members().getFirst(), TOPIC, starts::get);
-        sends.check(stored, starts, promise, what -> violated.accept(new Violation("a burst is stored once", what)));
+        sends.check(stored, starts, guarantee, what -> violated.accept(new Violation("a burst is stored once", what)));
     }
 }

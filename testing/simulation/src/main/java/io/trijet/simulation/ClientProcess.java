@@ -68,35 +68,35 @@ final class ClientProcess {
     private void announce() {
         if (pinnedNode.isEmpty() && !isOffline) routes.refresh(() -> {});
         var ask = ClientRequests.of(new ConsumerRequest.SendHeartbeat(heartbeat.orElseThrow()));
-        for (var node : pinned().map(List::of).orElse(caller.cluster().members())) ask(Optional.of(node), ask, _ -> {});
+        for (var node : pinned().map(List::of).orElse(caller.cluster().members())) request(Optional.of(node), ask, _ -> {});
     }
 
     /// Reconnects to a restored cluster that has taken over the same addresses.
     void moveTo(SimulatedCluster restored) {
-        caller.hangUp();
+        caller.disconnect();
         caller = connect(restored);
         routes = new ClientRoutes(caller, Applications.KEPT_TOPIC);
         reconnect();
     }
 
     /// Sets whether the process is offline, in which case it cannot reach any node.
-    void isOffline(boolean offline) {
+    void setOffline(boolean offline) {
         isOffline = offline;
-        if (offline) caller.hangUp();
+        if (offline) caller.disconnect();
         else reconnect();
     }
 
     void exit() {
         hasExited = true;
-        world.after(CLOSING_NANOS, caller::hangUp);
+        world.after(CLOSING_NANOS, caller::disconnect);
     }
 
     /// Sends a request to the shard, and passes the response to `then`, or empty if none arrives.
-    void ask(String shard, SimulatedClient.Ask ask, Consumer<Optional<Frame>> then) {
-        ask(node(shard), ClientRequests.with(ask, "bname", shard), then);
+    void request(String shard, SimulatedClient.RequestSpec ask, Consumer<Optional<Frame>> then) {
+        request(node(shard), ClientRequests.with(ask, "bname", shard), then);
     }
 
-    private void ask(Optional<SimulatedMember> node, SimulatedClient.Ask ask, Consumer<Optional<Frame>> then) {
+    private void request(Optional<SimulatedMember> node, SimulatedClient.RequestSpec ask, Consumer<Optional<Frame>> then) {
         Consumer<SimulatedClient.Reply> ended = reply -> {
             if (hasExited) return;
             if (reply instanceof SimulatedClient.Reply.Answered(var frame)) {
@@ -108,11 +108,11 @@ final class ClientProcess {
             }
         };
         if (node.isEmpty() || isOffline) after(1, () -> ended.accept(new SimulatedClient.Reply.NotSent()));
-        else caller.ask(node.get(), ask, ended);
+        else caller.request(node.get(), ask, ended);
     }
 
     void sendOneWay(String shard, int code, Fields.Builder fields) {
-        node(shard).ifPresent(node -> caller.report(node, code, fields.build()));
+        node(shard).ifPresent(node -> caller.sendOneWay(node, code, fields.build()));
     }
 
     static boolean isSuccess(Optional<Frame> response) {

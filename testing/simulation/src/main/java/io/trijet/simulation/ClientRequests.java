@@ -37,59 +37,59 @@ final class ClientRequests {
         return VirtualClock.FIRST_WALL_MILLIS + world.nanos() / RunPlan.MILLI;
     }
 
-    static SimulatedClient.Ask of(Request.Encodable request) {
+    static SimulatedClient.RequestSpec of(Request.Encodable request) {
         var frame = RequestEncoder.frame(request);
         return of(frame.code(), frame.fields(), frame.body());
     }
 
-    static SimulatedClient.Ask of(int code, String... namesAndValues) {
+    static SimulatedClient.RequestSpec of(int code, String... namesAndValues) {
         return of(code, Fields.of(namesAndValues), Response.NO_BODY);
     }
 
-    static SimulatedClient.Ask of(int code, Fields.Builder fields) {
+    static SimulatedClient.RequestSpec of(int code, Fields.Builder fields) {
         return of(code, fields.build(), Response.NO_BODY);
     }
 
-    static SimulatedClient.Ask of(int code, Fields fields, MemorySegment body) {
-        return new SimulatedClient.Ask(code, fields, body, SendProtocol.TIMEOUT_NANOS);
+    static SimulatedClient.RequestSpec of(int code, Fields fields, MemorySegment body) {
+        return new SimulatedClient.RequestSpec(code, fields, body, SendProtocol.TIMEOUT_NANOS);
     }
 
     /// Returns a copy of the request with one field added or replaced.
-    static SimulatedClient.Ask with(SimulatedClient.Ask ask, String name, String value) {
+    static SimulatedClient.RequestSpec with(SimulatedClient.RequestSpec ask, String name, String value) {
         var fields = Fields.builder().add(name, value);
         ask.fields().forEach((other, text) -> {
             if (!other.equals(name)) fields.add(other, text);
         });
-        return new SimulatedClient.Ask(ask.code(), fields.build(), ask.body(), ask.timeoutNanos());
+        return new SimulatedClient.RequestSpec(ask.code(), fields.build(), ask.body(), ask.timeoutNanos());
     }
 
-    static SimulatedClient.Ask send(QueueId queue, String id, int paddingBytes, MessageProperties properties) {
+    static SimulatedClient.RequestSpec send(QueueId queue, String id, int paddingBytes, MessageProperties properties) {
         var load =
                 new SendProtocol.Load(queue, List.of(new SendProtocol.Draft(id, MessageBodies.of(id, paddingBytes))));
-        return SendProtocol.ask(load, properties.with(PropertyNames.UNIQUE_KEY, id), 1, 0);
+        return SendProtocol.request(load, properties.with(PropertyNames.UNIQUE_KEY, id), 1, 0);
     }
 
-    static SimulatedClient.Ask pull(String group, QueueId queue, long offset, long holdMillis) {
+    static SimulatedClient.RequestSpec pull(String group, QueueId queue, long offset, long holdMillis) {
         int sysFlag = PullSysFlag.SUBSCRIPTION | (holdMillis > 0 ? PullSysFlag.SUSPEND : 0);
         var fields =
                 SimulatedConsumer.pull(SimulatedConsumer.queueFields(group, queue), offset, 32, sysFlag, holdMillis);
         return of(RequestCode.PULL_MESSAGE, fields, Response.NO_BODY);
     }
 
-    static SimulatedClient.Ask pop(String group, QueueId queue, long invisibleMillis, long pollMillis) {
+    static SimulatedClient.RequestSpec pop(String group, QueueId queue, long invisibleMillis, long pollMillis) {
         var all = Subscription.ofTags(queue.topic(), Subscription.ALL, 0);
         var pop = new Request.Pop(group, queue.topic(), -1, 32, invisibleMillis, pollMillis, false, all, false, "");
         return with(of(pop), "bname", queue.broker());
     }
 
-    static SimulatedClient.Ask sendBack(String group, StoredMessage message, int maxRetries) {
+    static SimulatedClient.RequestSpec sendBack(String group, StoredMessage message, int maxRetries) {
         var topic = message.properties().get(PropertyNames.RETRY_TOPIC).orElse(message.topic());
         return of(new Request.SendBack(
                 message.physicalOffset(), group, 0, Optional.of(topic), OptionalInt.of(maxRetries)));
     }
 
     /// Builds a request that locks or unlocks a queue, depending on `code`.
-    static SimulatedClient.Ask lock(int code, String group, String clientId, QueueId queue) {
+    static SimulatedClient.RequestSpec lock(int code, String group, String clientId, QueueId queue) {
         var queues = List.of(new MessageQueue(queue.topic(), queue.broker(), queue.queueId()));
         return of(code, Fields.NONE, new QueueLockRequest(group, clientId, queues).encode());
     }

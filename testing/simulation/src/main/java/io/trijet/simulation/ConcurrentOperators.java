@@ -67,14 +67,14 @@ final class ConcurrentOperators {
 
     /// Requires that each operator can apply an edit in the healed cluster.
     void finish() {
-        demands.demand("operators finish their edits", FINISH_NANOS, () -> runningCount == 0);
+        demands.await("operators finish their edits", FINISH_NANOS, () -> runningCount == 0);
         isHealed = true;
         runningCount = operators.size();
         for (var operator : operators) {
             long before = operator.appliedCount();
             editWhile(operator, () -> operator.appliedCount() == before);
         }
-        demands.demand("edits are applied again after healing", FINISH_NANOS, () -> runningCount == 0);
+        demands.await("edits are applied again after healing", FINISH_NANOS, () -> runningCount == 0);
     }
 
     private void editWhile(EditingOperator operator, BooleanSupplier continues) {
@@ -109,13 +109,13 @@ final class ConcurrentOperators {
     }
 
     /// Checks the histories. Called when all replicas are equal.
-    void check(Guarantee promise) {
+    void check(Guarantee guarantee) {
         if (operators.isEmpty()) return;
         histories.forEach((resource, history) -> {
             for (var member : cluster.members())
                 history.observeCurrent(
                         resource.read(member.broker().orElseThrow().catalog(), cluster.shards()), world.nanos());
-            history.check(promise);
+            history.check(guarantee);
         });
     }
 }

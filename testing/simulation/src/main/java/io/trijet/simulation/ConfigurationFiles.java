@@ -29,7 +29,7 @@ final class ConfigurationFiles implements SettingsReader {
     /// The key of the retention size, whose value is in bytes.
     static final String RETENTION_SIZE = "retention-size";
 
-    private static final Duration UPKEEP = Duration.ofMillis(500);
+    private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofMillis(500);
     /// The delay before a missing replica is rebuilt. It is shorter than most faults, so rebuilds overlap with
     /// them.
     private static final Duration REPAIR_AFTER = Duration.ofMillis(700);
@@ -100,9 +100,9 @@ final class ConfigurationFiles implements SettingsReader {
                                 keeping.forReplicasBytes(),
                                 replication.limits().checkpointBytes()),
                         replication.elections()))
-                .with(limits.with(Limit.CHECKPOINT_INTERVAL, UPKEEP)
+                .with(limits.with(Limit.CHECKPOINT_INTERVAL, HOUSEKEEPING_INTERVAL)
                         .with(Limit.CHECKPOINT_LOG_BYTES, plan.segmentBytes() / 4)
-                        .with(Limit.RETENTION_INTERVAL, UPKEEP)
+                        .with(Limit.RETENTION_INTERVAL, HOUSEKEEPING_INTERVAL)
                         .with(Limit.ARCHIVE_AFTER, 1 + plan.segmentBytes() * (world.seed() & 1)));
     }
 

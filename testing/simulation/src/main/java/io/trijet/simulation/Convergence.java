@@ -85,7 +85,7 @@ final class Convergence {
     void checkStates(Consumer<Violation> violated) {
         for (var shard : cluster.shards()) {
             var different = cluster.members().stream()
-                    .map(member -> written(
+                    .map(member -> digestOf(
                             SimulatedCluster.shard(member, shard).orElseThrow().state()))
                     .distinct()
                     .toList();
@@ -94,7 +94,7 @@ final class Convergence {
         }
     }
 
-    private static String written(BrokerState state) {
+    private static String digestOf(BrokerState state) {
         var writer = new SnapshotWriter(state, 0, 0, Collections.emptySortedMap(), 1024);
         boolean isWhole = writer.writeSome(Integer.MAX_VALUE);
         assert isWhole : "a snapshot has more elements than an int counts";
@@ -118,14 +118,14 @@ final class Convergence {
                         .allMatch(of -> of.getValue().entrySet().stream()
                                 .allMatch(each -> isWhole(of.getKey(), each.getKey())
                                         && passes(of.getKey(), each.getKey()) >= each.getValue()))
-                && areKeptFilesSound();
+                && areKeptFilesIntact();
     }
 
-    private boolean areKeptFilesSound() {
+    private boolean areKeptFilesIntact() {
         for (int number = 0; number < cluster.shards().size(); number++) {
             var files = new ArrayList<KeptFileBytes>();
             for (var member : cluster.members()) files.addAll(KeptFileBytes.of(member, number));
-            if (!files.stream().allMatch(file -> file.isSound(files))) return false;
+            if (!files.stream().allMatch(file -> file.isIntact(files))) return false;
         }
         return true;
     }

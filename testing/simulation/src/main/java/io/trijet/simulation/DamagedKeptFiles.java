@@ -21,12 +21,12 @@ final class DamagedKeptFiles extends FaultSource {
 
     /// Corrupts a kept file: flips a bit or, half of the time, passes the file and a sector offset to `damage`.
     /// Retries until there is a file whose messages other replicas also have.
-    void strike(SimulatedMember member, BiConsumer<KeptFileBytes, Long> damage) {
+    void inject(SimulatedMember member, BiConsumer<KeptFileBytes, Long> damage) {
         if (isOver() || !cluster.plan().keeping().isTopicKept()) return;
-        if (!tryStrike(member, damage)) world.after(upTo(RETRY_MILLIS), () -> strike(any(), damage));
+        if (!tryInject(member, damage)) world.after(upTo(RETRY_MILLIS), () -> inject(any(), damage));
     }
 
-    private boolean tryStrike(SimulatedMember member, BiConsumer<KeptFileBytes, Long> damage) {
+    private boolean tryInject(SimulatedMember member, BiConsumer<KeptFileBytes, Long> damage) {
         int shard = chance.nextInt(cluster.shards().size());
         var replicas = cluster.members().stream()
                 .filter(each -> SimulatedCluster.shard(each, cluster.shards().get(shard))
@@ -71,8 +71,8 @@ final class DamagedKeptFiles extends FaultSource {
             SimulatedMember member, int shard, long below, BiConsumer<KeptFileBytes, Long> damage) {
         int number = cluster.members().indexOf(member);
         var files = files(member, shard, below);
-        if (files.isEmpty() || !injector.mayRot(number)) return false;
-        injector.rots(number);
+        if (files.isEmpty() || !injector.mayCorrupt(number)) return false;
+        injector.markCorrupted(number);
         var file = files.get(chance.nextInt(files.size()));
         // Both tables may lie in one sector, and no node starts without one.
         int sectors = file.tablesAt() / SECTOR_BYTES;
@@ -102,7 +102,7 @@ final class DamagedKeptFiles extends FaultSource {
                     .toList();
             if (records.isEmpty()) continue;
             // Prevent any later disk replacement or rollback.
-            if (!injector.isAnyRotten()) injector.rots(number);
+            if (!injector.isAnyCorrupted()) injector.markCorrupted(number);
             var record = records.get(chance.nextInt(records.size()));
             file.orElseThrow()
                     .directory()

@@ -14,7 +14,7 @@ final class DamagedLogs extends FaultSource {
     /// A delay after which the durable mark on disk has certainly been updated.
     private static final long MARK_NANOS = 500 * RunPlan.MILLI;
 
-    private static final int MAX_LOOKS = 500;
+    private static final int MAX_POLLS = 500;
 
     private final MachineFailures machines;
     private final RandomGenerator newest;
@@ -29,11 +29,11 @@ final class DamagedLogs extends FaultSource {
     /// Kills the node and flips a bit in its log.
     void rot(SimulatedMember member) {
         int number = cluster.members().indexOf(member);
-        if (!injector.mayRot(number)) return;
+        if (!injector.mayCorrupt(number)) return;
         boolean isAnyWiped = cluster.members().stream().anyMatch(SimulatedMember::wasWiped);
         if (!member.machine().isUp() || isAnyWiped) return;
-        injector.rots(number);
-        member.excuse();
+        injector.markCorrupted(number);
+        member.expectDiskFailure();
         machines.kill(member);
         if (flipBit(member.machine().disk())) met(Situation.ROTTEN_BIT);
     }
@@ -64,7 +64,7 @@ final class DamagedLogs extends FaultSource {
     }
 
     void loseLastWrite(SimulatedMember member) {
-        damage(member, Situation.SECTOR_STALE, SimulatedDisk::forget);
+        damage(member, Situation.SECTOR_STALE, SimulatedDisk::zeroSector);
     }
 
     void misdirectWrite(SimulatedMember member) {
@@ -75,8 +75,8 @@ final class DamagedLogs extends FaultSource {
                         log.misplace(segment, chance.nextLong(log.bytes(segment).length), position));
     }
 
-    void spoilSector(SimulatedMember member) {
-        damage(member, Situation.SECTOR_UNREADABLE, SimulatedDisk::spoil);
+    void makeSectorUnreadable(SimulatedMember member) {
+        damage(member, Situation.SECTOR_UNREADABLE, SimulatedDisk::makeUnreadable);
     }
 
     /// Returns the injector that damages kept files. Each kind of damage has its own random generator.
@@ -88,18 +88,18 @@ final class DamagedLogs extends FaultSource {
     /// Skips the log while a wiped disk is being rebuilt, because the cluster does not guarantee to survive two
     /// lost disks.
     private void damage(SimulatedMember member, Situation situation, Damage damage) {
-        kept(situation).strike(member, (file, offset) -> damage.to(file.directory(), file.name(), offset));
+        kept(situation).inject(member, (file, offset) -> damage.to(file.directory(), file.name(), offset));
         int number = cluster.members().indexOf(member);
-        boolean isFilling = cluster.members().stream().anyMatch(SimulatedMember::wasWiped) && !cluster.isWhole();
-        if (!injector.mayRot(number) || isFilling || !member.isServing()) return;
-        injector.rots(number);
+        boolean isFilling = cluster.members().stream().anyMatch(SimulatedMember::wasWiped) && !cluster.isHealthy();
+        if (!injector.mayCorrupt(number) || isFilling || !member.isServing()) return;
+        injector.markCorrupted(number);
         var names = cluster.shards();
         int shardNumber = chance.nextInt(names.size());
         var shard = SimulatedCluster.shard(member, names.get(shardNumber));
         if (shard.isEmpty()) return;
         // The other kinds can leave zeros, as if the sector had never been written.
         if (situation != Situation.SECTOR_STALE && situation != Situation.WRITE_MISDIRECTED && newest.nextInt(3) == 0) {
-            new NewestRecords(member, shardNumber, damage).watch(MAX_LOOKS);
+            new NewestRecords(member, shardNumber, damage).watch(MAX_POLLS);
             return;
         }
         long start = shard.get().replication().start();
@@ -119,7 +119,7 @@ final class DamagedLogs extends FaultSource {
             if (isOver() || !isSame || !isThere) return;
             var log = member.machine().disk().directory("group-" + shardNumber).directory("log");
             if (!log.exists(name)) return;
-            member.excuse();
+            member.expectDiskFailure();
             damage.to(log, name, position - segment);
             met(situation);
         });
@@ -142,26 +142,26 @@ final class DamagedLogs extends FaultSource {
             process = member.machine().processes();
         }
 
-        void watch(int looksLeft) {
+        void watch(int pollsLeft) {
             boolean isSame = member.isServing() && member.machine().processes() == process;
-            if (isOver() || !isSame || looksLeft == 0) return;
+            if (isOver() || !isSame || pollsLeft == 0) return;
             var shard = SimulatedCluster.shard(member, cluster.shards().get(shardNumber));
             if (shard.isEmpty()) return;
             long end = shard.get().replication().persistedEnd();
             if (!ends.isEmpty() && end < ends.getLast()) return;
             if (ends.isEmpty() || end > ends.getLast()) ends.add(end);
             // Spare the last record, because an increase of its length field can go undetected.
-            if (ends.size() == 3) strike(newest.nextLong(ends.get(0), ends.get(1)));
-            else world.after(RunPlan.MILLI, () -> watch(looksLeft - 1));
+            if (ends.size() == 3) inject(newest.nextLong(ends.get(0), ends.get(1)));
+            else world.after(RunPlan.MILLI, () -> watch(pollsLeft - 1));
         }
 
-        private void strike(long position) {
+        private void inject(long position) {
             long segment = position - position % cluster.plan().segmentBytes();
             var name = String.format("%020d", segment);
             var log = member.machine().disk().directory("group-" + shardNumber).directory("log");
             machines.cutPower(member);
             if (!log.exists(name) || log.bytes(name).length <= position - segment) return;
-            member.excuse();
+            member.expectDiskFailure();
             damage.to(log, name, position - segment);
             met(Situation.DAMAGED_IN_A_POWER_CUT);
         }

@@ -15,7 +15,7 @@ final class Deadlines {
     /// How long the cluster runs before a deadline: enough to start, elect leaders and apply retention once.
     private static final long AWAKE_NANOS = 15 * RunPlan.SECOND;
 
-    private static final long LOOK_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
 
     private record Deadline(String what, long dueNanos, Duration slack, BooleanSupplier hasHappened, Runnable then) {}
 
@@ -60,7 +60,7 @@ final class Deadlines {
                     next.what + " in time",
                     world.nanos() < next.dueNanos + next.slack.toNanos(),
                     "nothing within " + next.slack);
-            stage.pass(LOOK_MILLIS);
+            stage.pass(POLL_MILLIS);
         }
         next.then.run();
     }
@@ -85,6 +85,6 @@ final class Deadlines {
             member.machine().resume();
             member.start();
         }
-        stage.awaitWhole();
+        stage.awaitHealthy();
     }
 }

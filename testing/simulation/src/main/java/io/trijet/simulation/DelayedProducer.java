@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 final class DelayedProducer extends SimulatedApplication {
     static final String TOPIC = "reminders";
     /// The maximum delay of a message.
-    static final long LONGEST_NANOS = 8 * RunPlan.SECOND;
+    static final long MAX_DELAY_NANOS = 8 * RunPlan.SECOND;
 
     private static final long AFTER_FAILURE_NANOS = 100 * RunPlan.MILLI;
     private static final int QUEUES = 2;
@@ -34,13 +34,13 @@ final class DelayedProducer extends SimulatedApplication {
     }
 
     /// Checks the delayed messages in the logs of all members, which must be stopped.
-    void check(Guarantee promise, List<WrongClockPeriod> wrongClocks, Consumer<Violation> violated) {
+    void check(Guarantee guarantee, List<WrongClockPeriod> wrongClocks, Consumer<Violation> violated) {
         for (var member : caller.cluster().members())
             for (var log : LogDump.delayed(member, TOPIC)) {
                 wrongClocks.forEach(period -> log.allow(period, attempts));
                 log.check(
                         acknowledged,
-                        promise,
+                        guarantee,
                         what -> violated.accept(new Violation("delayed messages come once", what)));
             }
     }
@@ -48,7 +48,7 @@ final class DelayedProducer extends SimulatedApplication {
     @Override
     void next() {
         if (hasEnded()) return;
-        var shard = anyGroup();
+        var shard = anyShard();
         var leader = router.leader(shard).or(caller.cluster()::leader);
         if (leader.isEmpty()) {
             world.after(AFTER_FAILURE_NANOS, () -> router.refresh(this::next));
@@ -56,10 +56,10 @@ final class DelayedProducer extends SimulatedApplication {
         }
         var id = caller.self() + "-" + sequence++;
         int level = chance.nextInt(4) == 0 ? 1 + chance.nextInt(LEVEL_MILLIS.size()) : 0;
-        long millis = level > 0 ? LEVEL_MILLIS.get(level - 1) : 1 + chance.nextLong(LONGEST_NANOS / RunPlan.MILLI);
+        long millis = level > 0 ? LEVEL_MILLIS.get(level - 1) : 1 + chance.nextLong(MAX_DELAY_NANOS / RunPlan.MILLI);
         long sent = LeaderClockWatcher.trueMillis(caller.cluster());
         long due = sent + millis;
-        caller.ask(leader.get(), ask(shard, id, level, millis), reply -> {
+        caller.request(leader.get(), ask(shard, id, level, millis), reply -> {
             var outcome = SendProtocol.outcome(reply);
             // A send that was not acknowledged may be stored at any later time.
             long storedBy =
@@ -77,7 +77,7 @@ final class DelayedProducer extends SimulatedApplication {
     }
 
     /// Builds a send request with the given delay level, or with a delay of `millis` if `level` is 0.
-    private SimulatedClient.Ask ask(String shard, String id, int level, long millis) {
+    private SimulatedClient.RequestSpec ask(String shard, String id, int level, long millis) {
         var properties = MessageProperties.NONE
                 .with(PropertyNames.UNIQUE_KEY, id)
                 .with(
@@ -85,6 +85,6 @@ final class DelayedProducer extends SimulatedApplication {
                         level > 0 ? Integer.toString(level) : Long.toString(millis));
         var queue = new QueueId(shard, TOPIC, chance.nextInt(QUEUES));
         var draft = new SendProtocol.Draft(id, MessageBodies.of(id, chance.nextInt(100)));
-        return SendProtocol.ask(new SendProtocol.Load(queue, List.of(draft)), properties, QUEUES, world.nanos());
+        return SendProtocol.request(new SendProtocol.Load(queue, List.of(draft)), properties, QUEUES, world.nanos());
     }
 }

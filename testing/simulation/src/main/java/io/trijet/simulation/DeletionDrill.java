@@ -69,7 +69,7 @@ final class DeletionDrill implements Drill {
     private void use(QueueId queue) {
         client.send(queue, "old");
         for (var group : List.of(GROUP, OTHER_GROUP)) {
-            client.succeed(shard, ClientRequests.pop(group, queue, PopGroup.FOR_GOOD_MILLIS, 500));
+            client.succeed(shard, ClientRequests.pop(group, queue, PopGroup.FOREVER_MILLIS, 500));
             client.succeed(shard, ClientRequests.lock(RequestCode.LOCK_BATCH_MQ, group, "owner", queue));
         }
     }

@@ -17,12 +17,12 @@ import java.util.function.BooleanSupplier;
 final class DeliveryAudit {
     /// The timeout for waits. It exceeds the sum of a dead consumer's lock expiry, a lost long poll and a pushed
     /// reset for each shard.
-    private static final long WITHIN_NANOS = 130 * RunPlan.SECOND;
+    private static final long TIMEOUT_NANOS = 130 * RunPlan.SECOND;
 
-    private static final long LOOK_MILLIS = 700;
+    private static final long POLL_MILLIS = 700;
 
     /// The accounts and dropped messages that the cluster reports for one group.
-    record Shown(List<Account> accounts, List<Drop> drops, boolean isComplete) {}
+    record ReportedAccounts(List<Account> accounts, List<Drop> drops, boolean isComplete) {}
 
     private final Applications applications;
 
@@ -62,7 +62,7 @@ final class DeliveryAudit {
     void compareAccounts(String when) {
         for (var each : applications.clustered()) {
             var shown = accounts(each);
-            long endNanos = applications.stage().world.nanos() + WITHIN_NANOS;
+            long endNanos = applications.stage().world.nanos() + TIMEOUT_NANOS;
             while (isBehind(shown, each.ledger) && passBefore(endNanos)) shown = accounts(each);
             var owing = shown.accounts().stream()
                     .filter(account -> account.owed() > 0)
@@ -72,7 +72,7 @@ final class DeliveryAudit {
         }
     }
 
-    private static boolean isBehind(Shown shown, DeliveryLedger ledger) {
+    private static boolean isBehind(ReportedAccounts shown, DeliveryLedger ledger) {
         long expiredCount = shown.drops().stream()
                 .filter(drop -> drop.reason() == DropReason.RETENTION)
                 .mapToLong(Drop::count)
@@ -83,11 +83,11 @@ final class DeliveryAudit {
                 || (excess == 0 && expiredCount < ledger.droppedCount(Excuse.RETENTION));
     }
 
-    private static long owedCount(Shown shown) {
+    private static long owedCount(ReportedAccounts shown) {
         return shown.accounts().stream().mapToLong(Account::owed).sum();
     }
 
-    private static void compareDrops(DeliveryLedger ledger, Excuse excuse, Shown shown, String when) {
+    private static void compareDrops(DeliveryLedger ledger, Excuse excuse, ReportedAccounts shown, String when) {
         var drops = shown.drops().stream()
                 .filter(drop -> drop.reason() == reason(excuse))
                 .toList();
@@ -111,26 +111,26 @@ final class DeliveryAudit {
     }
 
     /// Returns the accounts of the subscriber's group on all shards.
-    Shown accounts(Subscriber subscriber) {
-        var ask = ClientRequests.of(RequestCode.GET_ACCOUNTS, "consumerGroup", subscriber.group);
+    ReportedAccounts accounts(Subscriber subscriber) {
+        var request = ClientRequests.of(RequestCode.GET_ACCOUNTS, "consumerGroup", subscriber.group);
         var parts = applications.stage().cluster.shards().stream()
-                .map(shard -> Accounts.fromJson(applications.operator().jsonWithRetry(shard, ask)))
+                .map(shard -> Accounts.fromJson(applications.operator().jsonWithRetry(shard, request)))
                 .toList();
-        return new Shown(
+        return new ReportedAccounts(
                 parts.stream().flatMap(part -> part.accounts().stream()).toList(),
                 parts.stream().flatMap(part -> part.drops().stream()).toList(),
                 parts.stream().allMatch(Accounts::isComplete));
     }
 
     private void waitFor(BooleanSupplier holds) {
-        long endNanos = applications.stage().world.nanos() + WITHIN_NANOS;
+        long endNanos = applications.stage().world.nanos() + TIMEOUT_NANOS;
         while (!holds.getAsBoolean()) if (!passBefore(endNanos)) return;
     }
 
     /// Advances time by one polling interval, or returns false if the deadline has been reached.
     private boolean passBefore(long endNanos) {
         if (applications.stage().world.nanos() >= endNanos) return false;
-        applications.stage().pass(LOOK_MILLIS);
+        applications.stage().pass(POLL_MILLIS);
         return true;
     }
 }

@@ -3,7 +3,7 @@ package io.trijet.simulation;
 
 /// Disks that fail, fill up, stall, or come back empty or rolled back.
 final class DiskFailures extends FaultSource {
-    private static final long GLANCE_NANOS = 100 * RunPlan.MILLI;
+    private static final long POLL_NANOS = 100 * RunPlan.MILLI;
 
     private final MachineFailures machines;
 
@@ -15,23 +15,23 @@ final class DiskFailures extends FaultSource {
     void failFsyncs(SimulatedMember member) {
         met(Situation.FORCE_FAILED);
         injector.diskWasBroken();
-        member.excuse();
+        member.expectDiskFailure();
         member.machine().disk().faults().failFsyncs(_ -> true, 1 + chance.nextInt(2));
     }
 
     void failWrites(SimulatedMember member) {
         met(Situation.WRITE_FAILED);
         injector.diskWasBroken();
-        member.excuse();
+        member.expectDiskFailure();
         member.machine().disk().faults().failWrites(_ -> true, 1);
     }
 
     void fill(SimulatedMember member) {
         met(Situation.DISK_FULL);
         injector.diskWasBroken();
-        member.excuse();
-        member.machine().disk().leave(chance.nextLong(64 * 1024));
-        world.after(upTo(5_000), () -> member.machine().disk().leaveAll());
+        member.expectDiskFailure();
+        member.machine().disk().limitFreeSpace(chance.nextLong(64 * 1024));
+        world.after(upTo(5_000), () -> member.machine().disk().restoreFreeSpace());
     }
 
     void stall(SimulatedMember member) {
@@ -47,9 +47,9 @@ final class DiskFailures extends FaultSource {
     /// Kills the member and erases its disk. So that acknowledged data survives elsewhere, this waits until no
     /// other disk is lost or behind, and does nothing once any disk has been corrupted.
     void wipe(SimulatedMember member) {
-        if (isOver() || injector.isAnyRotten()) return;
-        if (!cluster.isWhole() || injector.isAnyRolledBack()) {
-            world.after(GLANCE_NANOS, () -> wipe(member));
+        if (isOver() || injector.isAnyCorrupted()) return;
+        if (!cluster.isHealthy() || injector.isAnyRolledBack()) {
+            world.after(POLL_NANOS, () -> wipe(member));
             return;
         }
         met(Situation.DISK_WIPED);
@@ -59,10 +59,10 @@ final class DiskFailures extends FaultSource {
 
     /// Copies the member's disk and schedules a rollback to that copy. Half of the time it also kills the process,
     /// as for a backup of a stopped node.
-    void keepCopy(SimulatedMember member) {
+    void scheduleRollback(SimulatedMember member) {
         // With two members, the only one that could detect the rollback may be down at that time.
-        if (cluster.members().size() < 3 || !member.machine().isUp() || injector.isAnyRotten()) return;
-        if (!injector.mayKeepCopy()) return;
+        if (cluster.members().size() < 3 || !member.machine().isUp() || injector.isAnyCorrupted()) return;
+        if (!injector.tryReserveRollback()) return;
         var copy = new StaleDisk(member, cluster, injector);
         if (chance.nextBoolean()) machines.kill(member);
         copy.restoreLater(upTo(3_000), () -> machines.keepDown(member));

@@ -34,7 +34,7 @@ final class DrillScenario {
         drills.forEach(Drill::run);
         stage.create("filler", "");
         for (int round = 0; round < 2; round++) {
-            if (round > 0 || stage.chance.nextBoolean()) moveLogsOn();
+            if (round > 0 || stage.chance.nextBoolean()) advanceLogs();
             crash(stage.leader(stage.any(cluster.shards())));
             drills.forEach(Drill::recheck);
         }
@@ -48,7 +48,7 @@ final class DrillScenario {
 
     /// Appends filler messages and waits, so that a checkpoint contains the state and short retention deletes the
     /// drills' part of the logs.
-    private void moveLogsOn() {
+    private void advanceLogs() {
         var client = new BlockingClient(stage, "filler");
         for (var shard : cluster.shards()) client.fill(new QueueId(shard, "filler", 0), 4);
         stage.pass(6_000);
@@ -67,6 +67,6 @@ final class DrillScenario {
         if (kind == Fault.WIPE) leader.wipe();
         stage.pass(stage.chance.nextInt(3_000));
         cluster.start();
-        stage.awaitWhole();
+        stage.awaitHealthy();
     }
 }

@@ -111,9 +111,9 @@ final class EditingOperator {
     }
 
     private void send(EditRequest request, Consumer<EditResult> whenDone) {
-        client.ask(
+        client.request(
                 anyNode(),
-                new SimulatedClient.Ask(request.code(), Fields.NONE, request.encode(), TIMEOUT_NANOS),
+                new SimulatedClient.RequestSpec(request.code(), Fields.NONE, request.encode(), TIMEOUT_NANOS),
                 reply -> whenDone.accept(
                         switch (reply) {
                             case SimulatedClient.Reply.Answered(var frame) ->

@@ -26,7 +26,7 @@ import java.util.function.ToLongFunction;
 /// The allowance follows from the largest value on any node. A decrease applies immediately. An increase is binding
 /// once every running node has it in its log.
 final class EntitlementWatcher {
-    private static final long LOOK_NANOS = 20 * RunPlan.MILLI;
+    private static final long POLL_NANOS = 20 * RunPlan.MILLI;
     /// The longest time that a report from a node's previous process can be in flight.
     private static final long LATE_NANOS = 3 * RunPlan.SECOND;
 
@@ -36,7 +36,7 @@ final class EntitlementWatcher {
     private final Map<NodeId, Files> files = new HashMap<>();
     private final List<Allowance.Period> periods = new ArrayList<>();
     private List<Observed> observed = List.of();
-    private long previousLookNanos;
+    private long previousPollNanos;
 
     /// The state of one machine on which the allowance depends. It rarely changes between polls.
     private record Observed(
@@ -65,7 +65,7 @@ final class EntitlementWatcher {
     void start() {
         var faults = cluster.plan().faults();
         if (faults.contains(Fault.OTHER_FILES) || faults.contains(Fault.EDIT_SETTINGS))
-            cluster.world().observe(LOOK_NANOS, this::look);
+            cluster.world().observe(POLL_NANOS, this::poll);
     }
 
     /// Returns the history of what retention was allowed to delete.
@@ -95,12 +95,12 @@ final class EntitlementWatcher {
                 Retention.Limits.DEFAULT.rejectPercent());
     }
 
-    private void look() {
+    private void poll() {
         var now = new ArrayList<Observed>();
         for (var member : cluster.members()) now.add(observe(member));
         if (!now.equals(observed)) update();
         observed = now;
-        previousLookNanos = cluster.world().nanos();
+        previousPollNanos = cluster.world().nanos();
     }
 
     private void update() {
@@ -108,8 +108,8 @@ final class EntitlementWatcher {
         var running = cluster.members().stream()
                 .flatMap(member -> member.broker().stream())
                 .toList();
-        lookAtSettings(running);
-        cluster.members().forEach(this::lookAtFile);
+        updateSettings(running);
+        cluster.members().forEach(this::updateFile);
         if (running.isEmpty()) return;
         var binding = cluster.members().stream()
                 .filter(member -> !member.isAbsent())
@@ -128,7 +128,7 @@ final class EntitlementWatcher {
 
     /// Updates the settings versions that may be in use. Only running nodes count, because a restarted node must
     /// load the current settings before it deletes anything.
-    private void lookAtSettings(List<BrokerNode> running) {
+    private void updateSettings(List<BrokerNode> running) {
         long floor = tables.isEmpty() ? 0 : tables.firstKey();
         var shown = running.stream().map(broker -> broker.catalog().settings()).toList();
         for (var table : shown) if (table.version() >= floor) tables.put(table.version(), table);
@@ -156,7 +156,7 @@ final class EntitlementWatcher {
         return cluster.world().nanos() - known.sinceNanos > LATE_NANOS;
     }
 
-    private void lookAtFile(SimulatedMember member) {
+    private void updateFile(SimulatedMember member) {
         var known = Objects.requireNonNull(files.get(member.id()));
         var file = known.current;
         boolean isRecorded = cluster.members().size() == 1
@@ -208,13 +208,13 @@ final class EntitlementWatcher {
 
     private void entitle(long maxBytes, long keepNanos) {
         var plan = cluster.plan();
-        long judgedNanos = RetentionPlan.judgedAge(plan, keepNanos);
+        long judgedNanos = RetentionPlan.minDeletableAge(plan, keepNanos);
         if (!periods.isEmpty()) {
             var last = periods.getLast();
             if (last.maxBytes() == maxBytes && last.keepNanos() == judgedNanos) return;
             periods.set(periods.size() - 1, last.until(cluster.world().nanos()));
         }
-        long from = periods.isEmpty() ? 0 : previousLookNanos;
+        long from = periods.isEmpty() ? 0 : previousPollNanos;
         periods.add(new Allowance.Period(from, Long.MAX_VALUE, maxBytes, judgedNanos));
     }
 }

@@ -21,7 +21,7 @@ final class FailingConsumers {
     static final String TOPIC = "v5-poison";
 
     private static final NodeId MACHINE = new NodeId("failing");
-    private static final long WITHIN_NANOS = 180 * RunPlan.SECOND;
+    private static final long TIMEOUT_NANOS = 180 * RunPlan.SECOND;
 
     private final SimulatedCluster cluster;
     private final World world;
@@ -55,7 +55,7 @@ final class FailingConsumers {
         var setup = new TopicSetup(
                 caller, topics, ClientRequests.KEPT, 1, groups.stream().map(FailingGroup::config));
         setup.start();
-        demands.demand("the failing groups are created", WITHIN_NANOS, setup::isDone);
+        demands.await("the failing groups are created", TIMEOUT_NANOS, setup::isDone);
         groups.forEach(FailingGroup::start);
         // Sometimes many messages fail at once.
         int burstCount = chance.nextInt(4) == 0 ? 80 : 0;
@@ -80,8 +80,8 @@ final class FailingConsumers {
             return;
         }
         for (var group : groups) group.ledger.sending(id, ClientRequests.wallMillis(world));
-        var ask = ClientRequests.send(new QueueId(shard, TOPIC, 0), id, 8, MessageProperties.NONE);
-        caller.ask(leader.get(), ask, reply -> {
+        var request = ClientRequests.send(new QueueId(shard, TOPIC, 0), id, 8, MessageProperties.NONE);
+        caller.request(leader.get(), request, reply -> {
             if (SendProtocol.outcome(reply) == SendOutcome.OK) acknowledged.add(id);
             unfinishedSends--;
         });
@@ -91,14 +91,14 @@ final class FailingConsumers {
     /// repaired.
     void finish() {
         if (groups.isEmpty()) return;
-        cluster.theArchive().ifPresent(SimulatedArchive::heal);
-        demands.demand("the failing groups' producer finishes", WITHIN_NANOS, () -> unfinishedSends == 0);
+        cluster.archive().ifPresent(SimulatedArchive::heal);
+        demands.await("the failing groups' producer finishes", TIMEOUT_NANOS, () -> unfinishedSends == 0);
         for (var group : groups) {
-            demands.demand(
+            demands.await(
                     group.name + " dead-letters every message",
-                    WITHIN_NANOS,
+                    TIMEOUT_NANOS,
                     () -> acknowledged.stream().allMatch(group.ledger::isDeadLettered));
-            demands.demand(group.name + " leaves no deliveries", WITHIN_NANOS, group::isIdle);
+            demands.await(group.name + " leaves no deliveries", TIMEOUT_NANOS, group::isIdle);
             group.stop();
         }
         cluster.situations().met(Situation.RETRIES_EXHAUSTED, acknowledged.size());

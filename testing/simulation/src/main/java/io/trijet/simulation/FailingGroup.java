@@ -30,7 +30,7 @@ final class FailingGroup {
     private static final long INVISIBLE_MILLIS = 5_000;
 
     private static final long POLL_MILLIS = 2_000;
-    private static final long AGAIN_NANOS = 300 * RunPlan.MILLI;
+    private static final long RETRY_NANOS = 300 * RunPlan.MILLI;
 
     /// How the consumer receives messages and reports failures.
     enum Kind {
@@ -106,8 +106,8 @@ final class FailingGroup {
     }
 
     private void pull(String group, QueueId queue, long offset, Consumer<StoredMessage> listener) {
-        var ask = ClientRequests.pull(group, queue, offset, POLL_MILLIS);
-        repeat(queue.broker(), ask, Set.of(ResponseCode.SUCCESS), response -> {
+        var request = ClientRequests.pull(group, queue, offset, POLL_MILLIS);
+        repeat(queue.broker(), request, Set.of(ResponseCode.SUCCESS), response -> {
             ClientRequests.messages(response).forEach(listener);
             pull(group, queue, SimulatedConsumer.number(response, "nextBeginOffset"), listener);
         });
@@ -115,13 +115,13 @@ final class FailingGroup {
 
     private void sendBack(String shard, StoredMessage message) {
         failed(ClientRequests.id(message), 1 + message.reconsumeTimes());
-        var ask = ClientRequests.with(ClientRequests.sendBack(name, message, delaysMillis.size()), "bname", shard);
-        repeat(shard, ask, Set.of(ResponseCode.SUCCESS), _ -> {});
+        var request = ClientRequests.with(ClientRequests.sendBack(name, message, delaysMillis.size()), "bname", shard);
+        repeat(shard, request, Set.of(ResponseCode.SUCCESS), _ -> {});
     }
 
     private void pop(QueueId queue) {
-        var ask = ClientRequests.pop(name, queue, INVISIBLE_MILLIS, POLL_MILLIS);
-        repeat(queue.broker(), ask, Set.of(ResponseCode.SUCCESS), response -> {
+        var request = ClientRequests.pop(name, queue, INVISIBLE_MILLIS, POLL_MILLIS);
+        repeat(queue.broker(), request, Set.of(ResponseCode.SUCCESS), response -> {
             for (var popped : PopProtocol.popped(queue.broker(), response)) {
                 int attempt = popped.given().attempt();
                 failed(popped.given().message().id(), attempt);
@@ -159,12 +159,12 @@ final class FailingGroup {
     }
 
     /// Sends the request to the shard's leader until the response has one of the `finalCodes`.
-    private void repeat(String shard, SimulatedClient.Ask ask, Set<Integer> finalCodes, Consumer<Frame> then) {
+    private void repeat(String shard, SimulatedClient.RequestSpec request, Set<Integer> finalCodes, Consumer<Frame> then) {
         if (isStopped) return;
-        caller.ask(cluster.leader(shard).orElse(cluster.members().getFirst()), ask, reply -> {
+        caller.request(cluster.leader(shard).orElse(cluster.members().getFirst()), request, reply -> {
             if (reply instanceof SimulatedClient.Reply.Answered(var frame) && finalCodes.contains(frame.code()))
                 then.accept(frame);
-            else cluster.world().after(AGAIN_NANOS, () -> repeat(shard, ask, finalCodes, then));
+            else cluster.world().after(RETRY_NANOS, () -> repeat(shard, request, finalCodes, then));
         });
     }
 }

@@ -145,7 +145,7 @@ enum Fault {
     /// Returns true if this fault cannot be combined with `LOST_MAJORITY`, because it may destroy the survivor's
     /// replica or its checks allow no loss.
     boolean needsMajority() {
-        return takesOnlyCopy() || this == VERSION_5 || this == USERS || this == ADD_SHARD || this == FAILING_CONSUMERS;
+        return destroysReplicaData() || this == VERSION_5 || this == USERS || this == ADD_SHARD || this == FAILING_CONSUMERS;
     }
 
     /// Returns true if this fault changes retention settings, which matters only in runs where retention deletes
@@ -155,7 +155,7 @@ enum Fault {
     }
 
     /// Returns true if this fault can permanently destroy data that only one voter has.
-    boolean takesOnlyCopy() {
+    boolean destroysReplicaData() {
         return isLatent() || this == ROT || this == WIPE || this == OLD_COPY;
     }
 

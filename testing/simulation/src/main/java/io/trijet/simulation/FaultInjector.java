@@ -16,7 +16,7 @@ final class FaultInjector {
     private boolean hasBrokenDisk;
     private boolean isCopyKept;
     private BooleanSupplier isRollbackOver = () -> true;
-    private int rotten = -1;
+    private int corruptedMember = -1;
 
     FaultInjector(SimulatedCluster cluster, SimulatedOperator operator, List<NodeId> clients) {
         this.cluster = cluster;
@@ -58,13 +58,13 @@ final class FaultInjector {
 
     /// Reserves the right to copy a disk for a later rollback. Returns false if a copy already exists, because only
     /// one member at a time is rolled back.
-    boolean mayKeepCopy() {
+    boolean tryReserveRollback() {
         if (isCopyKept) return false;
         isCopyKept = true;
         return true;
     }
 
-    void copyIsGone() {
+    void releaseRollback() {
         isCopyKept = false;
     }
 
@@ -79,26 +79,26 @@ final class FaultInjector {
 
     /// Returns true if the given member's disk may be corrupted. At most one machine's disk is, since the others
     /// hold the intact replicas.
-    boolean mayRot(int number) {
-        return rotten < 0 || rotten == number;
+    boolean mayCorrupt(int number) {
+        return corruptedMember < 0 || corruptedMember == number;
     }
 
-    void rots(int number) {
-        rotten = number;
+    void markCorrupted(int number) {
+        corruptedMember = number;
     }
 
-    boolean isAnyRotten() {
-        return rotten >= 0;
+    boolean isAnyCorrupted() {
+        return corruptedMember >= 0;
     }
 
     /// Stops all faults and repairs everything.
     void repair() {
         isStopped = true;
         cluster.network().healAll();
-        cluster.theArchive().ifPresent(archive -> archive.breakDown(0));
+        cluster.archive().ifPresent(archive -> archive.startOutage(0));
         for (var member : cluster.members()) {
             member.machine().disk().faults().clear();
-            member.machine().disk().leaveAll();
+            member.machine().disk().restoreFreeSpace();
             member.machine().resume();
             member.release();
             member.start();

@@ -26,8 +26,8 @@ record FaultIntensity(
     }
 
     /// Returns a copy with the given mean time between faults, in which the operator accepts no data loss.
-    FaultIntensity lossless(long itsCalmNanos) {
-        return new FaultIntensity(faultNanos, itsCalmNanos, false, restartsFast, members, clients);
+    FaultIntensity lossless(long newMeanNanos) {
+        return new FaultIntensity(faultNanos, newMeanNanos, false, restartsFast, members, clients);
     }
 
     FaultIntensity withPerfectLinks() {

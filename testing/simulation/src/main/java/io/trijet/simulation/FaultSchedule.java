@@ -32,22 +32,22 @@ final class FaultSchedule extends FaultSource {
 
     void start() {
         // Copy a disk early, because a rollback needs an outdated copy.
-        world.after(fault == Fault.OLD_COPY ? calm() / 8 : calm(), this::strike);
+        world.after(fault == Fault.OLD_COPY ? nextIntervalNanos() / 8 : nextIntervalNanos(), this::inject);
     }
 
-    private long calm() {
+    private long nextIntervalNanos() {
         int kinds = cluster.plan().faults().contains(Fault.FOCUSED) ? FOCUSED_KINDS : KINDS;
         long mean = cluster.plan().intensity().meanCalmNanos() * kinds;
         return 1 + (long) (-Math.log(1 - when.nextDouble()) * mean);
     }
 
-    private void strike() {
+    private void inject() {
         if (isOver()) return;
-        strike(any());
-        world.after(calm(), this::strike);
+        inject(any());
+        world.after(nextIntervalNanos(), this::inject);
     }
 
-    private void strike(SimulatedMember member) {
+    private void inject(SimulatedMember member) {
         switch (fault) {
             case KILL -> machines.kill(member);
             case LEAVE -> machines.leave(member);
@@ -55,8 +55,8 @@ final class FaultSchedule extends FaultSource {
             case BLACKOUT -> machines.cutPowerOf(cluster.members());
             case CRASH_IN_CALL -> machines.crashInCall(member);
             case PAUSE -> machines.pause(member);
-            case SLOW -> new SlowMachines(this).strike(member);
-            case ZONES -> network.darken(cluster.zones().of(member.id()));
+            case SLOW -> new SlowMachines(this).inject(member);
+            case ZONES -> network.isolateZone(cluster.zones().of(member.id()));
             case STARVE -> machines.starve(member);
             case LOOPS -> machines.stallLoops(member);
             case OLD_CONFIG -> machines.startWithOldConfig(member);
@@ -69,19 +69,19 @@ final class FaultSchedule extends FaultSource {
             case DISK_STALL -> disks.stall(member);
             case DISK_HANG -> disks.hang(member);
             case WIPE -> disks.wipe(member);
-            case OLD_COPY -> disks.keepCopy(member);
+            case OLD_COPY -> disks.scheduleRollback(member);
             case ROT -> logs.rot(member);
             case ROT_LIVE -> logs.rotLive(member);
             case STALE_SECTOR -> logs.loseLastWrite(member);
             case MISDIRECTED_WRITE -> logs.misdirectWrite(member);
-            case UNREADABLE_SECTOR -> logs.spoilSector(member);
+            case UNREADABLE_SECTOR -> logs.makeSectorUnreadable(member);
             case STAY_AWAY -> new LongAbsence(this).begin(member);
             case CLOCK_JUMP -> {
                 member.machine().clock().jumpWall(chance.nextLong(7_200_000) - 3_600_000);
                 met(Situation.CLOCK_JUMPED);
             }
-            case WRONG_CLOCK -> new WrongClocks(this).strike(member, machines);
-            case ARCHIVE_DOWN -> cluster.theArchive().ifPresent(archive -> archive.breakDown(calm() / KINDS));
+            case WRONG_CLOCK -> new WrongClocks(this).inject(member, machines);
+            case ARCHIVE_DOWN -> cluster.archive().ifPresent(archive -> archive.startOutage(nextIntervalNanos() / KINDS));
             // These kinds are not scheduled here.
             case UPGRADE,
                     CHANGE_VOTERS,

@@ -39,13 +39,13 @@ final class FinalContents {
                         .start();
             }
         }
-        demands.demand("every replica can be read", READ_NANOS, () -> left[0] == 0);
+        demands.await("every replica can be read", READ_NANOS, () -> left[0] == 0);
         for (var failure : failures)
             violated.accept(new Violation("every replica can be read", failure + ": " + MemberStates.of(cluster)));
         var searches = new FinalKeySearches(reader, violated);
         for (int number = 0; number < pulled.size(); number++)
             searches.start(cluster.members().get(number), pulled.get(number));
-        demands.demand("searches by key end", READ_NANOS, searches::areDone);
+        demands.await("searches by key end", READ_NANOS, searches::areDone);
     }
 
     /// Returns each replica's contents as read from disk, followed by the contents that were pulled. For a topic
@@ -56,8 +56,8 @@ final class FinalContents {
         for (int i = 0; i < pulled.size(); i++) {
             pulled.get(i).logDigest(replicas.get(i).logDigest());
             // Retention may have deleted more since the pull.
-            if (!keeping.isTopicKept()) replicas.get(i).starts().forEach(pulled.get(i)::begins);
-            if (keeping.isTopicSized()) pulled.get(i).topicBegins();
+            if (!keeping.isTopicKept()) replicas.get(i).starts().forEach(pulled.get(i)::setLogStart);
+            if (keeping.isTopicSized()) pulled.get(i).setTopicStarts();
         }
         replicas.addAll(pulled);
         return replicas;

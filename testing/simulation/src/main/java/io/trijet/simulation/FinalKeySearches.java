@@ -78,7 +78,7 @@ final class FinalKeySearches {
 
     private void ask(SimulatedMember member, int code, Fields fields, Consumer<Frame> whenAnswered) {
         pendingCount++;
-        caller.ask(member, new SimulatedClient.Ask(code, fields, Response.NO_BODY, TIMEOUT_NANOS), reply -> {
+        caller.request(member, new SimulatedClient.RequestSpec(code, fields, Response.NO_BODY, TIMEOUT_NANOS), reply -> {
             pendingCount--;
             if (reply instanceof SimulatedClient.Reply.Answered(var frame)) whenAnswered.accept(frame);
         });

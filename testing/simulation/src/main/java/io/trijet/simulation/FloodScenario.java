@@ -32,7 +32,7 @@ final class FloodScenario {
         var remoting = new RemotingFlood(stage, queue);
         var grpc = new GrpcFlood(stage);
         boolean isUndisturbed = flood(remoting, grpc);
-        stage.awaitWhole();
+        stage.awaitHealthy();
         var client = new BlockingClient(stage, "committer");
         remoting.commit(client);
         grpc.commit();

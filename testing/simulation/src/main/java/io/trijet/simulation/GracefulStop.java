@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// steps are dropped if the process dies.
 final class GracefulStop {
     /// The timeout of the HTTP drain request, after which the caller sends SIGTERM anyway.
-    private static final long ANSWER_NANOS = 30 * RunPlan.SECOND;
+    private static final long HTTP_TIMEOUT_NANOS = 30 * RunPlan.SECOND;
     /// Time from SIGTERM until the node must have drained.
     private static final long DRAIN_NANOS = 4 * RunPlan.SECOND;
     /// Time for the process to close its lanes.
@@ -52,7 +52,7 @@ final class GracefulStop {
     }
 
     /// Returns true unless the shutdown request was rejected.
-    boolean isUnderWay() {
+    boolean isInProgress() {
         return !isRejected;
     }
 
@@ -76,7 +76,7 @@ final class GracefulStop {
         }
         listener.steppedDown();
         broker.drain(() -> lane.post(this::terminate));
-        lane.at(machine.clock().nanos() + ANSWER_NANOS, this::terminate);
+        lane.at(machine.clock().nanos() + HTTP_TIMEOUT_NANOS, this::terminate);
     }
 
     /// Starts the shutdown as SIGTERM does.

@@ -56,7 +56,7 @@ final class GroupEpisodes {
         var repeated = applications.send(queue, "repeated", 1 + chance.nextInt(30));
         audit.settle("before a rewind");
         for (var each : applications.clustered()) {
-            each.isStalled(chance.nextInt(4) == 0);
+            each.setStalled(chance.nextInt(4) == 0);
             each.ledger.rewound(Publisher.ids(repeated));
             resetTo(each, queue, repeated.getFirst().queueOffset());
         }
@@ -71,7 +71,7 @@ final class GroupEpisodes {
                 .map(applications::subscriber)
                 .toList();
         var queue = applications.anyQueue(Applications.KEPT_TOPIC);
-        for (var each : ordered) each.isBroken(true);
+        for (var each : ordered) each.setBroken(true);
         var poison = applications.send(queue, Subscriber.POISON, 1).getFirst();
         applications.send(queue, "blocked", 1 + chance.nextInt(4 * QueueRequests.MAX_CACHED));
         audit.compareAccounts("behind a poison message");
@@ -82,7 +82,7 @@ final class GroupEpisodes {
         }
         applications.maybeChangeLeader();
         audit.settle("after a reset past a poison message");
-        for (var each : ordered) each.isBroken(false);
+        for (var each : ordered) each.setBroken(false);
     }
 
     private void restartSomeLater() {
@@ -102,7 +102,7 @@ final class GroupEpisodes {
         applications.operator().succeed(queue.broker(), ClientRequests.with(ofQueue, "offset", Long.toString(offset)));
     }
 
-    private static SimulatedClient.Ask reset(Subscriber subscriber, String topic) {
+    private static SimulatedClient.RequestSpec reset(Subscriber subscriber, String topic) {
         return ClientRequests.of(
                 RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
                 Fields.builder()

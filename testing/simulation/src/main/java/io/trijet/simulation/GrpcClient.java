@@ -28,7 +28,7 @@ final class GrpcClient {
     private static final long STREAM_NANOS = 365 * 86_400 * RunPlan.SECOND;
 
     /// The official SDK whose behavior a client mimics.
-    enum Habit {
+    enum Sdk {
         /// Reopens its stream after a second.
         JAVA,
         /// Does not reopen its stream for minutes, and its simple consumer sets no polling timeout. Python and C#
@@ -55,7 +55,7 @@ final class GrpcClient {
 
     final SimulatedCluster cluster;
     final RandomGenerator chance;
-    final Habit habit;
+    final Sdk sdk;
     final String id;
 
     private final NodeId machine;
@@ -63,7 +63,7 @@ final class GrpcClient {
     private final List<GrpcLine> lines = new ArrayList<>();
     private final Map<NodeId, GrpcLine> byNode = new TreeMap<>();
     private @Nullable GrpcLine usual;
-    private int silentCalls;
+    private int consecutiveTimeouts;
     private boolean isRunning = true;
 
     GrpcClient(SimulatedCluster cluster, NodeId machine, String id, Optional<Credentials> user) {
@@ -71,15 +71,15 @@ final class GrpcClient {
         this.machine = machine;
         this.id = id;
         chance = cluster.world().random("version 5 client " + machine + " " + id + " " + user.map(Credentials::user));
-        habit = Habit.values()[chance.nextInt(Habit.values().length)];
-        headers = SimulatedUsers.headers(id, habit.name(), user);
+        sdk = Sdk.values()[chance.nextInt(Sdk.values().length)];
+        headers = SimulatedUsers.headers(id, sdk.name(), user);
     }
 
     /// Opens the telemetry streams and starts sending heartbeats.
     void register(Settings settings, Consumer<TelemetryCommand> commands) {
-        openStream(settings, commands, this::line);
-        if (habit == Habit.CPP) openStream(settings, commands, () -> anyNode().map(this::connect));
-        beat(HeartbeatRequest.newBuilder()
+        openStream(settings, commands, this::connection);
+        if (sdk == Sdk.CPP) openStream(settings, commands, () -> anyNode().map(this::connect));
+        sendHeartbeat(HeartbeatRequest.newBuilder()
                 .setClientType(settings.getClientType())
                 .setGroup(settings.getSubscription().getGroup())
                 .build());
@@ -88,7 +88,7 @@ final class GrpcClient {
     private void openStream(
             Settings settings, Consumer<TelemetryCommand> commands, Supplier<Optional<GrpcLine>> where) {
         Runnable again = () ->
-                after((habit == Habit.GO ? 300 : 1) * RunPlan.SECOND, () -> openStream(settings, commands, where));
+                after((sdk == Sdk.GO ? 300 : 1) * RunPlan.SECOND, () -> openStream(settings, commands, where));
         var listener = new GrpcLine.Listener() {
             @Override
             public void received(MessageLite command) {
@@ -124,12 +124,12 @@ final class GrpcClient {
 
     /// Starts a unary or streaming call. A node must be reachable.
     void open(Message request, GrpcLine.Listener listener) {
-        line().orElseThrow().call(headers, request, TIMEOUT_NANOS, listener);
+        connection().orElseThrow().call(headers, request, TIMEOUT_NANOS, listener);
     }
 
-    private void beat(HeartbeatRequest request) {
+    private void sendHeartbeat(HeartbeatRequest request) {
         call(request, _ -> {});
-        after((habit == Habit.RUST ? 30 : 10) * RunPlan.SECOND, () -> beat(request));
+        after((sdk == Sdk.RUST ? 30 : 10) * RunPlan.SECOND, () -> sendHeartbeat(request));
     }
 
     /// Runs the task after the delay, unless the process has been frozen or killed by then.
@@ -140,7 +140,7 @@ final class GrpcClient {
     }
 
     void call(Message request, Consumer<Answer> whenEnded) {
-        call(line(), request, TIMEOUT_NANOS, whenEnded);
+        call(connection(), request, TIMEOUT_NANOS, whenEnded);
     }
 
     /// Makes a call on the given connection. Closes the connection after three consecutive timeouts.
@@ -152,20 +152,20 @@ final class GrpcClient {
         boolean[] isEnded = {false};
         var cancel = line.get().call(headers, request, timeoutNanos, parts -> {
             isEnded[0] = true;
-            silentCalls = 0;
+            consecutiveTimeouts = 0;
             after(0, () -> whenEnded.accept(new Answer(parts, false, line)));
         });
         after(timeoutNanos, () -> {
             if (isEnded[0]) return;
             cancel.run();
-            if (++silentCalls >= 3) line.get().hangUp();
+            if (++consecutiveTimeouts >= 3) line.get().hangUp();
             whenEnded.accept(new Answer(List.of(), true, line));
         });
     }
 
     /// Returns the connection for the next call, or empty if no node is reachable.
-    Optional<GrpcLine> line() {
-        if (habit != Habit.RUST && usual != null && usual.isOpen()) return Optional.of(usual);
+    Optional<GrpcLine> connection() {
+        if (sdk != Sdk.RUST && usual != null && usual.isOpen()) return Optional.of(usual);
         var line = anyNode()
                 .map(member -> byNode.compute(
                         member.id(), (_, known) -> known != null && known.isOpen() ? known : connect(member)));
@@ -175,7 +175,7 @@ final class GrpcClient {
 
     private Optional<SimulatedMember> anyNode() {
         var reached = cluster.members().stream()
-                .filter(member -> member.letsIn()
+                .filter(member -> member.acceptsClients()
                         && !cluster.network().isCut(machine, member.id())
                         && !cluster.network().isCut(member.id(), machine))
                 .toList();

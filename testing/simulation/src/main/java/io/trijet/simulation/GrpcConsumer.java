@@ -72,7 +72,7 @@ final class GrpcConsumer {
         client.register(settings.build(), commands);
         var names = client.cluster.shards();
         for (int shard = 0; shard < (source.isPush ? names.size() : 1); shard++)
-            receive(shard, client.line(), ++attempts);
+            receive(shard, client.connection(), ++attempts);
         return this;
     }
 
@@ -104,7 +104,7 @@ final class GrpcConsumer {
         var name = client.cluster.shards().get(shard);
         var request = request(source, name).setAttemptId(client.id + "-" + attempt);
         if (!polled.contains(name)) request.setLongPollingTimeout(Times.duration(0));
-        else if (!source.isPush && client.habit == GrpcClient.Habit.GO) request.clearLongPollingTimeout();
+        else if (!source.isPush && client.sdk == GrpcClient.Sdk.GO) request.clearLongPollingTimeout();
         client.call(line, request.build(), POLL_MILLIS * RunPlan.MILLI + GrpcClient.TIMEOUT_NANOS, answer -> {
             boolean isServed = answer.is(Code.OK) || answer.is(Code.MESSAGE_NOT_FOUND);
             if (isServed) polled.add(name);
@@ -121,8 +121,8 @@ final class GrpcConsumer {
                     : (shard + 1) % client.cluster.shards().size();
             // After a timeout, official clients retry with the same attempt id on the same connection.
             if (answer.isTimedOut() && line.orElseThrow().isOpen()) receive(next, line, attempt);
-            else if (isServed) receive(next, client.line(), ++attempts);
-            else client.after(RETRY_NANOS, () -> receive(next, client.line(), ++attempts));
+            else if (isServed) receive(next, client.connection(), ++attempts);
+            else client.after(RETRY_NANOS, () -> receive(next, client.connection(), ++attempts));
             if (!messages.isEmpty()) listener.accept(this, messages);
         });
     }

@@ -36,7 +36,7 @@ final class GrpcDrill {
     private static final String URGENT = "v5-urgent";
     private static final int PRIORITIES = 3;
     private static final NodeId MACHINE = new NodeId("drill");
-    private static final long WITHIN_NANOS = 30 * RunPlan.SECOND;
+    private static final long TIMEOUT_NANOS = 30 * RunPlan.SECOND;
 
     /// What happens to a consumer, and the range of seconds within which its message must be redelivered to another
     /// consumer.
@@ -96,18 +96,18 @@ final class GrpcDrill {
                                     (_, messages) -> held.putIfAbsent(fate, messages.getFirst()),
                                     violated)
                             .start());
-        demands.demand(
+        demands.await(
                 "the consumers of the drill start",
-                WITHIN_NANOS,
+                TIMEOUT_NANOS,
                 () -> consumers.values().stream().allMatch(GrpcConsumer::hasStarted));
         producer.send(List.of(GrpcProducer.message(TOPIC, "drill", _ -> {})), () -> {});
-        demands.demand("the consumers of the drill get their message", WITHIN_NANOS, () -> held.size() == fates.size());
+        demands.await("the consumers of the drill get their message", TIMEOUT_NANOS, () -> held.size() == fates.size());
         // The consumers' next receive requests confirm that the message has arrived.
         world.runFor(RunPlan.SECOND);
-        consumers.forEach(this::befall);
+        consumers.forEach(this::applyFate);
         long began = world.nanos();
         world.runFor((Fate.FROZEN.toSeconds + 5) * RunPlan.SECOND);
-        consumers.forEach((fate, consumer) -> judge(fate, consumer, began));
+        consumers.forEach((fate, consumer) -> checkRedelivery(fate, consumer, began));
     }
 
     private void create() {
@@ -127,15 +127,15 @@ final class GrpcDrill {
         // The FIFO topic's operator may have revoked write permission on all broker names of these topics.
         for (var broker : cluster.initialShards())
             setups.getFirst()
-                    .add(new SimulatedClient.Ask(
+                    .add(new SimulatedClient.RequestSpec(
                             RequestCode.ADD_WRITE_PERM_OF_BROKER,
                             Fields.of("brokerName", broker),
                             Response.NO_BODY,
                             GrpcClient.TIMEOUT_NANOS));
         setups.forEach(TopicSetup::start);
-        demands.demand(
+        demands.await(
                 "the drill's topics are created",
-                WITHIN_NANOS,
+                TIMEOUT_NANOS,
                 () -> setups.stream().allMatch(TopicSetup::isDone));
         cluster.network().quality(LinkQuality.PERFECT);
         world.runFor(RunPlan.SECOND);
@@ -160,7 +160,7 @@ final class GrpcDrill {
                 messages,
                 () -> messages.forEach(
                         message -> open.add(message.getSystemProperties().getMessageId())));
-        demands.demand("messages with priorities are stored", WITHIN_NANOS, () -> !open.isEmpty());
+        demands.await("messages with priorities are stored", TIMEOUT_NANOS, () -> !open.isEmpty());
         new GrpcConsumer(
                         client("urgent"),
                         new GrpcConsumer.Source(URGENT, URGENT, true),
@@ -179,16 +179,16 @@ final class GrpcDrill {
                         },
                         violated)
                 .start();
-        demands.demand("messages with priorities are consumed", WITHIN_NANOS, open::isEmpty);
+        demands.await("messages with priorities are consumed", TIMEOUT_NANOS, open::isEmpty);
     }
 
     /// Applies the fate to the consumer, and starts a second consumer in its group. With authentication, a guest
     /// user also falsely reports that the slow consumer has shut down.
-    private void befall(Fate fate, GrpcConsumer consumer) {
+    private void applyFate(Fate fate, GrpcConsumer consumer) {
         consumer.stopReceiving();
         switch (fate) {
             case SLOW -> {
-                if (!SimulatedUsers.areIn(cluster.plan())) break;
+                if (!SimulatedUsers.areEnabled(cluster.plan())) break;
                 var guest = new GrpcClient(cluster, MACHINE, consumer.client.id, Optional.of(SimulatedUsers.GUEST));
                 for (int i = 0; i < 2; i++)
                     guest.call(NotifyClientTerminationRequest.getDefaultInstance(), _ -> guest.kill());
@@ -196,7 +196,7 @@ final class GrpcDrill {
             // Skip Rust: its next receive went to another node and confirmed nothing, and its heartbeats are too
             // rare.
             case MOVED -> {
-                if (consumer.client.habit != GrpcClient.Habit.RUST) consumer.client.reconnect();
+                if (consumer.client.sdk != GrpcClient.Sdk.RUST) consumer.client.reconnect();
             }
             case KILLED -> consumer.client.kill();
             case FROZEN -> consumer.client.freeze();
@@ -218,11 +218,11 @@ final class GrpcDrill {
                 .equals(SimulatedGrpcLoad.delivery(Objects.requireNonNull(held.get(fate))));
     }
 
-    private void judge(Fate fate, GrpcConsumer consumer, long beganNanos) {
+    private void checkRedelivery(Fate fate, GrpcConsumer consumer, long beganNanos) {
         var moved = movedNanos.get(fate);
         long seconds = moved == null ? Integer.MAX_VALUE : (moved - beganNanos) / RunPlan.SECOND;
         if (seconds < fate.fromSeconds || seconds > fate.toSeconds)
-            violated.accept("the message of a " + fate + " consumer behaving like " + consumer.client.habit
+            violated.accept("the message of a " + fate + " consumer behaving like " + consumer.client.sdk
                     + (moved == null ? " was not redelivered" : " was redelivered after " + seconds + " s"));
         if (fate == Fate.FROZEN) cluster.situations().met(Situation.VERSION_5_CONSUMER_FROZEN);
     }

@@ -47,7 +47,7 @@ final class GrpcFlood {
         openCalls++;
         transportDelayNanos += readNanos;
         client.after(transportDelayNanos, () -> {
-            line = line.filter(GrpcLine::isOpen).or(client::line);
+            line = line.filter(GrpcLine::isOpen).or(client::connection);
             if (readNanos > 0) line.ifPresent(GrpcLine::reportBacklog);
             client.call(line, request.build(), GrpcClient.TIMEOUT_NANOS, answer -> answered(send, answer));
         });

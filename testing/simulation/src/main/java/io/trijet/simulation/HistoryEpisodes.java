@@ -47,7 +47,7 @@ final class HistoryEpisodes {
         disconnectSome();
         applications.moveTo(new ScenarioCluster(restored, violated));
         applications.stage().start();
-        goOn();
+        resumeTraffic();
         renewCommits();
     }
 
@@ -78,7 +78,7 @@ final class HistoryEpisodes {
                                 .filter(each -> each.queue().broker().equals(shard))
                                 .toList(),
                         Excuse.DATA_LOSS);
-        goOn();
+        resumeTraffic();
         stage.pass(chance.nextLong(8_000));
         bringBack(others);
         renewCommits();
@@ -103,7 +103,7 @@ final class HistoryEpisodes {
             member.release();
             member.start();
         }
-        stage.awaitWhole();
+        stage.awaitHealthy();
         if (!stage.cluster.zones().needsTwoZones()) return;
         relax(members, false);
         stage.cluster.situations().met(Situation.RECOVERED_AFTER_ZONE_RELAX);
@@ -134,7 +134,7 @@ final class HistoryEpisodes {
         applications.drop(deleted, Excuse.TOPIC_DELETED);
         stage.pass(chance.nextLong(4_000));
         applications.create(topic);
-        goOn();
+        resumeTraffic();
     }
 
     /// Stops some subscribers, and stalls others so that they only fill their caches.
@@ -142,7 +142,7 @@ final class HistoryEpisodes {
         for (var subscriber : applications.subscribers) {
             int draw = chance.nextInt(6);
             if (draw == 0) subscriber.stop();
-            if (draw == 1) subscriber.isStalled(true);
+            if (draw == 1) subscriber.setStalled(true);
         }
     }
 
@@ -154,16 +154,16 @@ final class HistoryEpisodes {
     }
 
     private void disconnectSome() {
-        for (var process : applications.consumerProcesses()) if (chance.nextBoolean()) process.isOffline(true);
+        for (var process : applications.consumerProcesses()) if (chance.nextBoolean()) process.setOffline(true);
     }
 
     /// Sends new messages while consumers reconnect, stall or stop. The queues may or may not grow beyond the
     /// offsets that the consumers hold.
-    private void goOn() {
-        for (var each : applications.subscribers) if (chance.nextInt(4) == 0) each.isStalled(true);
+    private void resumeTraffic() {
+        for (var each : applications.subscribers) if (chance.nextInt(4) == 0) each.setStalled(true);
         applications.sendMixed("new", MAX_MESSAGES);
-        if (applications.stage().cluster.isWhole()) applications.maybeChangeLeader();
-        for (var process : applications.consumerProcesses()) process.isOffline(false);
+        if (applications.stage().cluster.isHealthy()) applications.maybeChangeLeader();
+        for (var process : applications.consumerProcesses()) process.setOffline(false);
         applications.stage().pass(chance.nextLong(10_000));
         for (var each : applications.subscribers) if (chance.nextInt(3) == 0) each.stop();
         applications.sendMixed("later", MAX_MESSAGES / 4);

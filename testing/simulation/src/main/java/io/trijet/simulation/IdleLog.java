@@ -19,7 +19,7 @@ final class IdleLog {
     /// passes, here at 32 keys per second.
     private static final long INDEX_NANOS_PER_KIB = 1_500 * RunPlan.MILLI;
 
-    private static final long LOOK_NANOS = 97 * RunPlan.MILLI;
+    private static final long POLL_NANOS = 97 * RunPlan.MILLI;
     private static final long SEND_NANOS = 90 * RunPlan.SECOND;
 
     private final SimulatedCluster cluster;
@@ -43,7 +43,7 @@ final class IdleLog {
             member.release();
             member.start();
         }
-        demands.demand("the cluster starts once more", SEND_NANOS, () -> cluster.isWhole() && hasLoadedSettings());
+        demands.await("the cluster starts once more", SEND_NANOS, () -> cluster.isHealthy() && hasLoadedSettings());
         var limits = entitlement.settled();
         demandDeletion(limits);
         burst();
@@ -63,7 +63,7 @@ final class IdleLog {
         var producer = new SimulatedProducer(
                 new SimulatedClient(cluster, new NodeId("burst")), SimulatedLoad.TOPIC, new ClientHistory());
         producer.start();
-        demands.demand("a burst fills a segment", SEND_NANOS, () -> leaderEnd() / plan.segmentBytes() > segment);
+        demands.await("a burst fills a segment", SEND_NANOS, () -> leaderEnd() / plan.segmentBytes() > segment);
         producer.stop();
     }
 
@@ -89,7 +89,7 @@ final class IdleLog {
             if (world.nanos() >= deadline)
                 throw new LivenessChecks.Unmet(
                         "an idle log is deleted in time", longerThan(maxBytes) + " with " + limits);
-            world.runFor(LOOK_NANOS);
+            world.runFor(POLL_NANOS);
         }
     }
 

@@ -20,22 +20,22 @@ import java.util.function.LongSupplier;
 /// Checks invariants while the cluster runs: the safe end never decreases while a process lives, no two processes lead
 /// in one term, and each member's positions are consistent. It only reads, so it does not change the run.
 final class InvariantWatcher {
-    private static final long LOOK_NANOS = 50 * RunPlan.MILLI;
+    private static final long POLL_NANOS = 50 * RunPlan.MILLI;
 
     private final SimulatedCluster cluster;
     private final World world;
     private final LogGrowth growth;
     private final BooleanSupplier mayRetreat;
     private final Consumer<Violation> violated;
-    private final Map<Life, Long> safeEnds = new HashMap<>();
+    private final Map<Incarnation, Long> safeEnds = new HashMap<>();
     private final Map<NodeId, Long> givenUp = new HashMap<>();
-    private final Map<Term, Life> leaders = new HashMap<>();
+    private final Map<Term, Incarnation> leaders = new HashMap<>();
     private final Map<String, Long> terms = new TreeMap<>();
     private final long[] opened;
     private final LongSupplier[] openedNow;
 
     /// One process of one member, for one of its shards.
-    private record Life(NodeId node, int number, String shard) {}
+    private record Incarnation(NodeId node, int number, String shard) {}
 
     private record Term(String shard, long number) {}
 
@@ -53,25 +53,25 @@ final class InvariantWatcher {
     }
 
     void start() {
-        world.observe(LOOK_NANOS, this::look);
-        world.invariant(this::lookAtNewLeaders);
+        world.observe(POLL_NANOS, this::poll);
+        world.invariant(this::checkNewLeaders);
     }
 
-    void look() {
-        cluster.members().forEach(this::look);
+    void poll() {
+        cluster.members().forEach(this::poll);
     }
 
     /// Called after every event: checks new leaders before they can do much in their term.
-    private void lookAtNewLeaders() {
+    private void checkNewLeaders() {
         for (int i = 0; i < opened.length; i++) {
             long now = openedNow[i].getAsLong();
             if (now == opened[i]) continue;
             opened[i] = now;
-            look(cluster.members().get(i));
+            poll(cluster.members().get(i));
         }
     }
 
-    private void look(SimulatedMember member) {
+    private void poll(SimulatedMember member) {
         forgetGivenUp(member);
         for (var shard : cluster.shards())
             member.replicas().positions(shard).ifPresent(positions -> seen(member, shard, positions));
@@ -87,7 +87,7 @@ final class InvariantWatcher {
     }
 
     private void seen(SimulatedMember member, String shard, ReplicaProbe.Positions view) {
-        var process = new Life(member.id(), member.machine().processes(), shard);
+        var process = new Incarnation(member.id(), member.machine().processes(), shard);
         growth.saw(shard, view.end(), world.nanos());
         checkEnds(process, view);
         if (view.leadership() instanceof Leadership.Leading(long term)) {
@@ -98,7 +98,7 @@ final class InvariantWatcher {
         }
     }
 
-    private void checkEnds(Life process, ReplicaProbe.Positions view) {
+    private void checkEnds(Incarnation process, ReplicaProbe.Positions view) {
         if (view.indexedEnd() > view.safeEnd())
             report(
                     "nothing unsafe is served",
@@ -114,7 +114,7 @@ final class InvariantWatcher {
                     process + " reports persisted end " + view.persistedEnd() + ", end " + view.end());
     }
 
-    private void checkLeader(Life process, long term) {
+    private void checkLeader(Incarnation process, long term) {
         var before = leaders.putIfAbsent(new Term(process.shard(), term), process);
         if (before == null) countContested(process.shard(), term);
         else if (!before.equals(process))

@@ -80,7 +80,7 @@ final class KeptFileBytes {
 
     /// Returns true if both frames are equal and their checksum matches the bytes between them. Always false for an
     /// archived file's index.
-    private boolean isWholeAndSound() {
+    private boolean hasValidChecksum() {
         var crc = new CRC32C();
         crc.update(bytes, FRAME_BYTES, bytes.length - 2 * FRAME_BYTES);
         return hasEqualFrames()
@@ -102,15 +102,15 @@ final class KeptFileBytes {
     }
 
     /// Returns true if the file is intact. `all` holds the kept files of all replicas of the shard.
-    boolean isSound(List<KeptFileBytes> all) {
+    boolean isIntact(List<KeptFileBytes> all) {
         if (!hasEqualFrames() || directory.hasUnreadableSector(name)) return false;
-        return isIndexOnly() ? all.stream().noneMatch(this::contradicts) : isWholeAndSound();
+        return isIndexOnly() ? all.stream().noneMatch(this::contradicts) : hasValidChecksum();
     }
 
     /// Returns the locations of the file's records, or an empty list unless the file is complete and intact.
     List<Place> records() {
         var places = new ArrayList<Place>();
-        if (!isWholeAndSound()) return places;
+        if (!hasValidChecksum()) return places;
         var segment = MemorySegment.ofArray(bytes);
         long end = FRAME_BYTES + ByteBuffer.wrap(bytes).getLong(DATA_BYTES);
         for (int at = FRAME_BYTES; at < end; at += places.getLast().bytes) {

@@ -39,7 +39,7 @@ final class LeaderClockWatcher {
 
     /// Starts watching. Call before any node starts with a wrong clock.
     void start() {
-        cluster.world().invariant(this::look);
+        cluster.world().invariant(this::poll);
     }
 
     static long trueMillis(SimulatedCluster cluster) {
@@ -55,14 +55,14 @@ final class LeaderClockWatcher {
         return maxErrorMillis;
     }
 
-    private void look() {
+    private void poll() {
         for (var member : cluster.members()) {
             var broker = member.broker();
-            if (broker.isPresent()) look(member, broker.get());
+            if (broker.isPresent()) poll(member, broker.get());
         }
     }
 
-    private void look(SimulatedMember member, BrokerNode broker) {
+    private void poll(SimulatedMember member, BrokerNode broker) {
         var clock = broker.parts().clock();
         long now = trueMillis(cluster);
         long error = clock.wallMillis() - now;

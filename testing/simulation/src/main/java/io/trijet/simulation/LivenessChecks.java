@@ -8,10 +8,10 @@ import java.util.function.LongSupplier;
 /// Liveness conditions, which must become true within bounded virtual time. A run cannot continue if one does not.
 final class LivenessChecks {
     /// The initial polling interval. Evaluating the condition after every event would cost more than most events.
-    private static final long LOOK_NANOS = 7 * RunPlan.MILLI;
+    private static final long MIN_POLL_NANOS = 7 * RunPlan.MILLI;
 
     /// The maximum polling interval. The interval grows during a wait.
-    private static final long MAX_LOOK_NANOS = 47 * RunPlan.MILLI;
+    private static final long MAX_POLL_NANOS = 47 * RunPlan.MILLI;
 
     private final SimulatedCluster cluster;
 
@@ -19,28 +19,28 @@ final class LivenessChecks {
         this.cluster = cluster;
     }
 
-    void demand(String what, long withinNanos, BooleanSupplier holds) {
-        demand(what, withinNanos, holds, () -> 0);
+    void await(String what, long timeoutNanos, BooleanSupplier holds) {
+        await(what, timeoutNanos, holds, () -> 0);
     }
 
     /// Advances time until the condition holds, or throws `Unmet` on timeout. The timeout restarts whenever
     /// `progress` increases, so `progress` must be bounded.
-    void demand(String what, long withinNanos, BooleanSupplier holds, LongSupplier progress) {
+    void await(String what, long timeoutNanos, BooleanSupplier holds, LongSupplier progress) {
         var world = cluster.world();
-        long endNanos = world.nanos() + withinNanos;
-        long pauseNanos = LOOK_NANOS;
+        long endNanos = world.nanos() + timeoutNanos;
+        long pauseNanos = MIN_POLL_NANOS;
         long reached = progress.getAsLong();
         while (!holds.getAsBoolean()) {
             if (progress.getAsLong() > reached) {
                 reached = progress.getAsLong();
-                endNanos = world.nanos() + withinNanos;
+                endNanos = world.nanos() + timeoutNanos;
             }
             if (world.nanos() >= endNanos)
                 throw new Unmet(
                         what,
-                        "not within " + withinNanos / RunPlan.SECOND + " virtual seconds: " + MemberStates.of(cluster));
+                        "not within " + timeoutNanos / RunPlan.SECOND + " virtual seconds: " + MemberStates.of(cluster));
             world.runFor(pauseNanos);
-            pauseNanos = Math.min(pauseNanos + RunPlan.MILLI, MAX_LOOK_NANOS);
+            pauseNanos = Math.min(pauseNanos + RunPlan.MILLI, MAX_POLL_NANOS);
         }
     }
 

@@ -45,8 +45,8 @@ final class LogDump {
     static ReplicaContents of(SimulatedMember member, String topic, ToLongFunction<String> from) {
         var contents = new ReplicaContents(member.id() + " (disk)");
         var digests = ofEachLog(member, (shard, log) -> {
-            contents.begins(shard, log.startPosition());
-            return read(log, new Wanted(shard, topic, from.applyAsLong(shard)), contents);
+            contents.setLogStart(shard, log.startPosition());
+            return read(log, new Selection(shard, topic, from.applyAsLong(shard)), contents);
         });
         contents.logDigest(String.join(" ", digests));
         return contents;
@@ -57,7 +57,7 @@ final class LogDump {
         var ids = new HashSet<String>();
         ofEachLog(member, (shard, _) -> {
             var disk = DataDirectory.shard(
-                    member.machine().disk(), member.config().grown().shardNumber(shard));
+                    member.machine().disk(), member.config().withAddedShards().shardNumber(shard));
             for (var tail : LogInspection.diverged(disk)) {
                 try {
                     var records = RecordReader.verifying(
@@ -126,7 +126,7 @@ final class LogDump {
         var machine = member.machine();
         var environment = machine.start();
         List<T> found = new ArrayList<>();
-        var config = member.config().grown();
+        var config = member.config().withAddedShards();
         for (var shard : config.shards()) {
             var lane = machine.lane(shard);
             lane.run(() -> found.add(SimulatedCluster.orFail(() -> {
@@ -145,9 +145,9 @@ final class LogDump {
         return found;
     }
 
-    private record Wanted(String shard, String topic, long from) {}
+    private record Selection(String shard, String topic, long from) {}
 
-    private static String read(CommitLog log, Wanted wanted, ReplicaContents contents) throws IOException {
+    private static String read(CommitLog log, Selection wanted, ReplicaContents contents) throws IOException {
         long from = wanted.from();
         var digest = new CRC32C();
         long position = log.startPosition();
@@ -166,7 +166,7 @@ final class LogDump {
         return from + ".." + position + "#" + Long.toHexString(digest.getValue());
     }
 
-    private static void add(RecordReader record, Wanted wanted, ReplicaContents contents) {
+    private static void add(RecordReader record, Selection wanted, ReplicaContents contents) {
         switch (record.kind()) {
             case MESSAGES -> addMessages(record.payload(), wanted, contents);
             case LOG_START ->
@@ -179,7 +179,7 @@ final class LogDump {
         }
     }
 
-    private static void addMessages(MemorySegment payload, Wanted wanted, ReplicaContents contents) {
+    private static void addMessages(MemorySegment payload, Selection wanted, ReplicaContents contents) {
         for (long at = 0; at < payload.byteSize(); at += MessageCodec.storedBytes(payload, at)) {
             if (!MessageCodec.topic(payload, at).equals(wanted.topic())) continue;
             var queue = new QueueId(wanted.shard(), wanted.topic(), MessageCodec.queueId(payload, at));

@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 final class LogReader {
     private static final long MIN_PAUSE_NANOS = RunPlan.SECOND;
     private static final long MAX_PAUSE_NANOS = 8 * RunPlan.SECOND;
-    private static final long MAX_PATIENCE_NANOS = 4 * RunPlan.SECOND;
+    private static final long MAX_TIMEOUT_NANOS = 4 * RunPlan.SECOND;
 
     private final SimulatedCluster cluster;
     private final World world;
@@ -33,9 +33,9 @@ final class LogReader {
         var member = members.get(chance.nextInt(members.size()));
         var shards = cluster.initialShards();
         var shard = shards.get(chance.nextInt(shards.size()));
-        long patience = chance.nextLong(MAX_PATIENCE_NANOS);
+        long timeoutNanos = chance.nextLong(MAX_TIMEOUT_NANOS);
         if (!member.isServing()) return;
-        member.broker().orElseThrow().checksum(shard, 0, Long.MAX_VALUE, new Waiting(world.nanos() + patience));
+        member.broker().orElseThrow().checksum(shard, 0, Long.MAX_VALUE, new Waiting(world.nanos() + timeoutNanos));
     }
 
     private final class Waiting implements ChecksumCaller {

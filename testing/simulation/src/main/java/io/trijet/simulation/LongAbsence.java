@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /// Keeps a member down or partitioned until the others have deleted the part of the log that it needs next.
 final class LongAbsence extends FaultSource {
-    private static final long GLANCE_NANOS = 100 * RunPlan.MILLI;
+    private static final long POLL_NANOS = 100 * RunPlan.MILLI;
     private static final long MAX_AWAY_NANOS = 10 * RunPlan.SECOND;
 
     LongAbsence(FaultSource kind) {
@@ -14,7 +14,7 @@ final class LongAbsence extends FaultSource {
     }
 
     void begin(SimulatedMember member) {
-        if (!cluster.isWhole()) return;
+        if (!cluster.isHealthy()) return;
         long deadline = world.nanos() + MAX_AWAY_NANOS;
         Map<String, Long> ends = new TreeMap<>();
         for (var shard : cluster.shards())
@@ -43,8 +43,8 @@ final class LongAbsence extends FaultSource {
 
     private void await(SimulatedMember member, Map<String, Long> ends, long deadline, Runnable comeBack) {
         boolean isOver = isOver() || world.nanos() >= deadline || isOvertaken(member, ends);
-        if (!member.machine().isUp() && !isOver) member.holdDownUntil(world.nanos() + GLANCE_NANOS);
-        world.after(GLANCE_NANOS, isOver ? comeBack : () -> await(member, ends, deadline, comeBack));
+        if (!member.machine().isUp() && !isOver) member.holdDownUntil(world.nanos() + POLL_NANOS);
+        world.after(POLL_NANOS, isOver ? comeBack : () -> await(member, ends, deadline, comeBack));
     }
 
     private boolean isOvertaken(SimulatedMember member, Map<String, Long> ends) {

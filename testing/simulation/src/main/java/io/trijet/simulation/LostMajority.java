@@ -28,16 +28,16 @@ final class LostMajority extends FaultSource {
     }
 
     void start() {
-        world.after(1 + chance.nextLong(cluster.plan().faultNanos() / 3 + 1), () -> strike(true));
+        world.after(1 + chance.nextLong(cluster.plan().faultNanos() / 3 + 1), () -> inject(true));
     }
 
-    private void strike(boolean isFirst) {
+    private void inject(boolean isFirst) {
         var present =
                 cluster.members().stream().filter(member -> !member.isAbsent()).toList();
         if (isOver()) return;
         if (present.size() < 3) {
             // The cluster may still grow.
-            world.after(RunPlan.SECOND, () -> strike(isFirst));
+            world.after(RunPlan.SECOND, () -> inject(isFirst));
             return;
         }
         met(Situation.MAJORITY_LOST);
@@ -58,13 +58,13 @@ final class LostMajority extends FaultSource {
         world.after(upTo(1_500), () -> {
             long until = world.nanos() + lasts;
             BooleanSupplier isLate = () -> isOver() || world.nanos() >= until;
-            operator.lookAfter(others, isLate);
-            if (fate == Fate.SCATTERED) operator.lookAfter(lost.subList(0, 1), isLate);
+            operator.recoverUntil(others, isLate);
+            if (fate == Fate.SCATTERED) operator.recoverUntil(lost.subList(0, 1), isLate);
         });
         world.after(lasts, () -> {
             for (var one : cutOff)
                 for (var other : cluster.members()) cluster.network().heal(one.id(), other.id());
-            if (isFirst && chance.nextBoolean()) world.after(upTo(1_000), () -> strike(false));
+            if (isFirst && chance.nextBoolean()) world.after(upTo(1_000), () -> inject(false));
         });
     }
 
@@ -82,7 +82,7 @@ final class LostMajority extends FaultSource {
         var fate = Fate.values()[chance.nextInt(Fate.values().length)];
         boolean mayDestroy = isFirst
                 && !cluster.plan().faults().contains(Fault.CHANGE_VOTERS)
-                && cluster.isWhole()
+                && cluster.isHealthy()
                 && cluster.members().stream().allMatch(this::hasLogs);
         return fate == Fate.DESTROYED && !mayDestroy ? Fate.SWITCHED_OFF : fate;
     }

@@ -33,22 +33,22 @@ final class MachineFailures extends FaultSource {
     /// operator kills the process during the shutdown.
     void leave(SimulatedMember member) {
         long linger = chance.nextBoolean() ? (50 * RunPlan.MILLI) << (2 * chance.nextInt(4)) : 0;
-        long patience = chance.nextLong(linger + 300 * RunPlan.MILLI);
+        long killAfterNanos = chance.nextLong(linger + 300 * RunPlan.MILLI);
         boolean isKilled = chance.nextInt(4) == 0;
-        member.leave(Duration.ofNanos(linger), new Way(member));
+        member.leave(Duration.ofNanos(linger), new StopListener(member));
         int process = member.machine().processes();
         if (isKilled)
-            world.after(patience, () -> {
+            world.after(killAfterNanos, () -> {
                 boolean isSame = member.isLeaving() && member.machine().processes() == process;
                 if (!isOver() && isSame) kill(member);
             });
     }
 
     /// Listener for a process that was asked to stop.
-    private final class Way implements GracefulStop.Listener {
+    private final class StopListener implements GracefulStop.Listener {
         private final SimulatedMember member;
 
-        Way(SimulatedMember member) {
+        StopListener(SimulatedMember member) {
             this.member = member;
         }
 

@@ -95,7 +95,7 @@ final class MembershipDrill implements Drill {
                         GROUP));
     }
 
-    private static SimulatedClient.Ask heartbeat(String clientId, List<Subscription> subscriptions) {
+    private static SimulatedClient.RequestSpec heartbeat(String clientId, List<Subscription> subscriptions) {
         var registration = new ConsumerRegistration(
                 GROUP,
                 ConsumeType.CONSUME_PASSIVELY,

@@ -23,7 +23,7 @@ final class MemoryPressure {
     private static final int CHANGES_IN_FLIGHT = 16;
     private static final long HOLD_MILLIS = 2_000;
     private static final long TIMEOUT_NANOS = 4 * RunPlan.SECOND;
-    private static final long AGAIN_NANOS = 400 * RunPlan.MILLI;
+    private static final long RETRY_NANOS = 400 * RunPlan.MILLI;
 
     private final SimulatedCluster cluster;
     private final World world;
@@ -68,21 +68,21 @@ final class MemoryPressure {
         if (isRelieved || number >= MAX_TEXTS) return;
         var node = cluster.leader().orElse(cluster.members().getFirst());
         var fields = key(number).add("value", TEXT).build();
-        caller.ask(node, ask(RequestCode.PUT_KV_CONFIG, fields), reply -> {
+        caller.request(node, ask(RequestCode.PUT_KV_CONFIG, fields), reply -> {
             if (SendProtocol.outcome(reply) == SendOutcome.OK) store(caller, keyCount++);
-            else world.after(AGAIN_NANOS, () -> store(caller, number));
+            else world.after(RETRY_NANOS, () -> store(caller, number));
         });
     }
 
     /// Sends long polls that wait on an empty retry topic, each with a distinct filter expression.
     private void poll(SimulatedClient caller) {
         if (isRelieved) return;
-        var node = cluster.leader().filter(SimulatedMember::letsIn);
-        if (node.isEmpty()) world.after(AGAIN_NANOS, () -> poll(caller));
-        else for (int number = 0; number < MAX_TEXTS; number++) caller.ask(node.get(), pull(TEXT + number), _ -> {});
+        var node = cluster.leader().filter(SimulatedMember::acceptsClients);
+        if (node.isEmpty()) world.after(RETRY_NANOS, () -> poll(caller));
+        else for (int number = 0; number < MAX_TEXTS; number++) caller.request(node.get(), pull(TEXT + number), _ -> {});
     }
 
-    private static SimulatedClient.Ask pull(String tag) {
+    private static SimulatedClient.RequestSpec pull(String tag) {
         var queue = SimulatedConsumer.queueFields(
                 "readers", new QueueId(SimulatedCluster.SHARD, Names.retryTopic("readers"), 0));
         var fields = Fields.builder();
@@ -100,14 +100,14 @@ final class MemoryPressure {
         for (int number = 0; number < keyCount; number++)
             deletions.add(ask(RequestCode.DELETE_KV_CONFIG, key(number).build()));
         deletions.start();
-        demands.demand("state is deleted at the budget", 90 * RunPlan.SECOND, deletions::isDone);
+        demands.await("state is deleted at the budget", 90 * RunPlan.SECOND, deletions::isDone);
     }
 
     private static Fields.Builder key(int number) {
         return Fields.builder().add("namespace", "ballast").add("key", number);
     }
 
-    private static SimulatedClient.Ask ask(int code, Fields fields) {
-        return new SimulatedClient.Ask(code, fields, Response.NO_BODY, TIMEOUT_NANOS);
+    private static SimulatedClient.RequestSpec ask(int code, Fields fields) {
+        return new SimulatedClient.RequestSpec(code, fields, Response.NO_BODY, TIMEOUT_NANOS);
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /// Checks each process's memory budget: no share is ever negative, replicated state stays near its limit, and nothing
 /// remains reserved for requests and polls after the load.
 final class MemoryWatcher {
-    private static final long LOOK_NANOS = 10 * RunPlan.MILLI;
+    private static final long POLL_NANOS = 10 * RunPlan.MILLI;
     /// The timeout for memory to be released. It exceeds any long poll.
     private static final long RELEASE_NANOS = 60 * RunPlan.SECOND;
     /// The tolerated size of the state, in percent of its limit. Several leaders admit state concurrently, and
@@ -35,12 +35,12 @@ final class MemoryWatcher {
     }
 
     void start() {
-        cluster.world().observe(LOOK_NANOS, () -> {
-            for (var member : cluster.members()) if (member.machine().isUp()) look(member);
+        cluster.world().observe(POLL_NANOS, () -> {
+            for (var member : cluster.members()) if (member.machine().isUp()) poll(member);
         });
     }
 
-    private void look(SimulatedMember member) {
+    private void poll(SimulatedMember member) {
         var budget = member.machine().environment().memory();
         for (var share : MemoryShare.values()) {
             if (budget.usedBytes(share) < 0) report("no share of memory is negative", member, share);

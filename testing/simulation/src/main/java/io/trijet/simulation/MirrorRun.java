@@ -53,7 +53,7 @@ final class MirrorRun {
 
     private static final int MAX_VIOLATIONS = 5;
     /// How long the operator waits for a mirror before all faults are repaired.
-    private static final long WAITS_NANOS = 20 * RunPlan.SECOND;
+    private static final long REPAIR_AFTER_NANOS = 20 * RunPlan.SECOND;
 
     private final World world;
     private final RunPlan plan;
@@ -63,7 +63,7 @@ final class MirrorRun {
     private final MirrorHistory history = new MirrorHistory();
     private final MirroredSite first;
     private final MirroredSite second;
-    private final SimulatedMirror there;
+    private final SimulatedMirror forward;
     private final SimulatedMirror back;
     private final Optional<TakenOverDeadLetters> deadLetters;
     private final MirroredProducer moving;
@@ -89,7 +89,7 @@ final class MirrorRun {
         var cluster = new SimulatedCluster(world, plan, situations, this::violated);
         first = new MirroredSite("A", cluster, machines);
         second = new MirroredSite("B", cluster.another('s', "second", plan.secondSite(chance)), machines);
-        there = new SimulatedMirror(machines.getFirst(), first, second, history, this::violated);
+        forward = new SimulatedMirror(machines.getFirst(), first, second, history, this::violated);
         back = new SimulatedMirror(machines.get(1), second, first, history, this::violated);
         deadLetters = Optional.of(machines.getLast())
                 .filter(_ -> hasTakeover)
@@ -113,7 +113,7 @@ final class MirrorRun {
             var violation = unmet.violation();
             violations.add(new Violation(
                     violation.check(),
-                    "the mirrors reported: " + there.lastWords() + "; " + back.lastWords() + "; "
+                    "the mirrors reported: " + forward.lastMessage() + "; " + back.lastMessage() + "; "
                             + unmet.getMessage()));
         } catch (IOException | RuntimeException | AssertionError e) {
             violations.add(new Violation("unexpected exception", ExceptionText.of(e) + " at " + world.nanos() + " ns"));
@@ -154,16 +154,16 @@ final class MirrorRun {
         deadLetters.ifPresent(TakenOverDeadLetters::start);
         first.startFaults();
         second.startFaults();
-        work(first, second, there, back);
+        work(first, second, forward, back);
         if (second.queues().isEmpty())
             await("the mirror creates the topic", () -> !second.queues().isEmpty());
-        leave(there, back);
-        work(second, first, back, there);
-        if (chance.nextBoolean()) bringLeftovers();
-        leave(back, there);
-        work(first, second, there, back);
+        leave(forward, back);
+        work(second, first, back, forward);
+        if (chance.nextBoolean()) copyRemaining();
+        leave(back, forward);
+        work(first, second, forward, back);
         repair();
-        judge();
+        verify();
     }
 
     /// Runs the applications at site `here` for a third of the fault phase.
@@ -190,7 +190,7 @@ final class MirrorRun {
         loss = Optional.of(new MirroredSiteLoss(site.cluster()));
         if (chance.nextBoolean()) return;
         site.repair();
-        site.awaitWhole();
+        site.awaitHealthy();
         loss.get().backUp();
     }
 
@@ -225,20 +225,20 @@ final class MirrorRun {
     }
 
     /// Copies the messages left at the first site, as the first step of a failback.
-    private void bringLeftovers() {
-        finish(there);
+    private void copyRemaining() {
+        finish(forward);
         world.runFor(RunPlan.SECOND);
     }
 
     private void stopProducers() {
         moving.sendTo(Optional.empty());
         local.sendTo(Optional.empty());
-        first.demand("the producers stop", () -> moving.isIdle() && local.isIdle());
+        first.await("the producers stop", () -> moving.isIdle() && local.isIdle());
     }
 
     private void stopConsumers() {
         for (var group : groups) group.workAt(Optional.empty());
-        first.demand("the consumers stop", () -> groups.stream().allMatch(MirroredGroup::isIdle));
+        first.await("the consumers stop", () -> groups.stream().allMatch(MirroredGroup::isIdle));
     }
 
     private void finish(SimulatedMirror mirror) {
@@ -249,34 +249,34 @@ final class MirrorRun {
     }
 
     private void await(String what, BooleanSupplier holds) {
-        if (!world.runUntil(holds, WAITS_NANOS)) repair();
-        first.demand(what, holds);
+        if (!world.runUntil(holds, REPAIR_AFTER_NANOS)) repair();
+        first.await(what, holds);
     }
 
     private void repair() {
         for (var site : List.of(first, second)) site.repair();
-        there.repair();
+        forward.repair();
         back.repair();
         deadLetters.ifPresent(TakenOverDeadLetters::repair);
     }
 
-    private void judge() {
+    private void verify() {
         stopProducers();
-        first.awaitWhole();
-        second.awaitWhole();
-        first.demand("late sends arrive", () -> there.isQuiet() && back.isQuiet());
+        first.awaitHealthy();
+        second.awaitHealthy();
+        first.await("late sends arrive", () -> forward.isQuiet() && back.isQuiet());
         // Wait until delayed messages are delivered, abandoned sends complete, and routes list the newest queues.
         world.runFor(4 * RunPlan.SECOND);
-        deadLetters.ifPresent(TakenOverDeadLetters::judge);
+        deadLetters.ifPresent(TakenOverDeadLetters::verify);
         finish(back);
-        finish(there);
+        finish(forward);
         var atFirst = first.readAll();
         var atSecond = second.readAll();
         checkCopies(first, atFirst, atSecond);
         checkCopies(second, atSecond, atFirst);
         drain();
-        finish(there);
-        giveUpReportedRetries(there);
+        finish(forward);
+        giveUpReportedRetries(forward);
         giveUpReportedRetries(back);
         for (var group : groups) group.checkConsumed(atFirst);
         if (refills.isPresent()) checkNoLoop(atFirst.size() + atSecond.size());
@@ -317,12 +317,12 @@ final class MirrorRun {
     }
 
     private void drain() {
-        groups.forEach(MirroredGroup::hurry);
+        groups.forEach(MirroredGroup::consumeEagerly);
         long began = world.nanos();
         while (!groups.stream()
                 .allMatch(group -> first.queues().stream()
                         .allMatch(queue -> first.end(queue) == 0 || isAtEnd(first, group, queue)))) {
-            if (world.nanos() - began > 6 * WAITS_NANOS)
+            if (world.nanos() - began > 6 * REPAIR_AFTER_NANOS)
                 throw new LivenessChecks.Unmet("the groups reach the end", "not in time");
             world.runFor(RunPlan.SECOND);
         }

@@ -62,7 +62,7 @@ final class MirroredGroup {
         this.kind = kind;
         this.world = world;
         chance = world.random("mirrored group " + kind);
-        rest();
+        scheduleNext();
     }
 
     String name() {
@@ -74,7 +74,7 @@ final class MirroredGroup {
     }
 
     /// Makes the group consume without long pauses and acknowledge every message.
-    void hurry() {
+    void consumeEagerly() {
         isEager = true;
     }
 
@@ -103,13 +103,13 @@ final class MirroredGroup {
         retriesAt(at).clear();
     }
 
-    private void rest() {
+    private void scheduleNext() {
         isBusy = false;
         boolean isAway = kind == Kind.LAGS && !isEager;
         world.after(chance.nextLong((isAway ? 3_000 : isEager ? 20 : 150) * RunPlan.MILLI), () -> {
             var queues = site.map(MirroredSite::queues).orElse(List.of());
             if (queues.isEmpty()) {
-                rest();
+                scheduleNext();
                 return;
             }
             isBusy = true;
@@ -119,22 +119,22 @@ final class MirroredGroup {
         });
     }
 
-    private Fields.Builder about(QueueId queue) {
+    private Fields.Builder fieldsOf(QueueId queue) {
         return SimulatedConsumer.queueFields(name(), queue);
     }
 
     private void pull(MirroredSite at, QueueId queue) {
-        at.ask(queue.broker(), RequestCode.QUERY_CONSUMER_OFFSET, about(queue).build(), answer -> {
+        at.request(queue.broker(), RequestCode.QUERY_CONSUMER_OFFSET, fieldsOf(queue).build(), answer -> {
             if (MirroredSite.isSuccess(answer))
                 pull(at, queue, SimulatedConsumer.number(answer.orElseThrow(), "offset"));
             else if (answer.filter(frame -> frame.code() == ResponseCode.QUERY_NOT_FOUND)
                     .isPresent()) pull(at, queue, 0);
-            else rest();
+            else scheduleNext();
         });
     }
 
     private void pull(MirroredSite at, QueueId queue, long offset) {
-        var fields = about(queue)
+        var fields = fieldsOf(queue)
                 .add("queueOffset", offset)
                 .add("maxMsgNums", isEager ? 32 : 1 + chance.nextInt(32))
                 .add("sysFlag", PullSysFlag.SUBSCRIPTION)
@@ -143,10 +143,10 @@ final class MirroredGroup {
                 .add("subscription", kind == Kind.FILTERS ? "a" : "*")
                 .add("subVersion", 0)
                 .add("expressionType", "TAG");
-        at.ask(queue.broker(), RequestCode.PULL_MESSAGE, fields.build(), answer -> {
+        at.request(queue.broker(), RequestCode.PULL_MESSAGE, fields.build(), answer -> {
             var read = answer.filter(frame -> frame.fields().get("nextBeginOffset") != null);
             if (read.isEmpty()) {
-                rest();
+                scheduleNext();
                 return;
             }
             var messages = MessageCodec.decodeAll(read.get().body());
@@ -160,8 +160,8 @@ final class MirroredGroup {
     }
 
     private void commit(MirroredSite at, QueueId queue, long offset) {
-        var fields = about(queue).add("commitOffset", offset);
-        at.ask(queue.broker(), RequestCode.UPDATE_CONSUMER_OFFSET, fields.build(), _ -> rest());
+        var fields = fieldsOf(queue).add("commitOffset", offset);
+        at.request(queue.broker(), RequestCode.UPDATE_CONSUMER_OFFSET, fields.build(), _ -> scheduleNext());
     }
 
     private void sendBack(MirroredSite at, QueueId queue, StoredMessage message) {
@@ -173,9 +173,9 @@ final class MirroredGroup {
                 .add("offset", message.physicalOffset())
                 .add("originTopic", queue.topic())
                 .add("delayLevel", DELAY_LEVEL);
-        at.ask(queue.broker(), RequestCode.CONSUMER_SEND_MSG_BACK, fields.build(), answer -> {
+        at.request(queue.broker(), RequestCode.CONSUMER_SEND_MSG_BACK, fields.build(), answer -> {
             if (!MirroredSite.isSuccess(answer)) {
-                rest();
+                scheduleNext();
                 return;
             }
             // From now on the message is owed unconditionally; before, only if it survived at some site.
@@ -186,15 +186,15 @@ final class MirroredGroup {
     }
 
     private void pop(MirroredSite at, QueueId queue) {
-        var fields = about(queue)
+        var fields = fieldsOf(queue)
                 .add("maxMsgNums", 16)
                 .add("invisibleTime", INVISIBLE_MILLIS)
                 .add("pollTime", 0)
                 .add("bornTime", 0)
                 .add("initMode", 0);
-        at.ask(queue.broker(), RequestCode.POP_MESSAGE, fields.build(), answer -> {
+        at.request(queue.broker(), RequestCode.POP_MESSAGE, fields.build(), answer -> {
             if (MirroredSite.isSuccess(answer)) acknowledge(at, queue, answer.orElseThrow());
-            else rest();
+            else scheduleNext();
         });
     }
 
@@ -203,7 +203,7 @@ final class MirroredGroup {
                 .filter(_ -> isEager || chance.nextInt(8) > 0)
                 .toList();
         int[] left = {done.size()};
-        if (done.isEmpty()) rest();
+        if (done.isEmpty()) scheduleNext();
         for (var message : done) {
             ledger.consumed(MirroredProducer.id(message));
             long offset = message.queueOffset();
@@ -214,15 +214,15 @@ final class MirroredGroup {
                     queue.broker(),
                     queue.queueId(),
                     offset);
-            at.ask(
+            at.request(
                     queue.broker(),
                     RequestCode.ACK_MESSAGE,
-                    about(queue)
+                    fieldsOf(queue)
                             .add("offset", offset)
                             .add("extraInfo", handle.write())
                             .build(),
                     _ -> {
-                        if (--left[0] == 0) rest();
+                        if (--left[0] == 0) scheduleNext();
                     });
         }
     }

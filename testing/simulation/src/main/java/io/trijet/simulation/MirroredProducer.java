@@ -43,7 +43,7 @@ final class MirroredProducer {
     private final MirrorHistory history;
     private Optional<MirroredSite> site = Optional.empty();
     private int count;
-    private int underWay;
+    private int inFlightCount;
 
     private enum Kind {
         PLAIN,
@@ -61,7 +61,7 @@ final class MirroredProducer {
         this.world = world;
         this.history = history;
         chance = world.random("mirrored producer " + name);
-        later();
+        scheduleNext();
     }
 
     void sendTo(Optional<MirroredSite> other) {
@@ -69,13 +69,13 @@ final class MirroredProducer {
     }
 
     boolean isIdle() {
-        return underWay == 0;
+        return inFlightCount == 0;
     }
 
-    private void later() {
+    private void scheduleNext() {
         world.after(chance.nextLong(120 * RunPlan.MILLI), () -> {
-            site.filter(_ -> underWay < 4).ifPresent(this::send);
-            later();
+            site.filter(_ -> inFlightCount < 4).ifPresent(this::send);
+            scheduleNext();
         });
     }
 
@@ -88,19 +88,19 @@ final class MirroredProducer {
                 .mapToObj(_ -> name + "-" + count++)
                 .toList();
         for (var id : ids) history.sending(to.name(), id);
-        underWay++;
-        to.ask(queue.broker(), request(queue, kind, ids, to.cluster().plan().segmentBytes()), answer -> {
+        inFlightCount++;
+        to.request(queue.broker(), request(queue, kind, ids, to.cluster().plan().segmentBytes()), answer -> {
             if (MirroredSite.isSuccess(answer) && kind == Kind.TRANSACTIONAL) {
                 commit(to, queue, ids.getFirst(), answer.orElseThrow());
                 return;
             }
-            underWay--;
+            inFlightCount--;
             if (!MirroredSite.isSuccess(answer) || kind == Kind.DELAYED) return;
             for (var id : ids) history.add(new MirrorHistory.Sent(to.name(), id, new VirtualClock(world).wallMillis()));
         });
     }
 
-    private SimulatedClient.Ask request(QueueId queue, Kind kind, List<String> ids, long segmentBytes) {
+    private SimulatedClient.RequestSpec request(QueueId queue, Kind kind, List<String> ids, long segmentBytes) {
         var parts = ids.stream()
                 .map(id -> new BatchBody.Part(chance.nextInt(3), body(id, kind, segmentBytes), properties(id, kind)))
                 .toList();
@@ -124,7 +124,7 @@ final class MirroredProducer {
                 .add("i", isBatch ? "" : first.properties().encodedText())
                 .add("m", isBatch)
                 .add("n", queue.broker());
-        return new SimulatedClient.Ask(
+        return new SimulatedClient.RequestSpec(
                 isBatch ? RequestCode.SEND_BATCH_MESSAGE : RequestCode.SEND_MESSAGE_V2,
                 fields.build(),
                 isBatch ? BatchBody.encode(parts) : first.body(),
@@ -174,7 +174,7 @@ final class MirroredProducer {
                 .add("commitOrRollback", MessageSysFlag.TRANSACTION_COMMIT)
                 .add("msgId", id)
                 .add("bname", queue.broker());
-        to.ask(queue.broker(), RequestCode.END_TRANSACTION, fields.build(), _ -> underWay--);
+        to.request(queue.broker(), RequestCode.END_TRANSACTION, fields.build(), _ -> inFlightCount--);
     }
 
     static MirrorHistory.Stored stored(QueueId queue, StoredMessage message) {

@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 final class MirroredSite {
     static final String TOPIC = SimulatedLoad.TOPIC;
     static final long TIMEOUT_NANOS = 3 * RunPlan.SECOND;
-    private static final long PATIENCE_NANOS = 90 * RunPlan.SECOND;
-    private static final long AGAIN_NANOS = 300 * RunPlan.MILLI;
+    private static final long AWAIT_NANOS = 90 * RunPlan.SECOND;
+    private static final long RETRY_NANOS = 300 * RunPlan.MILLI;
 
     private final String name;
     private SimulatedCluster cluster;
@@ -73,15 +73,15 @@ final class MirroredSite {
         return List.copyOf(queues);
     }
 
-    void demand(String what, BooleanSupplier holds) {
-        demands.demand(what + " at " + name, PATIENCE_NANOS, holds);
+    void await(String what, BooleanSupplier holds) {
+        demands.await(what + " at " + name, AWAIT_NANOS, holds);
     }
 
     void form() throws IOException {
         cluster.format();
         cluster.start();
         operator.start();
-        demand("the cluster forms", cluster::isLed);
+        await("the cluster forms", cluster::hasLeaders);
         pollRoute();
     }
 
@@ -92,18 +92,18 @@ final class MirroredSite {
         client = new SimulatedClient(cluster, client.self());
         setup = new TopicSetup(client, List.of(), "", 0, Stream.empty());
         queues.clear();
-        demand("the new cluster forms", cluster::isLed);
+        await("the new cluster forms", cluster::hasLeaders);
     }
 
     private void pollRoute() {
-        ask(
+        request(
                 SimulatedCluster.SHARD,
                 RequestCode.GET_ROUTEINFO_BY_TOPIC,
                 Fields.of("topic", TOPIC, "acceptStandardJsonOnly", "true"),
                 answer -> {
                     if (isSuccess(answer))
                         learn(TopicRoute.fromJson(Json.read(answer.orElseThrow().body())));
-                    world.after(2 * AGAIN_NANOS, this::pollRoute);
+                    world.after(2 * RETRY_NANOS, this::pollRoute);
                 });
     }
 
@@ -123,7 +123,7 @@ final class MirroredSite {
         isSizedByOperator = true;
         setup = new TopicSetup(client, List.of(TOPIC), "", queueCount, groups);
         setup.start();
-        demand("the topic is created", () -> setup.isDone() && !queues.isEmpty());
+        await("the topic is created", () -> setup.isDone() && !queues.isEmpty());
     }
 
     /// Creates the groups in the background, as the heartbeats of their consumers would.
@@ -142,7 +142,7 @@ final class MirroredSite {
     }
 
     void startFaults() {
-        cluster.wearOut();
+        cluster.degradeLinks();
         faults.start();
         addition.start();
     }
@@ -153,31 +153,31 @@ final class MirroredSite {
         addition.finish();
     }
 
-    void awaitWhole() {
-        demand(
+    void awaitHealthy() {
+        await(
                 "all is whole again",
                 () -> cluster.members().stream().noneMatch(SimulatedMember::isLeaving)
-                        && cluster.isLed()
+                        && cluster.hasLeaders()
                         && addition.isDone()
                         && setup.isDone());
     }
 
     /// Sends the request to the current leader. `whenDone` gets no frame if there was no response.
-    void ask(String broker, SimulatedClient.Ask ask, Consumer<Optional<Frame>> whenDone) {
+    void request(String broker, SimulatedClient.RequestSpec request, Consumer<Optional<Frame>> whenDone) {
         cluster.leader(broker)
                 .ifPresentOrElse(
-                        leader -> client.ask(
+                        leader -> client.request(
                                 leader,
-                                ask,
+                                request,
                                 reply -> whenDone.accept(
                                         reply instanceof SimulatedClient.Reply.Answered(var frame)
                                                 ? Optional.of(frame)
                                                 : Optional.empty())),
-                        () -> world.after(AGAIN_NANOS, () -> whenDone.accept(Optional.empty())));
+                        () -> world.after(RETRY_NANOS, () -> whenDone.accept(Optional.empty())));
     }
 
-    void ask(String broker, int code, Fields fields, Consumer<Optional<Frame>> whenDone) {
-        ask(broker, new SimulatedClient.Ask(code, fields, Response.NO_BODY, TIMEOUT_NANOS), whenDone);
+    void request(String broker, int code, Fields fields, Consumer<Optional<Frame>> whenDone) {
+        request(broker, new SimulatedClient.RequestSpec(code, fields, Response.NO_BODY, TIMEOUT_NANOS), whenDone);
     }
 
     static boolean isSuccess(Optional<Frame> answer) {
@@ -188,20 +188,20 @@ final class MirroredSite {
     /// from a simulated event.
     Frame call(String broker, int code, Fields fields, Integer... codes) {
         var answers = new ArrayList<Frame>();
-        askUntil(broker, code, fields, List.of(codes), answers);
-        demand("request " + code + " " + fields + " is answered", () -> !answers.isEmpty());
+        requestUntil(broker, code, fields, List.of(codes), answers);
+        await("request " + code + " " + fields + " is answered", () -> !answers.isEmpty());
         return answers.getFirst();
     }
 
-    private void askUntil(String broker, int code, Fields fields, List<Integer> codes, List<Frame> answers) {
-        ask(
+    private void requestUntil(String broker, int code, Fields fields, List<Integer> codes, List<Frame> answers) {
+        request(
                 broker,
                 code,
                 fields,
                 answer -> answer.filter(frame -> codes.contains(frame.code()))
                         .ifPresentOrElse(
                                 answers::add,
-                                () -> world.after(AGAIN_NANOS, () -> askUntil(broker, code, fields, codes, answers))));
+                                () -> world.after(RETRY_NANOS, () -> requestUntil(broker, code, fields, codes, answers))));
     }
 
     long end(QueueId queue) {

@@ -38,7 +38,7 @@ final class MirroredSiteLoss implements BackupLink.Conditions {
         var links = lost.members().stream()
                 .map(member -> new BackupLink(member, world, this))
                 .toList();
-        var patience = new FailoverSource.Patience(
+        var patience = new FailoverSource.WaitPolicy(
                 Duration.ofMinutes(1), machine.clock(), time -> world.runFor(time.toNanos()), _ -> {});
         var source = new FailoverSource(links, patience, true);
         var began = Instant.EPOCH.plusNanos(world.nanos());
@@ -56,7 +56,7 @@ final class MirroredSiteLoss implements BackupLink.Conditions {
         var next = lost.another(
                 'r',
                 "successor",
-                lost.plan().calm(lost.plan().nodes(), lost.plan().shards()));
+                lost.plan().withoutFaults(lost.plan().nodes(), lost.plan().shards()));
         if (backup.isPresent()) restore(backup.get(), next);
         else next.format();
         next.start();
@@ -87,7 +87,7 @@ final class MirroredSiteLoss implements BackupLink.Conditions {
     }
 
     @Override
-    public void travel(boolean isForKept) {
+    public void simulateTransit(boolean isForKept) {
         world.runFor(5 * RunPlan.MILLI);
     }
 

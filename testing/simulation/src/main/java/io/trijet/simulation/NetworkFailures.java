@@ -35,7 +35,7 @@ final class NetworkFailures extends FaultSource {
     }
 
     /// Temporarily partitions a zone: its nodes reach each other, but no other member.
-    void darken(String zone) {
+    void isolateZone(String zone) {
         met(Situation.ZONE_DARK);
         long over = upTo(6_000);
         for (var dark : cluster.members()) {

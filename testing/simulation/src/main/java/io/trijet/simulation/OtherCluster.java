@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// A cluster other than the one that a run injects faults into: restored from its backup, or created with its
 /// configuration. It gets a producer, and must serve all messages that it is required to have.
 final class OtherCluster {
-    private static final long PATIENCE_NANOS = 120 * RunPlan.SECOND;
+    private static final long TIMEOUT_NANOS = 120 * RunPlan.SECOND;
 
     private final SimulatedCluster cluster;
     private final String name;
@@ -44,7 +44,7 @@ final class OtherCluster {
     void start() {
         cluster.start();
         new SimulatedOperator(cluster).start();
-        demands.demand("the " + name + " cluster forms", PATIENCE_NANOS, cluster::isLed);
+        demands.await("the " + name + " cluster forms", TIMEOUT_NANOS, cluster::hasLeaders);
     }
 
     /// Creates the topic where it is missing, and starts the producer.
@@ -57,22 +57,22 @@ final class OtherCluster {
                 plan.queues(),
                 Stream.of(GroupConfig.named("readers")));
         setup.start();
-        demands.demand("the " + name + " cluster gets its topic", PATIENCE_NANOS, setup::isDone);
+        demands.await("the " + name + " cluster gets its topic", TIMEOUT_NANOS, setup::isDone);
         producer.start();
-        demands.demand("the " + name + " cluster acknowledges", PATIENCE_NANOS, () -> producer.acknowledged() > 0);
+        demands.await("the " + name + " cluster acknowledges", TIMEOUT_NANOS, () -> producer.acknowledged() > 0);
     }
 
     void stopLoad() {
         producer.stop();
-        demands.demand("the producer of the " + name + " cluster finishes", PATIENCE_NANOS, producer::isIdle);
+        demands.await("the producer of the " + name + " cluster finishes", TIMEOUT_NANOS, producer::isIdle);
     }
 
     /// Checks that every replica serves the messages `inherited` from a backup, and all messages that this cluster
     /// has acknowledged.
     void check(List<ClientCall.Send> inherited) {
-        demands.demand(
+        demands.await(
                 "the replicas of the " + name + " cluster become equal",
-                PATIENCE_NANOS,
+                TIMEOUT_NANOS,
                 new Convergence(cluster)::logsEndTogether);
         var owed = Stream.concat(inherited.stream(), history.acknowledged()).toList();
         var queues = owed.stream().map(ClientCall.Send::queue).distinct().toList();
@@ -89,7 +89,7 @@ final class OtherCluster {
         var served = new ReplicaContents(member.id().name());
         var outcomes = new ArrayList<String>();
         for (var queue : queues) new QueueReader(reader, member, queue, served, outcomes::add).start();
-        demands.demand(check, PATIENCE_NANOS, () -> outcomes.size() == queues.size());
+        demands.await(check, TIMEOUT_NANOS, () -> outcomes.size() == queues.size());
         for (var why : outcomes) if (!why.isEmpty()) violated.accept(new Violation(check, why));
         return served;
     }

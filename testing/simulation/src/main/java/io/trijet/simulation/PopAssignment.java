@@ -30,7 +30,7 @@ record PopAssignment(Subscriber subscriber, QueueRequests requests) implements S
 
     private void consume(PopProtocol.Popped popped) {
         long retryMillis = popped.given().attempt() == 1 ? Subscriber.FIRST_RETRY_MILLIS : LATER_RETRY_MILLIS;
-        requests.ask(
+        requests.request(
                 subscriber.consume(popped.given().message().id())
                         ? PopProtocol.acknowledge(subscriber.group, popped)
                         : PopProtocol.postpone(subscriber.group, popped, retryMillis),

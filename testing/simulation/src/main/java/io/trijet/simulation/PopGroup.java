@@ -18,7 +18,7 @@ enum PopGroup {
     RETURNING(16);
 
     /// An invisible time that is longer than any run.
-    static final long FOR_GOOD_MILLIS = 3_600_000;
+    static final long FOREVER_MILLIS = 3_600_000;
 
     private static final String SELECTED_SUFFIX = "7";
     /// The SQL filter of `SELECTIVE`. It is so long that each step of a search evaluates only a few messages.
@@ -30,7 +30,7 @@ enum PopGroup {
         this.retries = retries;
     }
 
-    String named() {
+    String groupName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
@@ -53,7 +53,7 @@ enum PopGroup {
     }
 
     GroupConfig config() {
-        return GroupConfig.named(named())
+        return GroupConfig.named(groupName())
                 .with(JsonObject.builder().put("retryMaxTimes", retries).build());
     }
 }

@@ -40,7 +40,7 @@ final class PopOperator extends SimulatedApplication {
     @Override
     void next() {
         if (hasEnded()) return;
-        var broker = anyGroup();
+        var broker = anyShard();
         var leader = router.leader(broker);
         if (leader.isEmpty()) pause();
         else if (chance.nextInt(20) == 0) reset(broker, leader.get());
@@ -54,26 +54,26 @@ final class PopOperator extends SimulatedApplication {
     private void reset(String broker, SimulatedMember leader) {
         var fields = Fields.builder()
                 .add("topic", SimulatedLoad.TOPIC)
-                .add("group", PopGroup.SELECTIVE.named())
+                .add("group", PopGroup.SELECTIVE.groupName())
                 .add("timestamp", 0)
                 .add("isForce", true)
                 .add("bname", broker);
         long started = world.nanos();
-        caller.ask(leader, ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields.build(), Response.NO_BODY), reply -> {
+        caller.request(leader, ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields.build(), Response.NO_BODY), reply -> {
             if (SendProtocol.outcome(reply) == SendOutcome.OK) resetNanos.put(broker, started);
             pause();
         });
     }
 
     private void readLetter(String broker, SimulatedMember leader) {
-        var queue = new QueueId(broker, Names.deadLetterTopic(PopGroup.IMPATIENT.named()), 0);
+        var queue = new QueueId(broker, Names.deadLetterTopic(PopGroup.IMPATIENT.groupName()), 0);
         var fields = SimulatedConsumer.pull(
                 SimulatedConsumer.queueFields("readers", queue),
                 nextLetters.getOrDefault(broker, 0L),
                 1,
                 PullSysFlag.SUBSCRIPTION,
                 0);
-        caller.ask(leader, ask(RequestCode.PULL_MESSAGE, fields, Response.NO_BODY), reply -> {
+        caller.request(leader, ask(RequestCode.PULL_MESSAGE, fields, Response.NO_BODY), reply -> {
             if (reply instanceof SimulatedClient.Reply.Answered(var frame)) pulled(broker, leader, frame);
             else pause();
         });
@@ -88,18 +88,18 @@ final class PopOperator extends SimulatedApplication {
             return;
         }
         var letter = MessageCodec.decode(MemorySegment.ofArray(answer.body().toArray(ValueLayout.JAVA_BYTE)), 0);
-        var call = new Redrive(PopGroup.IMPATIENT.named(), letter.offsetMessageId(), letter, letter.physicalOffset());
+        var call = new Redrive(PopGroup.IMPATIENT.groupName(), letter.offsetMessageId(), letter, letter.physicalOffset());
         var header = Fields.builder().addAll(call.header()).add("n", broker).build();
         var frame = RequestEncoder.frame(call.content(), header);
         var redrive = ask(frame.code(), frame.fields(), frame.body());
         // A second operator repeats the redrive, either immediately or after the leader may have changed.
         world.after(chance.nextBoolean() ? 0 : chance.nextLong(TIMEOUT_NANOS), () -> {
-            if (!hasEnded()) router.leader(broker).ifPresent(next -> caller.ask(next, redrive, _ -> {}));
+            if (!hasEnded()) router.leader(broker).ifPresent(next -> caller.request(next, redrive, _ -> {}));
         });
-        caller.ask(leader, redrive, _ -> pause());
+        caller.request(leader, redrive, _ -> pause());
     }
 
-    private static SimulatedClient.Ask ask(int code, Fields fields, MemorySegment body) {
-        return new SimulatedClient.Ask(code, fields, body, TIMEOUT_NANOS);
+    private static SimulatedClient.RequestSpec ask(int code, Fields fields, MemorySegment body) {
+        return new SimulatedClient.RequestSpec(code, fields, body, TIMEOUT_NANOS);
     }
 }

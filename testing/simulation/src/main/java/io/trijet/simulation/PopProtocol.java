@@ -41,8 +41,8 @@ final class PopProtocol {
     }
 
     /// Builds a request that pops from any queue of the group's topic on the broker.
-    static SimulatedClient.Ask pop(PopGroup group, String broker, int messages, long invisibleMillis, long pollMillis) {
-        var fields = SimulatedConsumer.queueFields(group.named(), new QueueId(broker, group.topic(), -1))
+    static SimulatedClient.RequestSpec pop(PopGroup group, String broker, int messages, long invisibleMillis, long pollMillis) {
+        var fields = SimulatedConsumer.queueFields(group.groupName(), new QueueId(broker, group.topic(), -1))
                 .add("maxMsgNums", messages)
                 .add("invisibleTime", invisibleMillis)
                 .add("pollTime", pollMillis)
@@ -68,11 +68,11 @@ final class PopProtocol {
         return all;
     }
 
-    static SimulatedClient.Ask acknowledge(String group, Popped message) {
+    static SimulatedClient.RequestSpec acknowledge(String group, Popped message) {
         return ask(RequestCode.ACK_MESSAGE, receipt(group, message).build());
     }
 
-    static SimulatedClient.Ask postpone(String group, Popped message, long invisibleMillis) {
+    static SimulatedClient.RequestSpec postpone(String group, Popped message, long invisibleMillis) {
         var fields = receipt(group, message).add("invisibleTime", invisibleMillis);
         return ask(RequestCode.CHANGE_MESSAGE_INVISIBLETIME, fields.build());
     }
@@ -84,13 +84,13 @@ final class PopProtocol {
     }
 
     /// Builds a batch acknowledgement. `messages` must not be empty, and must all be from one broker.
-    static SimulatedClient.Ask acknowledgeAll(String group, List<Popped> messages) {
+    static SimulatedClient.RequestSpec acknowledgeAll(String group, List<Popped> messages) {
         var broker = messages.getFirst().given.queue().broker();
         var body = JsonObject.builder()
                 .put("brokerName", broker)
                 .put("acks", messages, message -> entry(group, message))
                 .build();
-        return new SimulatedClient.Ask(
+        return new SimulatedClient.RequestSpec(
                 RequestCode.BATCH_ACK_MESSAGE, Fields.of("bname", broker), Json.writeBytes(body), TIMEOUT_NANOS);
     }
 
@@ -107,7 +107,7 @@ final class PopProtocol {
                 .build();
     }
 
-    private static SimulatedClient.Ask ask(int code, Fields fields) {
-        return new SimulatedClient.Ask(code, fields, Response.NO_BODY, TIMEOUT_NANOS);
+    private static SimulatedClient.RequestSpec ask(int code, Fields fields) {
+        return new SimulatedClient.RequestSpec(code, fields, Response.NO_BODY, TIMEOUT_NANOS);
     }
 }

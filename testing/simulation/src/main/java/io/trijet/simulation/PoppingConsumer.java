@@ -16,12 +16,12 @@ import java.util.function.Consumer;
 /// changes the invisible time of some. Once asked to finish, it acknowledges everything it receives. Some groups never
 /// acknowledge anything (`PopGroup`).
 final class PoppingConsumer extends SimulatedApplication {
-    private static final long LONGEST_MILLIS = 3_000;
+    private static final long MAX_INVISIBLE_MILLIS = 3_000;
 
     private static final long PAUSE_NANOS = 100 * RunPlan.MILLI;
     private static final long AFTER_FAILURE_NANOS = 200 * RunPlan.MILLI;
     /// The time without messages after which none can be left, whatever the clock.
-    private static final long QUIET_NANOS = (LONGEST_MILLIS + 2_500) * RunPlan.MILLI;
+    private static final long QUIET_NANOS = (MAX_INVISIBLE_MILLIS + 2_500) * RunPlan.MILLI;
 
     private final PopGroup group;
     private final ClientHistory history;
@@ -63,26 +63,26 @@ final class PoppingConsumer extends SimulatedApplication {
 
     @Override
     void next() {
-        next(anyGroup());
+        next(anyShard());
     }
 
     private void next(String broker) {
         if (hasEnded()) return;
         var leader = router.leader(broker);
         if (leader.isEmpty()) {
-            later();
+            retryLater();
             return;
         }
         pop(broker, leader.get());
     }
 
     private void pop(String broker, SimulatedMember leader) {
-        long invisibleMillis = group.acknowledges() ? 1 + chance.nextLong(LONGEST_MILLIS) : PopGroup.FOR_GOOD_MILLIS;
+        long invisibleMillis = group.acknowledges() ? 1 + chance.nextLong(MAX_INVISIBLE_MILLIS) : PopGroup.FOREVER_MILLIS;
         long pollMillis = chance.nextInt(3) == 0 ? chance.nextLong(500) : 0;
         int max = 1 + chance.nextInt(32);
-        var ask = PopProtocol.pop(group, broker, max, invisibleMillis, pollMillis);
+        var request = PopProtocol.pop(group, broker, max, invisibleMillis, pollMillis);
         long started = world.nanos();
-        caller.ask(leader, ask, reply -> {
+        caller.request(leader, request, reply -> {
             List<Popped> messages =
                     reply instanceof SimulatedClient.Reply.Answered(var frame) && frame.code() == ResponseCode.SUCCESS
                             ? PopProtocol.popped(broker, frame)
@@ -91,16 +91,16 @@ final class PoppingConsumer extends SimulatedApplication {
                     since(started),
                     caller.self().name(),
                     leader.id().name(),
-                    group.named(),
+                    group.groupName(),
                     broker,
                     invisibleMillis * RunPlan.MILLI,
                     !(reply instanceof SimulatedClient.Reply.Lost),
                     messages.stream().map(Popped::given).toList()));
-            heard(broker, leader, reply, messages);
+            handleReply(broker, leader, reply, messages);
         });
     }
 
-    private void heard(String broker, SimulatedMember leader, SimulatedClient.Reply reply, List<Popped> messages) {
+    private void handleReply(String broker, SimulatedMember leader, SimulatedClient.Reply reply, List<Popped> messages) {
         isOverloaded = reply instanceof SimulatedClient.Reply.Answered(var response)
                 && response.code() == ResponseCode.SYSTEM_BUSY
                 && String.valueOf(response.remark()).startsWith("[OVERLOAD]");
@@ -110,7 +110,7 @@ final class PoppingConsumer extends SimulatedApplication {
                 busyNanos = world.nanos();
                 atLimitNanos = Long.MAX_VALUE;
                 count(messages);
-                if (group.acknowledges()) use(leader, messages);
+                if (group.acknowledges()) consume(leader, messages);
                 // Pop again quickly: with a filter or a low limit, each pop may return just one of thousands of
                 // messages.
                 if (isFinishing && group.acknowledges())
@@ -126,12 +126,12 @@ final class PoppingConsumer extends SimulatedApplication {
                 if (frame.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) situations.met(Situation.POP_REFUSED);
                 if (isFinishing && String.valueOf(frame.remark()).contains("max-invisible-per-group"))
                     atLimitNanos = Math.min(atLimitNanos, world.nanos());
-                later();
+                retryLater();
             }
-            case SimulatedClient.Reply.NotSent _ -> later();
+            case SimulatedClient.Reply.NotSent _ -> retryLater();
             case SimulatedClient.Reply.Lost _ -> {
                 situations.met(Situation.POP_ANSWER_LOST);
-                later();
+                retryLater();
             }
         }
     }
@@ -145,26 +145,26 @@ final class PoppingConsumer extends SimulatedApplication {
                 messages.stream().filter(each -> each.given().attempt() > 1).count());
     }
 
-    private void later() {
+    private void retryLater() {
         // At a low limit, other clients' appends cause overload now and then. That only suspends the quiet period.
         busyNanos = isOverloaded ? busyNanos + AFTER_FAILURE_NANOS : world.nanos();
         world.after(AFTER_FAILURE_NANOS, () -> router.refresh(this::next));
     }
 
-    private void use(SimulatedMember leader, List<Popped> messages) {
+    private void consume(SimulatedMember leader, List<Popped> messages) {
         if (chance.nextInt(4) == 0) acknowledgeAll(leader, messages);
         else if (isFinishing) messages.forEach(message -> acknowledge(leader, message));
-        else messages.forEach(message -> use(leader, message));
+        else messages.forEach(message -> consume(leader, message));
     }
 
-    private void use(SimulatedMember leader, Popped message) {
+    private void consume(SimulatedMember leader, Popped message) {
         switch (chance.nextInt(8)) {
             // Processing fails, so the message is not acknowledged.
             case 0 -> {}
             // Acknowledge late, possibly after the receipt has expired.
             case 1 ->
                 world.after(
-                        chance.nextLong(2 * LONGEST_MILLIS * RunPlan.MILLI),
+                        chance.nextLong(2 * MAX_INVISIBLE_MILLIS * RunPlan.MILLI),
                         () -> acknowledge(
                                 router.leader(message.given().queue().broker()).orElse(leader), message));
             case 2 -> postpone(leader, message);
@@ -174,7 +174,7 @@ final class PoppingConsumer extends SimulatedApplication {
 
     private void acknowledge(SimulatedMember leader, Popped message) {
         long started = world.nanos();
-        caller.ask(leader, PopProtocol.acknowledge(group.named(), message), reply -> {
+        caller.request(leader, PopProtocol.acknowledge(group.groupName(), message), reply -> {
             if (isSpent(reply)) situations.met(Situation.RECEIPT_SPENT);
             acknowledged(started, leader, message, SendProtocol.outcome(reply));
         });
@@ -184,7 +184,7 @@ final class PoppingConsumer extends SimulatedApplication {
     /// response does not say which receipt handles were invalid.
     private void acknowledgeAll(SimulatedMember leader, List<Popped> messages) {
         long started = world.nanos();
-        caller.ask(leader, PopProtocol.acknowledgeAll(group.named(), messages), reply -> {
+        caller.request(leader, PopProtocol.acknowledgeAll(group.groupName(), messages), reply -> {
             var outcome = SendProtocol.outcome(reply) == SendOutcome.FAIL ? SendOutcome.FAIL : SendOutcome.UNKNOWN;
             for (var message : messages) acknowledged(started, leader, message, outcome);
         });
@@ -195,7 +195,7 @@ final class PoppingConsumer extends SimulatedApplication {
                 since(started),
                 caller.self().name(),
                 leader.id().name(),
-                group.named(),
+                group.groupName(),
                 message.given().queue(),
                 message.given().message().queueOffset(),
                 outcome));
@@ -205,14 +205,14 @@ final class PoppingConsumer extends SimulatedApplication {
     /// redelivered.
     private void postpone(SimulatedMember leader, Popped message) {
         long started = world.nanos();
-        long millis = 1 + chance.nextLong(LONGEST_MILLIS);
+        long millis = 1 + chance.nextLong(MAX_INVISIBLE_MILLIS);
         Consumer<SimulatedClient.Reply> whenDone = reply -> {
             var outcome = SendProtocol.outcome(reply);
             history.add(new ClientCall.Postpone(
                     since(started),
                     caller.self().name(),
                     leader.id().name(),
-                    group.named(),
+                    group.groupName(),
                     message.given().queue(),
                     message.given().message().queueOffset(),
                     message.given().attempt(),
@@ -222,7 +222,7 @@ final class PoppingConsumer extends SimulatedApplication {
             situations.met(Situation.POP_POSTPONED);
             if (chance.nextBoolean()) acknowledge(leader, message.after(frame));
         };
-        caller.ask(leader, PopProtocol.postpone(group.named(), message, millis), whenDone);
+        caller.request(leader, PopProtocol.postpone(group.groupName(), message, millis), whenDone);
     }
 
     private static boolean isSpent(SimulatedClient.Reply reply) {

@@ -70,7 +70,7 @@ final class Publisher {
     /// Sends one message whose id starts with `prefix`.
     void send(QueueId queue, String prefix, int bytes, MessageProperties properties, Consumer<Boolean> isAcknowledged) {
         var id = nextId(prefix, queue);
-        process().ask(queue.broker(), ClientRequests.send(queue, id, bytes, properties), response -> {
+        process().request(queue.broker(), ClientRequests.send(queue, id, bytes, properties), response -> {
             if (ClientProcess.isSuccess(response)) enter(id, queue, response.orElseThrow());
             isAcknowledged.accept(ClientProcess.isSuccess(response));
         });
@@ -82,7 +82,7 @@ final class Publisher {
         var id = nextId("transaction", queue);
         var half = MessageProperties.of(PropertyNames.TRANSACTION_PREPARED, "true")
                 .with(PropertyNames.PRODUCER_GROUP, GROUP);
-        process().ask(queue.broker(), ClientRequests.send(queue, id, 8, half), response -> {
+        process().request(queue.broker(), ClientRequests.send(queue, id, 8, half), response -> {
             boolean isStored = ClientProcess.isSuccess(response);
             isCommitted.put(id, commits && isStored);
             if (commits && isStored) enter(id, queue, response.orElseThrow());

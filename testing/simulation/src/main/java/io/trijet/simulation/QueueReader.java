@@ -17,7 +17,7 @@ final class QueueReader {
     private static final int MAX_MESSAGES = 32;
     private static final int MAX_TRIES = 20;
     private static final long TIMEOUT_NANOS = 3_000 * RunPlan.MILLI;
-    private static final long AGAIN_NANOS = 200 * RunPlan.MILLI;
+    private static final long RETRY_NANOS = 200 * RunPlan.MILLI;
 
     private final SimulatedClient caller;
     private final SimulatedMember member;
@@ -46,12 +46,12 @@ final class QueueReader {
         var ofQueue = SimulatedConsumer.queueFields(Names.TOOLS_GROUP, queue);
         int sysFlag = PullSysFlag.SUBSCRIPTION | PullSysFlag.LITE_PULL;
         var fields = SimulatedConsumer.pull(ofQueue, next, MAX_MESSAGES, sysFlag, 0);
-        caller.ask(
+        caller.request(
                 member,
-                new SimulatedClient.Ask(RequestCode.PULL_MESSAGE, fields, Response.NO_BODY, TIMEOUT_NANOS),
+                new SimulatedClient.RequestSpec(RequestCode.PULL_MESSAGE, fields, Response.NO_BODY, TIMEOUT_NANOS),
                 reply -> {
                     if (reply instanceof SimulatedClient.Reply.Answered(var frame)) answered(frame);
-                    else again("no answer");
+                    else retry("no answer");
                 });
     }
 
@@ -59,20 +59,20 @@ final class QueueReader {
         switch (frame.code()) {
             case ResponseCode.SUCCESS -> {
                 for (var message : MessageBodies.messages(frame.body())) contents.add(queue, message);
-                contents.takes(queue, frame.body().byteSize());
-                goOn(frame);
+                contents.addBytes(queue, frame.body().byteSize());
+                advance(frame);
             }
-            case ResponseCode.PULL_RETRY_IMMEDIATELY -> goOn(frame);
+            case ResponseCode.PULL_RETRY_IMMEDIATELY -> advance(frame);
             case ResponseCode.PULL_OFFSET_MOVED, ResponseCode.PULL_NOT_FOUND -> {
                 // A follower returns the queue's start offset, but not the next offset to pull.
                 long begin = SimulatedConsumer.number(frame, "minOffset");
                 if (begin > next) beginAt(begin);
-                else if (next < SimulatedConsumer.number(frame, "maxOffset")) again("offset " + next + " is damaged");
+                else if (next < SimulatedConsumer.number(frame, "maxOffset")) retry("offset " + next + " is damaged");
                 else whenDone.accept("");
             }
             // Readers of other queues use up the limit while they wait for the archive. The caller has a deadline.
-            case ResponseCode.POLLING_FULL -> caller.cluster().world().after(AGAIN_NANOS, this::start);
-            default -> again("code " + frame.code() + " " + frame.remark());
+            case ResponseCode.POLLING_FULL -> caller.cluster().world().after(RETRY_NANOS, this::start);
+            default -> retry("code " + frame.code() + " " + frame.remark());
         }
     }
 
@@ -82,14 +82,14 @@ final class QueueReader {
         start();
     }
 
-    private void goOn(Frame frame) {
+    private void advance(Frame frame) {
         next = SimulatedConsumer.number(frame, "nextBeginOffset");
         start();
     }
 
-    private void again(String why) {
+    private void retry(String why) {
         if (++tries == MAX_TRIES)
             whenDone.accept("queue " + queue + " cannot be read from " + member.id() + ": " + why);
-        else caller.cluster().world().after(AGAIN_NANOS, this::start);
+        else caller.cluster().world().after(RETRY_NANOS, this::start);
     }
 }

@@ -33,18 +33,18 @@ record QueueRequests(ClientProcess process, String group, QueueId queue) {
     /// The result of a pull. With `isMoved`, the broker has rejected the offset.
     record Pulled(List<StoredMessage> messages, long nextOffset, boolean isMoved) {}
 
-    void ask(SimulatedClient.Ask ask, Consumer<Optional<Frame>> then) {
-        process.ask(queue.broker(), ask, then);
+    void request(SimulatedClient.RequestSpec request, Consumer<Optional<Frame>> then) {
+        process.request(queue.broker(), request, then);
     }
 
     /// Sends a request that the broker may hold for up to `HOLD_MILLIS`.
-    void poll(SimulatedClient.Ask ask, Consumer<Optional<Frame>> then) {
-        ask(new SimulatedClient.Ask(ask.code(), ask.fields(), ask.body(), 2 * HOLD_MILLIS * RunPlan.MILLI), then);
+    void poll(SimulatedClient.RequestSpec request, Consumer<Optional<Frame>> then) {
+        request(new SimulatedClient.RequestSpec(request.code(), request.fields(), request.body(), 2 * HOLD_MILLIS * RunPlan.MILLI), then);
     }
 
     /// Reads the group's offset, retrying on failure. Passes 0 to `then` if the group has none.
     void readOffset(LongConsumer then) {
-        ask(ClientRequests.of(RequestCode.QUERY_CONSUMER_OFFSET, fields()), response -> {
+        request(ClientRequests.of(RequestCode.QUERY_CONSUMER_OFFSET, fields()), response -> {
             if (ClientProcess.isSuccess(response))
                 then.accept(SimulatedConsumer.number(response.orElseThrow(), "offset"));
             else if (response.isPresent() && response.get().code() == ResponseCode.QUERY_NOT_FOUND) then.accept(0);
@@ -63,10 +63,10 @@ record QueueRequests(ClientProcess process, String group, QueueId queue) {
         int code = PullSysFlag.has(flags, PullSysFlag.LITE_PULL)
                 ? RequestCode.LITE_PULL_MESSAGE
                 : RequestCode.PULL_MESSAGE;
-        var ask = ClientRequests.of(
+        var request = ClientRequests.of(
                 code, SimulatedConsumer.pull(fields(), offset, BATCH_COUNT, flags, HOLD_MILLIS), Response.NO_BODY);
         poll(
-                ClientRequests.with(ask, "commitOffset", Long.toString(commitOffset)),
+                ClientRequests.with(request, "commitOffset", Long.toString(commitOffset)),
                 response -> response.flatMap(QueueRequests::pulled)
                         .ifPresentOrElse(then, () -> process.after(ClientProcess.BACKOFF_MILLIS, again)));
     }
@@ -86,7 +86,7 @@ record QueueRequests(ClientProcess process, String group, QueueId queue) {
     }
 
     void lock(Consumer<Boolean> isLocked) {
-        ask(
+        request(
                 ClientRequests.lock(RequestCode.LOCK_BATCH_MQ, group, process.id, queue),
                 response -> isLocked.accept(ClientProcess.isSuccess(response)
                         && !LockedQueues.fromJson(
@@ -96,20 +96,20 @@ record QueueRequests(ClientProcess process, String group, QueueId queue) {
     }
 
     void unlock() {
-        ask(ClientRequests.lock(RequestCode.UNLOCK_BATCH_MQ, group, process.id, queue), _ -> {});
+        request(ClientRequests.lock(RequestCode.UNLOCK_BATCH_MQ, group, process.id, queue), _ -> {});
     }
 
     /// Sends a failed message back for a retry. If that fails, sends a copy directly to the retry topic.
     void sendBack(StoredMessage message, Consumer<Boolean> isStored) {
         var id = ClientRequests.id(message);
-        var ask = ClientRequests.sendBack(group, message, Subscriber.MAX_RETRIES);
-        ask(ClientRequests.with(ask, "originMsgId", id), response -> {
+        var request = ClientRequests.sendBack(group, message, Subscriber.MAX_RETRIES);
+        request(ClientRequests.with(request, "originMsgId", id), response -> {
             if (ClientProcess.isSuccess(response)) isStored.accept(true);
-            else ask(retryCopy(message), sent -> isStored.accept(ClientProcess.isSuccess(sent)));
+            else request(retryCopy(message), sent -> isStored.accept(ClientProcess.isSuccess(sent)));
         });
     }
 
-    private SimulatedClient.Ask retryCopy(StoredMessage message) {
+    private SimulatedClient.RequestSpec retryCopy(StoredMessage message) {
         var topic = message.properties().get(PropertyNames.RETRY_TOPIC).orElse(message.topic());
         var properties = MessageProperties.of(PropertyNames.RETRY_TOPIC, topic)
                 .with(PropertyNames.DELAY_LEVEL, Integer.toString(3 + message.reconsumeTimes()));

@@ -102,7 +102,7 @@ final class QuotaDrill implements Drill {
                 new TreeSet<>(acknowledged));
     }
 
-    private SimulatedClient.Ask send(String id) {
+    private SimulatedClient.RequestSpec send(String id) {
         return ClientRequests.send(queue, id, 8, MessageProperties.NONE);
     }
 

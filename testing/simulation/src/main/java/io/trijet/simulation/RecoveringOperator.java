@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 /// The operator accepts data loss whenever a node asks for it, and picks an arbitrary side when two recoveries
 /// conflict.
 final class RecoveringOperator {
-    private static final long AGAIN_NANOS = 700 * RunPlan.MILLI;
+    private static final long RETRY_NANOS = 700 * RunPlan.MILLI;
 
     private final SimulatedCluster cluster;
     private final World world;
@@ -34,12 +34,12 @@ final class RecoveringOperator {
 
     /// Periodically recovers every shard that lacks a majority among the `reached` members, until `isOver` returns
     /// true.
-    void lookAfter(List<SimulatedMember> reached, BooleanSupplier isOver) {
+    void recoverUntil(List<SimulatedMember> reached, BooleanSupplier isOver) {
         if (isOver.getAsBoolean()) return;
         var serving = reached.stream().filter(SimulatedMember::isServing).toList();
         if (!serving.isEmpty())
             for (var shard : cluster.initialShards()) plan(serving.get(chance.nextInt(serving.size())), shard, reached);
-        world.after(AGAIN_NANOS, () -> lookAfter(reached, isOver));
+        world.after(RETRY_NANOS, () -> recoverUntil(reached, isOver));
     }
 
     private void plan(SimulatedMember asked, String shard, List<SimulatedMember> reached) {
@@ -50,12 +50,12 @@ final class RecoveringOperator {
                 plan -> reached.stream()
                         .filter(member -> plan.founder().equals(Optional.of(member.id())))
                         .forEach(founder -> world.after(
-                                chance.nextLong(20 * RunPlan.MILLI), () -> carryOut(founder, shard, plan))));
+                                chance.nextLong(20 * RunPlan.MILLI), () -> execute(founder, shard, plan))));
     }
 
     /// Runs the planned recovery. Records any accepted loss first, because the response is lost if the node
     /// crashes.
-    private void carryOut(SimulatedMember founder, String shard, RecoveryOutcome plan) {
+    private void execute(SimulatedMember founder, String shard, RecoveryOutcome plan) {
         hasAcceptedLoss |= plan.mayLose();
         ask(founder, shard, new RecoveryRequest(false, plan.mayLose(), true), _ -> {});
     }

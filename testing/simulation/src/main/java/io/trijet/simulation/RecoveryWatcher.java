@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 
 /// Records when each member entered each generation, and collects the input for `RecoveriesKeepTheRest`.
 final class RecoveryWatcher {
-    private static final long LOOK_NANOS = 50 * RunPlan.MILLI;
+    private static final long POLL_NANOS = 50 * RunPlan.MILLI;
 
     private record Replica(String node, String shard) {}
 
@@ -29,10 +29,10 @@ final class RecoveryWatcher {
     }
 
     void start() {
-        cluster.world().observe(LOOK_NANOS, () -> cluster.members().forEach(this::look));
+        cluster.world().observe(POLL_NANOS, () -> cluster.members().forEach(this::poll));
     }
 
-    private void look(SimulatedMember member) {
+    private void poll(SimulatedMember member) {
         for (var shard : cluster.shards())
             SimulatedCluster.shard(member, shard).ifPresent(view -> seen(member, view.replication()));
     }
@@ -54,7 +54,7 @@ final class RecoveryWatcher {
 
     /// Returns true if, in every shard, all members are in sync, vote again and are in the same generation.
     boolean isRestored() {
-        return cluster.isWhole()
+        return cluster.isHealthy()
                 && cluster.initialShards().stream().allMatch(shard -> {
                     var all = cluster.members().stream()
                             .flatMap(member -> SimulatedCluster.shard(member, shard).stream())

@@ -54,7 +54,7 @@ final class RemotingFlood {
     void send() {
         if (line.filter(Line::isOpen).isEmpty())
             line = Optional.of(stage.any(stage.cluster.members()))
-                    .filter(SimulatedMember::letsIn)
+                    .filter(SimulatedMember::acceptsClients)
                     .map(Line::new);
         if (line.isEmpty()) return;
         boolean isOneWay = isMostlyOneWay && stage.chance.nextInt(8) > 0;
@@ -75,15 +75,15 @@ final class RemotingFlood {
         for (var commit : commits) client.succeed(queue.broker(), ClientRequests.of(commit));
     }
 
-    private SimulatedClient.Ask request(FloodSends.Send send) {
+    private SimulatedClient.RequestSpec request(FloodSends.Send send) {
         var drafts = send.ids().stream()
                 .map(id -> new SendProtocol.Draft(id, MessageBodies.of(id, FloodScenario.BODY_BYTES)));
         var load = new SendProtocol.Load(queue, drafts.toList());
         long now = stage.world.nanos();
         return switch (send.kind()) {
-            case PLAIN, ONE_WAY, BATCH -> SendProtocol.ask(load, 1, now);
-            case FIFO -> SendProtocol.ask(load, MessageProperties.of(PropertyNames.SHARDING_KEY, "key"), 1, now);
-            case TRANSACTIONAL -> SendProtocol.askHalf(load, GROUP, 1, now);
+            case PLAIN, ONE_WAY, BATCH -> SendProtocol.request(load, 1, now);
+            case FIFO -> SendProtocol.request(load, MessageProperties.of(PropertyNames.SHARDING_KEY, "key"), 1, now);
+            case TRANSACTIONAL -> SendProtocol.halfRequest(load, GROUP, 1, now);
         };
     }
 
@@ -124,19 +124,19 @@ final class RemotingFlood {
         }
 
         void send(FloodSends.Send send) {
-            var ask = request(send);
+            var request = request(send);
             int flag = send.kind() == FloodSends.Kind.ONE_WAY ? Frame.ONE_WAY : 0;
             if (flag == 0) waiting.put(opaque, send);
             atNode.socket.send(FrameCodec.encode(new Frame(
                     HeaderEncoding.ROCKETMQ,
-                    ask.code(),
+                    request.code(),
                     Language.JAVA,
                     FrameCodec.VERSION,
                     opaque,
                     flag,
                     null,
-                    ask.fields(),
-                    ask.body())));
+                    request.fields(),
+                    request.body())));
         }
 
         @Override

@@ -84,7 +84,7 @@ final class RetentionEpisodes {
         var source = applications.anyQueue(Applications.KEPT_TOPIC);
         var queue = new QueueId(source.broker(), Names.deadLetterTopic(failing.group), 0);
         stage.create(queue.topic(), ClientRequests.KEPT);
-        failing.isBroken(true);
+        failing.setBroken(true);
         int count = 1 + chance.nextInt(4);
         applications.send(source, Subscriber.POISON, count);
         stage.await(
@@ -97,7 +97,7 @@ final class RetentionEpisodes {
                 .mapToLong(Account::deadLettered)
                 .sum();
         stage.expect("the account shows dead letters", shownCount, (long) letters.size());
-        failing.isBroken(false);
+        failing.setBroken(false);
         for (var letter : letters)
             stage.require("a dead letter can be redriven", redrive(failing, queue, letter), ClientRequests.id(letter));
         audit.settle("after a redrive");
@@ -122,12 +122,12 @@ final class RetentionEpisodes {
                 .add("n", queue.broker())
                 .build();
         var frame = RequestEncoder.frame(redrive.content(), header);
-        var ask = ClientRequests.of(frame.code(), frame.fields(), frame.body());
+        var request = ClientRequests.of(frame.code(), frame.fields(), frame.body());
         // Stall the consumer, so that it cannot consume the message before the response arrives.
-        subscriber.isStalled(true);
-        boolean isAccepted = applications.operator().call(queue.broker(), ask).code() == ResponseCode.SUCCESS;
+        subscriber.setStalled(true);
+        boolean isAccepted = applications.operator().call(queue.broker(), request).code() == ResponseCode.SUCCESS;
         if (isAccepted) subscriber.ledger.redriven(letter.offsetMessageId(), ClientRequests.id(letter));
-        subscriber.isStalled(false);
+        subscriber.setStalled(false);
         return isAccepted;
     }
 

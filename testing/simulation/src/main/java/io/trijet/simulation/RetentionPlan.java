@@ -100,7 +100,7 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
 
     /// Returns the minimum age at which the checks allow deletion. It tolerates a clock error of up to a second in
     /// runs with clock faults.
-    static long judgedAge(RunPlan plan, long keepNanos) {
+    static long minDeletableAge(RunPlan plan, long keepNanos) {
         return Math.max(0, keepNanos - (areClocksMoved(plan) ? RunPlan.SECOND : 0));
     }
 
@@ -110,7 +110,7 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
         return new Allowance(
                 plan.segmentBytes(),
                 limits.maxBytes(),
-                judgedAge(plan, limits.keep().toNanos()),
+                minDeletableAge(plan, limits.keep().toNanos()),
                 isTopicKept() ? topicKibibytes << 10 : 0);
     }
 }

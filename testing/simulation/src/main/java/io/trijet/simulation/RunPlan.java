@@ -37,7 +37,7 @@ record RunPlan(
     /// have a wrong clock, otherwise one. The cluster starts with this number of voters.
     int minVoters() {
         boolean isOneEnough =
-                !faults.contains(Fault.WRONG_CLOCK) && faults.stream().noneMatch(Fault::takesOnlyCopy);
+                !faults.contains(Fault.WRONG_CLOCK) && faults.stream().noneMatch(Fault::destroysReplicaData);
         return isOneEnough ? 1 : 3;
     }
 
@@ -52,15 +52,15 @@ record RunPlan(
     }
 
     /// Returns the plan for an additional cluster with the same settings and no faults.
-    RunPlan calm(int itsNodes, int itsShards) {
+    RunPlan withoutFaults(int nodeCount, int shardCount) {
         return new RunPlan(
                 mode,
                 flush,
-                itsNodes,
-                itsShards,
+                nodeCount,
+                shardCount,
                 segmentBytes,
                 keeping,
-                load.reduced(load.queues(), 0).eased(),
+                load.reduced(load.queues(), 0).slowed(),
                 FaultIntensity.NONE,
                 Set.of(),
                 onlySizes);
@@ -94,7 +94,7 @@ record RunPlan(
         var faults = FaultMix.draw(world, chosen, flush, isShort, choice);
         boolean isSmall = usualNodes < 5 && !faults.contains(Fault.CHANGE_VOTERS);
         int nodes = choice.nodes().orElseGet(() -> isSmall ? usualNodes : largerCluster(world));
-        if (nodes > NodeConfig.MAX_FORMED) grow(faults);
+        if (nodes > NodeConfig.MAX_INITIAL_MEMBERS) grow(faults);
         int size = chance.nextInt(3);
         long segmentBytes = isShort ? MIN_SHORT_SEGMENT << (size % 2) : (2 * MIN_SHORT_SEGMENT) << size;
         var retention = RetentionPlan.draw(keeping, isShort, segmentBytes);
@@ -119,26 +119,26 @@ record RunPlan(
 
     /// Returns the plan for the second cluster of a mirror run, with its own size and fault schedule.
     RunPlan secondSite(RandomGenerator chance) {
-        int itsShards = 1 + chance.nextInt(3);
-        var its = EnumSet.of(Fault.MIRROR);
-        for (var fault : faults) if (fault != Fault.ADD_SHARD && chance.nextInt(4) > 0) its.add(fault);
-        if (itsShards > 1 && chance.nextInt(3) == 0) its.add(Fault.ADD_SHARD);
-        return site(chance.nextBoolean() ? 1 : 3, itsShards, (400 + chance.nextInt(2_000)) * MILLI, its);
+        int shardCount = 1 + chance.nextInt(3);
+        var siteFaults = EnumSet.of(Fault.MIRROR);
+        for (var fault : faults) if (fault != Fault.ADD_SHARD && chance.nextInt(4) > 0) siteFaults.add(fault);
+        if (shardCount > 1 && chance.nextInt(3) == 0) siteFaults.add(Fault.ADD_SHARD);
+        return site(chance.nextBoolean() ? 1 : 3, shardCount, (400 + chance.nextInt(2_000)) * MILLI, siteFaults);
     }
 
     /// Returns the plan for one site of a mirror run. Nothing is deleted, so that every copy can be compared with
     /// its original.
-    private RunPlan site(int itsNodes, int itsShards, long itsCalmNanos, Set<Fault> its) {
+    private RunPlan site(int nodeCount, int shardCount, long itsCalmNanos, Set<Fault> siteFaults) {
         return new RunPlan(
                 mode,
                 flush,
-                itsNodes,
-                itsShards,
+                nodeCount,
+                shardCount,
                 8 * MIN_SHORT_SEGMENT,
                 RetentionPlan.EVERYTHING,
                 load.reduced(2, 1),
                 intensity.lossless(itsCalmNanos),
-                its,
+                siteFaults,
                 onlySizes);
     }
 
@@ -210,7 +210,7 @@ record RunPlan(
         // Messages that version 5 consumers have yet to receive must not be deleted.
         if (faults.contains(Fault.VERSION_5)) return drawn.keepingTopic(RetentionPlan.ALL);
         // A size limit could delete a message before it is popped.
-        return drawn.isTopicSized() && SimulatedPops.areIn(world, faults)
+        return drawn.isTopicSized() && SimulatedPops.areEnabled(world, faults)
                 ? drawn.keepingTopic(RetentionPlan.ALL)
                 : drawn;
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// The cluster of a `ScenarioRun`, with the steps that scenarios share. The world advances while a step waits, so steps
 /// are called from outside its events.
 final class ScenarioCluster {
-    private static final long WITHIN_NANOS = 90 * RunPlan.SECOND;
+    private static final long TIMEOUT_NANOS = 90 * RunPlan.SECOND;
 
     final SimulatedCluster cluster;
     final World world;
@@ -48,7 +48,7 @@ final class ScenarioCluster {
     void start() {
         cluster.start();
         memory.start();
-        awaitWhole();
+        awaitHealthy();
     }
 
     /// Creates a topic with one queue, and consumer groups, on every shard.
@@ -90,21 +90,21 @@ final class ScenarioCluster {
     }
 
     void await(String what, BooleanSupplier holds) {
-        demands.demand(what, WITHIN_NANOS, holds);
+        demands.await(what, TIMEOUT_NANOS, holds);
     }
 
-    void awaitWhole() {
+    void awaitHealthy() {
         // Give the leaders time to notice a failure.
         pass(1_000);
         await(
                 "all nodes serve",
-                () -> cluster.isWhole() && cluster.members().stream().allMatch(ScenarioCluster::isReady));
+                () -> cluster.isHealthy() && cluster.members().stream().allMatch(ScenarioCluster::isReady));
     }
 
     /// Returns true if the member serves clients. A starting node closes their connections until it has read its
     /// log and loaded the users.
     private static boolean isReady(SimulatedMember member) {
-        return member.letsIn()
+        return member.acceptsClients()
                 && member.broker().orElseThrow().view().serving()
                 && member.broker().orElseThrow().access().tooEarly().isEmpty();
     }
@@ -148,7 +148,7 @@ final class ScenarioCluster {
 
     /// Checks that memory is released and that the replicas' states are identical, and stops the nodes.
     void finish() {
-        awaitWhole();
+        awaitHealthy();
         memory.checkReleased();
         var convergence = new Convergence(cluster);
         await(

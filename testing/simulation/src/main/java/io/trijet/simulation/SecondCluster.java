@@ -24,13 +24,13 @@ final class SecondCluster {
     /// Returns the delay before the second cluster is formed, or empty if the run has none.
     OptionalLong delayNanos() {
         var plan = first.plan();
-        if (!plan.faults().contains(Fault.SECOND_CLUSTER) || first.theArchive().isEmpty()) return OptionalLong.empty();
+        if (!plan.faults().contains(Fault.SECOND_CLUSTER) || first.archive().isEmpty()) return OptionalLong.empty();
         return OptionalLong.of(first.world().random("second cluster").nextLong(1 + plan.faultNanos() * 2 / 3));
     }
 
     void form() throws IOException {
         var cluster = first.another(
-                's', first.clusterId(), first.plan().calm(first.plan().fewestNodes(), 1));
+                's', first.clusterId(), first.plan().withoutFaults(first.plan().fewestNodes(), 1));
         cluster.format();
         var other = new OtherCluster(cluster, "second", violated);
         second = Optional.of(other);

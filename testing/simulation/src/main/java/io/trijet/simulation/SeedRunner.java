@@ -39,7 +39,7 @@ final class SeedRunner implements AutoCloseable {
     private static final int AHEAD_PER_THREAD = 32;
 
     private static final long MAX_TASKS_PER_SECOND = 20_000_000;
-    private static final long LOOK_MILLIS = 100;
+    private static final long POLL_MILLIS = 100;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     /// Performs a run, and reports the beginning of each phase.
@@ -95,7 +95,7 @@ final class SeedRunner implements AutoCloseable {
     private RunResult await(Job job) throws ExecutionException, InterruptedException {
         while (true) {
             try {
-                var result = job.result.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                var result = job.result.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 costs.add(job.phases);
                 return result;
             } catch (TimeoutException _) {

@@ -34,20 +34,20 @@ final class SendProtocol {
     }
 
     /// Builds the send request for a transaction's half message.
-    static SimulatedClient.Ask askHalf(Load load, String producerGroup, int queues, long bornNanos) {
+    static SimulatedClient.RequestSpec halfRequest(Load load, String producerGroup, int queues, long bornNanos) {
         var half = properties(load.drafts.getFirst())
                 .with(PropertyNames.TRANSACTION_PREPARED, "true")
                 .with(PropertyNames.PRODUCER_GROUP, producerGroup);
-        return ask(load, half, queues, bornNanos);
+        return request(load, half, queues, bornNanos);
     }
 
-    static SimulatedClient.Ask ask(Load load, int queues, long bornNanos) {
+    static SimulatedClient.RequestSpec request(Load load, int queues, long bornNanos) {
         boolean isBatch = load.drafts.size() > 1;
-        return ask(load, isBatch ? MessageProperties.NONE : properties(load.drafts.getFirst()), queues, bornNanos);
+        return request(load, isBatch ? MessageProperties.NONE : properties(load.drafts.getFirst()), queues, bornNanos);
     }
 
     /// Builds a send request with the given message properties instead of the default ones.
-    static SimulatedClient.Ask ask(Load load, MessageProperties properties, int queues, long bornNanos) {
+    static SimulatedClient.RequestSpec request(Load load, MessageProperties properties, int queues, long bornNanos) {
         boolean isBatch = load.drafts.size() > 1;
         var first = load.drafts.getFirst();
         var fields = Fields.builder()
@@ -71,7 +71,7 @@ final class SendProtocol {
                 .build();
         int code = isBatch ? RequestCode.SEND_BATCH_MESSAGE : RequestCode.SEND_MESSAGE_V2;
         var body = isBatch ? BatchBody.encode(parts(load)) : MemorySegment.ofArray(first.body);
-        return new SimulatedClient.Ask(code, fields, body, TIMEOUT_NANOS);
+        return new SimulatedClient.RequestSpec(code, fields, body, TIMEOUT_NANOS);
     }
 
     static SendOutcome outcome(SimulatedClient.Reply reply) {

@@ -106,7 +106,7 @@ final class SessionDrill implements Drill {
             deflater.setInput(body);
             deflater.finish();
             var draft = new SendProtocol.Draft("compressed-" + round, Arrays.copyOf(packed, deflater.deflate(packed)));
-            var send = SendProtocol.ask(new SendProtocol.Load(queue, List.of(draft)), 1, 0);
+            var send = SendProtocol.request(new SendProtocol.Load(queue, List.of(draft)), 1, 0);
             var response = remoting.succeed(
                     queue.broker(), ClientRequests.with(send, "f", Integer.toString(MessageSysFlag.COMPRESSED)));
             return Objects.requireNonNull(response.fields().get("msgId"));
@@ -117,7 +117,7 @@ final class SessionDrill implements Drill {
         var client = client("consumer");
         var source = new GrpcConsumer.Source(GROUP, TOPIC, true);
         new GrpcConsumer(client, source, this::receive, stage.reporter("version 5 clients"))
-                .start(command -> obey(client, command));
+                .start(command -> handleCommand(client, command));
         stage.await("a version 5 consumer acknowledges both messages", () -> acknowledged.size() >= 2);
         // Wait for the other nodes to learn of the consumer.
         stage.pass(1_000);
@@ -149,7 +149,7 @@ final class SessionDrill implements Drill {
     }
 
     /// Responds to a telemetry command. Message verification succeeds in even rounds and fails in odd ones.
-    private void obey(GrpcClient client, TelemetryCommand command) {
+    private void handleCommand(GrpcClient client, TelemetryCommand command) {
         var reply = TelemetryCommand.newBuilder().setStatus(Statuses.OK);
         if (command.hasPrintThreadStackTraceCommand()) {
             reply.getThreadStackTraceBuilder()
@@ -176,10 +176,10 @@ final class SessionDrill implements Drill {
     }
 
     private JsonObject command(int code, GrpcClient consumer, String name, String value) {
-        var ask = ClientRequests.of(code, "consumerGroup", GROUP, "clientId", consumer.id, name, value);
+        var request = ClientRequests.of(code, "consumerGroup", GROUP, "clientId", consumer.id, name, value);
         // A client that spreads its calls has a session at every node, and only the node with its stream can reach it.
-        var node = consumer.habit == GrpcClient.Habit.RUST ? consumer.streamNode() : stage.any(stage.cluster.members());
-        var response = remoting.call(node, ask);
+        var node = consumer.sdk == GrpcClient.Sdk.RUST ? consumer.streamNode() : stage.any(stage.cluster.members());
+        var response = remoting.call(node, request);
         stage.require(
                 "a command reaches a consumer",
                 response.code() == ResponseCode.SUCCESS,

@@ -21,7 +21,7 @@ final class SharedArchive {
     private static final String CHECK = "the archive keeps what is not a cluster's to delete";
 
     /// The clock error that the grace period check tolerates.
-    private static final long UNNOTICED_NANOS = RunPlan.SECOND;
+    private static final long CLOCK_TOLERANCE_NANOS = RunPlan.SECOND;
 
     private final World world;
     private final SimulatedArchive storage;
@@ -46,7 +46,7 @@ final class SharedArchive {
         boolean isUsed = !chance.nextBoolean() || plan.faults().contains(Fault.SECOND_CLUSTER);
         if (!plan.keeping().isTopicKept() || !isUsed) return Optional.empty();
         var storage = new SimulatedArchive(world);
-        storage.wearOut(RunPlan.MILLI << chance.nextInt(10), chance.nextInt(3) * 0.1);
+        storage.degrade(RunPlan.MILLI << chance.nextInt(10), chance.nextInt(3) * 0.1);
         return Optional.of(new SharedArchive(world, storage, violated));
     }
 
@@ -64,7 +64,7 @@ final class SharedArchive {
     ObjectStorage of(String cluster, Duration grace) {
         return new ObjectStorage() {
             @Override
-            public void put(String name, Content content, Lane lane, Answer<Long> answer) {
+            public void put(String name, Content content, Lane lane, Callback<Long> answer) {
                 checkOwner(
                         puts.computeIfAbsent(name, _ -> new FirstPut(cluster, world.nanos())),
                         cluster,
@@ -73,13 +73,13 @@ final class SharedArchive {
             }
 
             @Override
-            public void get(String name, long position, int bytes, Lane lane, Answer<MemorySegment> answer) {
+            public void get(String name, long position, int bytes, Lane lane, Callback<MemorySegment> answer) {
                 read.add(name);
                 storage.get(name, position, bytes, lane, answer);
             }
 
             @Override
-            public void delete(String name, Lane lane, Answer<String> answer) {
+            public void delete(String name, Lane lane, Callback<String> answer) {
                 checkDeletion(name, cluster, grace);
                 storage.delete(name, lane, answer);
             }
@@ -91,7 +91,7 @@ final class SharedArchive {
         if (put == null) return;
         checkOwner(put, cluster, "deleted " + name);
         long ageNanos = world.nanos() - put.nanos;
-        if (read.contains(name) && ageNanos < grace.toNanos() - UNNOTICED_NANOS)
+        if (read.contains(name) && ageNanos < grace.toNanos() - CLOCK_TOLERANCE_NANOS)
             violated.accept(new Violation(
                     CHECK,
                     name + " was deleted " + ageNanos / RunPlan.MILLI

@@ -49,10 +49,10 @@ abstract class SimulatedApplication {
     }
 
     /// Returns a random shard that this client knows about.
-    final String anyGroup() {
+    final String anyShard() {
         var cluster = caller.cluster();
-        var groups = cluster.shards();
-        var drawn = groups.get(chance.nextInt(groups.size()));
+        var shards = cluster.shards();
+        var drawn = shards.get(chance.nextInt(shards.size()));
         boolean isKnown = cluster.initialShards().contains(drawn)
                 || !router.replicas(drawn).isEmpty();
         // Official clients refresh their routes periodically.

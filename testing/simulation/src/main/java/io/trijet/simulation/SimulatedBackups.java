@@ -34,7 +34,7 @@ import java.util.random.RandomGenerator;
 /// The restored cluster must have every message that was acknowledged before its backup began, and serve every message
 /// that it acknowledges itself, even after its own retention has deleted the restored log.
 final class SimulatedBackups {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final long LAST_BACKUP_NANOS = 120 * RunPlan.SECOND;
     private static final int MAX_DISK_CALLS = 300;
     private static final int MAX_REQUESTS = 30;
@@ -78,10 +78,10 @@ final class SimulatedBackups {
             world.runUntil(Math.min(endNanos, world.nanos() + chance.nextLong(RunPlan.SECOND << chance.nextInt(3))));
             var machine = machines.getLast();
             int trouble = chance.nextInt(8);
-            if (trouble < 2) SimulatedCommand.doom(machine, MAX_DISK_CALLS, chance);
-            if (trouble == 2) machine.disk().leave(chance.nextLong(2 << 20));
+            if (trouble < 2) SimulatedCommand.scheduleCrash(machine, MAX_DISK_CALLS, chance);
+            if (trouble == 2) machine.disk().limitFreeSpace(chance.nextLong(2 << 20));
             backUp(new Links(endNanos, trouble == 3 ? chance.nextInt(MAX_REQUESTS) : Integer.MAX_VALUE, true));
-            machine.disk().leaveAll();
+            machine.disk().restoreFreeSpace();
         }
         world.runUntil(endNanos);
     }
@@ -90,7 +90,7 @@ final class SimulatedBackups {
     /// backup suffices.
     void finish() {
         if (!isPlanned) return;
-        if (cluster.theArchive().isPresent() && chance.nextBoolean()) backUpSlowly();
+        if (cluster.archive().isPresent() && chance.nextBoolean()) backUpSlowly();
         if (chance.nextBoolean() && !complete().isEmpty()) return;
         long endNanos = world.nanos() + LAST_BACKUP_NANOS;
         while (!backUp(new Links(endNanos, Integer.MAX_VALUE, false))) {
@@ -125,7 +125,7 @@ final class SimulatedBackups {
         for (var member : cluster.members())
             nodes.add(chance.nextInt(nodes.size() + 1), new BackupLink(member, world, links));
         var patience =
-                new FailoverSource.Patience(PATIENCE, machine.clock(), time -> links.pause(time.toNanos()), _ -> {});
+                new FailoverSource.WaitPolicy(TIMEOUT, machine.clock(), time -> links.pause(time.toNanos()), _ -> {});
         var source = new FailoverSource(nodes, patience, true);
         boolean isComplete = false;
         try {
@@ -206,7 +206,7 @@ final class SimulatedBackups {
         var restored = cluster.another(
                 'r',
                 "restored-" + world.seed(),
-                plan.calm(nodes, manifest.shards().size()));
+                plan.withoutFaults(nodes, manifest.shards().size()));
         restoreInto(restored, backup);
         return restored;
     }
@@ -226,7 +226,7 @@ final class SimulatedBackups {
     private String restoreOne(Disk backup, SimulatedMember member) throws IOException {
         var machine = member.machine();
         while (true) {
-            if (chance.nextInt(3) == 0) SimulatedCommand.doom(machine, MAX_DISK_CALLS, chance);
+            if (chance.nextInt(3) == 0) SimulatedCommand.scheduleCrash(machine, MAX_DISK_CALLS, chance);
             try {
                 var directoryId = SimulatedCommand.run(world, machine, (environment, thread) -> {
                     DataDirectory.forget(machine.disk());
@@ -265,7 +265,7 @@ final class SimulatedBackups {
         }
 
         @Override
-        public void travel(boolean isForKept) throws IOException {
+        public void simulateTransit(boolean isForKept) throws IOException {
             pause(chance.nextLong(isForKept ? keptDelayNanos : delayNanos));
             if (isForKept) {
                 pause(keptStallNanos);

@@ -40,7 +40,7 @@ final class SimulatedClient {
     private int ports;
 
     /// A request with its timeout.
-    record Ask(int code, Fields fields, MemorySegment body, long timeoutNanos) {}
+    record RequestSpec(int code, Fields fields, MemorySegment body, long timeoutNanos) {}
 
     /// Result of a request.
     sealed interface Reply {
@@ -91,20 +91,20 @@ final class SimulatedClient {
     }
 
     /// Sends a one-way request. Does nothing if no connection to the member is open.
-    void report(SimulatedMember member, int code, Fields fields) {
+    void sendOneWay(SimulatedMember member, int code, Fields fields) {
         var line = lines.get(member.id());
         if (line != null && line.isOpen) line.report(code, fields);
     }
 
     /// Sends a request; `whenDone` is called exactly once.
-    void ask(SimulatedMember member, Ask ask, Consumer<Reply> whenDone) {
+    void request(SimulatedMember member, RequestSpec ask, Consumer<Reply> whenDone) {
         var line = lines.get(member.id());
         if (line != null && line.isOpen) {
             line.ask(ask, whenDone);
         } else if (cluster.network().isCut(self, member.id())
                 || cluster.network().isCut(member.id(), self)) {
             world.after(Math.min(CONNECT_NANOS, ask.timeoutNanos), () -> whenDone.accept(new Reply.NotSent()));
-        } else if (!member.letsIn()) {
+        } else if (!member.acceptsClients()) {
             world.after(REJECTED_NANOS, () -> whenDone.accept(new Reply.NotSent()));
         } else {
             var opened = new Line(member);
@@ -115,7 +115,7 @@ final class SimulatedClient {
     }
 
     /// Closes all connections. The next request opens a new one.
-    void hangUp() {
+    void disconnect() {
         for (var line : List.copyOf(lines.values())) {
             line.connection.hangUp();
             line.closed();
@@ -141,10 +141,10 @@ final class SimulatedClient {
                     // Serve the connection on a random event loop of the server.
                     member.lane(
                             cluster.shards().get(chance.nextInt(cluster.shards().size()))),
-                    new SimulatedConnection.Ends(world, member.machine(), new Served(member), this));
+                    new SimulatedConnection.Ends(world, member.machine(), new ServerEnd(member), this));
         }
 
-        void ask(Ask ask, Consumer<Reply> whenDone) {
+        void ask(RequestSpec ask, Consumer<Reply> whenDone) {
             int number = ++opaque;
             var timer = world.after(ask.timeoutNanos, () -> {
                 var late = waiting.remove(number);
@@ -214,11 +214,11 @@ final class SimulatedClient {
     private record Waiting(Consumer<Reply> whenDone, Lane.Timer timer) {}
 
     /// The node's end of a connection: passes frames to the broker as `server` does.
-    private static final class Served implements SimulatedConnection.Server {
+    private static final class ServerEnd implements SimulatedConnection.Server {
         private final SimulatedMember member;
         private final FrameStream incoming = new FrameStream();
 
-        Served(SimulatedMember member) {
+        ServerEnd(SimulatedMember member) {
             this.member = member;
         }
 

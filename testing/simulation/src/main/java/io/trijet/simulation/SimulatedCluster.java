@@ -100,7 +100,7 @@ final class SimulatedCluster {
             site.archive()
                     .ifPresent(archive ->
                             machine.archive(archive.of(String.valueOf(site.letter()), SharedArchive.grace(plan))));
-            var member = new SimulatedMember(world, machine, () -> config(id), this::known, this::ended);
+            var member = new SimulatedMember(world, machine, () -> config(id), this::joinView, this::ended);
             member.isAbsent(number >= plan.initialMembers());
             machines.add(member);
         }
@@ -108,9 +108,9 @@ final class SimulatedCluster {
     }
 
     /// Creates another cluster in the same run, with its own machines and network and the same archive.
-    SimulatedCluster another(char letter, String clusterId, RunPlan its) {
+    SimulatedCluster another(char letter, String clusterId, RunPlan otherPlan) {
         return new SimulatedCluster(
-                world, its, new ClusterSite(letter, clusterId, site.archive()), sizes, situations, violated);
+                world, otherPlan, new ClusterSite(letter, clusterId, site.archive()), sizes, situations, violated);
     }
 
     DrawnSizes sizes() {
@@ -121,12 +121,12 @@ final class SimulatedCluster {
         return site.clusterId();
     }
 
-    Optional<SimulatedArchive> theArchive() {
+    Optional<SimulatedArchive> archive() {
         return site.archive().map(SharedArchive::storage);
     }
 
     /// Degrades the links between members to the quality that the plan specifies.
-    void wearOut() {
+    void degradeLinks() {
         for (var one : members)
             for (var other : members)
                 if (one != other)
@@ -191,7 +191,7 @@ final class SimulatedCluster {
     }
 
     /// Returns the adapter through which the broker handles join requests.
-    private JoinRequests.Cluster known(BrokerNode broker) {
+    private JoinRequests.Cluster joinView(BrokerNode broker) {
         return new JoinRequests.Cluster() {
             @Override
             public NodeList nodes() {
@@ -240,7 +240,7 @@ final class SimulatedCluster {
     }
 
     /// Returns true if every initial shard has a leader.
-    boolean isLed() {
+    boolean hasLeaders() {
         return initialShards().stream().allMatch(shard -> leader(shard).isPresent());
     }
 
@@ -267,21 +267,21 @@ final class SimulatedCluster {
     }
 
     /// Returns true if all members are serving, and each leader reports that all others vote and have caught up.
-    boolean isWhole() {
+    boolean isHealthy() {
         return members.stream().allMatch(member -> member.isAbsent() || member.isServing())
-                && foundedShards().stream().allMatch(this::isWhole);
+                && bootstrappedShards().stream().allMatch(this::isHealthy);
     }
 
     /// Returns the shards that have been bootstrapped, so that a node may have voted in them.
-    private List<String> foundedShards() {
+    private List<String> bootstrappedShards() {
         boolean areAll = members.stream()
                 .flatMap(member -> member.broker().stream())
                 .flatMap(broker -> broker.nodeList().added().stream())
-                .anyMatch(added -> !added.founders().isEmpty());
+                .anyMatch(added -> !added.initialVoters().isEmpty());
         return areAll ? shards() : initialShards();
     }
 
-    private boolean isWhole(String shard) {
+    private boolean isHealthy(String shard) {
         var led = leader(shard).flatMap(member -> shard(member, shard)).map(NodeView.ShardView::replication);
         return led.isPresent()
                 && members.stream().noneMatch(member -> isLearner(member, led.get()))
@@ -293,12 +293,12 @@ final class SimulatedCluster {
     private static boolean isLearner(SimulatedMember member, ReplicationView led) {
         return shard(member, led.shard()).stream()
                 .map(NodeView.ShardView::replication)
-                .filter(own -> isToVote(member, own) || isToVote(member, led))
+                .filter(own -> shouldVote(member, own) || shouldVote(member, led))
                 .flatMap(own -> own.replicas().stream())
                 .anyMatch(row -> row.node().equals(member.id()) && row.role().equals("learner"));
     }
 
-    private static boolean isToVote(SimulatedMember member, ReplicationView view) {
+    private static boolean shouldVote(SimulatedMember member, ReplicationView view) {
         return view.voters().isChanging() || view.voters().now().contains(member.id());
     }
 
@@ -345,7 +345,7 @@ final class SimulatedCluster {
     }
 
     private void ended(SimulatedMember member, Throwable why) {
-        if (member.isExcused(why) || (why instanceof NodesRenumberedException && wasRecovered())) {
+        if (member.isExpectedFailure(why) || (why instanceof NodesRenumberedException && wasRecovered())) {
             situations.met(Situation.PROCESS_ENDED_BY_ITSELF);
         } else {
             violated.accept(new Violation("a process ended by itself", member.id() + ": " + ExceptionText.of(why)));

@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 /// Runs a blocking command, such as `backup` or `restore`, as a process on a simulated machine. The world advances
 /// while it waits, so it must be called from outside the world's events.
 final class SimulatedCommand {
-    private static final long LONGEST_NANOS = 3_600 * RunPlan.SECOND;
+    private static final long TIMEOUT_NANOS = 3_600 * RunPlan.SECOND;
 
     /// The command's work.
     interface Work<T> {
@@ -25,7 +25,7 @@ final class SimulatedCommand {
     private SimulatedCommand() {}
 
     /// Schedules a kill or a power cut during one of the first `calls` disk calls of the machine's next process.
-    static void doom(SimulatedNode machine, int calls, RandomGenerator chance) {
+    static void scheduleCrash(SimulatedNode machine, int calls, RandomGenerator chance) {
         machine.disk()
                 .faults()
                 .crashAtCall(chance.nextInt(calls), chance.nextBoolean() ? machine::kill : machine::cutPower);
@@ -36,7 +36,7 @@ final class SimulatedCommand {
             throws BackupRejectedException, IOException {
         var environment = machine.start();
         LogThread.Waiting waiting = answer -> {
-            world.runUntil(() -> answer.isDone() || !machine.isUp(), LONGEST_NANOS);
+            world.runUntil(() -> answer.isDone() || !machine.isUp(), TIMEOUT_NANOS);
             if (!machine.isUp()) throw new CompletionException(new IOException("the process has ended"));
             assert answer.isDone() : "a command waits forever";
         };

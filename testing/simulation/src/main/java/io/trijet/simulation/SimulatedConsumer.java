@@ -48,7 +48,7 @@ final class SimulatedConsumer extends SimulatedApplication {
     }
 
     /// Returns the next queue offset to read.
-    long position() {
+    long nextOffset() {
         return nextOffset;
     }
 
@@ -56,7 +56,7 @@ final class SimulatedConsumer extends SimulatedApplication {
     @Override
     void next() {
         if (hasEnded()) return;
-        var source = reporter();
+        var source = offsetSource();
         if (source.isEmpty()) {
             later(this::next);
             return;
@@ -113,9 +113,9 @@ final class SimulatedConsumer extends SimulatedApplication {
                         since(started), name(), source.id().name(), group, queue, nextOffset, messages));
                 nextOffset = number(frame, "nextBeginOffset");
                 if (!isLeader(source)) situations.met(Situation.READ_FROM_REPLICA);
-                goOn();
+                afterPull();
             }
-            case ResponseCode.PULL_NOT_FOUND -> goOn();
+            case ResponseCode.PULL_NOT_FOUND -> afterPull();
             case ResponseCode.PULL_RETRY_IMMEDIATELY -> {
                 nextOffset = number(frame, "nextBeginOffset");
                 world.after(RunPlan.MILLI, this::pull);
@@ -134,15 +134,15 @@ final class SimulatedConsumer extends SimulatedApplication {
 
     /// Continues after a pull. Sometimes it first refreshes the route, commits, queries the queue's end or restarts
     /// from the committed offset.
-    private void goOn() {
+    private void afterPull() {
         if (world.nanos() - routedNanos > ROUTE_NANOS) {
             routedNanos = world.nanos();
-            router.refresh(this::goOn);
+            router.refresh(this::afterPull);
             return;
         }
         int what = chance.nextInt(24);
         if (what < 4) commit();
-        else if (what < 6) askEnd();
+        else if (what < 6) queryMaxOffset();
         else if (what == 6) {
             situations.met(Situation.CONSUMER_CAME_BACK);
             next();
@@ -169,7 +169,7 @@ final class SimulatedConsumer extends SimulatedApplication {
         });
     }
 
-    private void askEnd() {
+    private void queryMaxOffset() {
         var leader = router.leader(queue.broker());
         if (leader.isEmpty()) {
             later(this::pull);
@@ -186,7 +186,7 @@ final class SimulatedConsumer extends SimulatedApplication {
 
     /// Returns the node to query for the committed offset: the leader or, if none is known, a random replica, as in
     /// official clients.
-    private Optional<SimulatedMember> reporter() {
+    private Optional<SimulatedMember> offsetSource() {
         var leader = router.leader(queue.broker());
         var replicas = router.replicas(queue.broker());
         if (leader.isPresent() || replicas.isEmpty()) return leader;
@@ -210,7 +210,7 @@ final class SimulatedConsumer extends SimulatedApplication {
     }
 
     private void ask(SimulatedMember member, int code, Fields fields, Consumer<SimulatedClient.Reply> whenDone) {
-        caller.ask(member, new SimulatedClient.Ask(code, fields, Response.NO_BODY, TIMEOUT_NANOS), whenDone);
+        caller.request(member, new SimulatedClient.RequestSpec(code, fields, Response.NO_BODY, TIMEOUT_NANOS), whenDone);
     }
 
     static Fields.Builder queueFields(String group, QueueId queue) {

@@ -53,11 +53,11 @@ final class SimulatedEdits {
 
     private void finish(LivenessChecks demands) {
         isStopped = true;
-        demands.demand("the last edit of the topic is done", 90 * RunPlan.SECOND, topicEdit::isDone);
+        demands.await("the last edit of the topic is done", 90 * RunPlan.SECOND, topicEdit::isDone);
         // A request that timed out may still be in flight.
         world.runFor(TIMEOUT_NANOS);
         editTopic(plan.keeping().topicAttributes());
-        demands.demand("the topic is as planned again", 90 * RunPlan.SECOND, topicEdit::isDone);
+        demands.await("the topic is as planned again", 90 * RunPlan.SECOND, topicEdit::isDone);
     }
 
     private void later() {
@@ -80,10 +80,10 @@ final class SimulatedEdits {
         var change = chance.nextInt(3) == 0
                 ? new SettingsChange(new TreeMap<>(), List.copyOf(values.keySet()))
                 : new SettingsChange(values, List.of());
-        var ask = new SimulatedClient.Ask(
+        var request = new SimulatedClient.RequestSpec(
                 RequestCode.CHANGE_SETTINGS, Fields.of("scope", scope.toString()), change.encode(), TIMEOUT_NANOS);
         cluster.leader()
-                .ifPresent(leader -> client.ask(leader, ask, reply -> {
+                .ifPresent(leader -> client.request(leader, request, reply -> {
                     if (reply instanceof SimulatedClient.Reply.Answered(var frame)
                             && frame.code() == ResponseCode.SUCCESS)
                         cluster.situations().met(Situation.RETENTION_EDITED);

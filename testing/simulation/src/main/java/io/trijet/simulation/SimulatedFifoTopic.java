@@ -10,7 +10,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.ResultCodec;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
-import io.trijet.simulation.SimulatedClient.Ask;
+import io.trijet.simulation.SimulatedClient.RequestSpec;
 import io.trijet.simulation.SimulatedClient.Reply;
 import io.trijet.simulation.checker.FifoRoutes;
 import io.trijet.simulation.checker.Violation;
@@ -23,7 +23,7 @@ final class SimulatedFifoTopic {
     private static final int MAX_QUEUES = 6;
     private static final long TIMEOUT_NANOS = RunPlan.SECOND;
     private static final long MAX_PAUSE_NANOS = 2 * RunPlan.SECOND;
-    private static final long AGAIN_NANOS = 100 * RunPlan.MILLI;
+    private static final long RETRY_NANOS = 100 * RunPlan.MILLI;
 
     private final SimulatedCluster cluster;
     private final SimulatedClient client;
@@ -57,7 +57,7 @@ final class SimulatedFifoTopic {
         var shards = cluster.initialShards();
         var broker = shards.get(client.chance().nextInt(shards.size()));
         var named = Fields.of("brokerName", broker);
-        var ask = switch (client.chance().nextInt(5)) {
+        var request = switch (client.chance().nextInt(5)) {
             case 0 -> ask(RequestCode.WIPE_WRITE_PERM_OF_BROKER, named);
             case 1 -> ask(RequestCode.ADD_WRITE_PERM_OF_BROKER, named);
             case 2 ->
@@ -66,12 +66,12 @@ final class SimulatedFifoTopic {
                         topic(1).add("trijetIfMissing", true).build());
             default -> resize(broker);
         };
-        client.ask(anyMember(), ask, _ -> later(client.chance().nextLong(MAX_PAUSE_NANOS), this::change));
+        client.request(anyMember(), request, _ -> later(client.chance().nextLong(MAX_PAUSE_NANOS), this::change));
     }
 
-    private Ask resize(String broker) {
+    private RequestSpec resize(String broker) {
         int queues = 1 + client.chance().nextInt(MAX_QUEUES);
-        routes.asked(broker, queues);
+        routes.requested(broker, queues);
         var fields = topic(queues).add("bname", broker).add("attributes", "+message.type=FIFO");
         return ask(RequestCode.UPDATE_AND_CREATE_TOPIC, fields.build());
     }
@@ -86,21 +86,21 @@ final class SimulatedFifoTopic {
                 .add("topicFilterType", "SINGLE_TAG");
     }
 
-    private void untilDone(Ask ask, Runnable then) {
-        client.ask(anyMember(), ask, reply -> {
+    private void untilDone(RequestSpec request, Runnable then) {
+        client.request(anyMember(), request, reply -> {
             boolean isDone = reply instanceof Reply.Answered(var frame) && frame.code() == ResponseCode.SUCCESS;
-            later(AGAIN_NANOS, isDone ? then : () -> untilDone(ask, then));
+            later(RETRY_NANOS, isDone ? then : () -> untilDone(request, then));
         });
     }
 
     private void askForRoute() {
-        var ask = ask(RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", TOPIC, "trijetOwnBrokers", "true"));
-        client.ask(anyMember(), ask, reply -> {
+        var request = ask(RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", TOPIC, "trijetOwnBrokers", "true"));
+        client.request(anyMember(), request, reply -> {
             if (reply instanceof Reply.Answered(var frame) && frame.code() == ResponseCode.SUCCESS) {
                 var route = TopicRoute.fromJson(Json.read(frame.body()));
                 routes.returned(route, KeyPlacement.of(ResultCodec.routed(Response.of(frame))));
             }
-            later(AGAIN_NANOS, this::askForRoute);
+            later(RETRY_NANOS, this::askForRoute);
         });
     }
 
@@ -114,7 +114,7 @@ final class SimulatedFifoTopic {
         });
     }
 
-    private static Ask ask(int code, Fields fields) {
-        return new Ask(code, fields, Response.NO_BODY, TIMEOUT_NANOS);
+    private static RequestSpec ask(int code, Fields fields) {
+        return new RequestSpec(code, fields, Response.NO_BODY, TIMEOUT_NANOS);
     }
 }

@@ -38,7 +38,7 @@ final class SimulatedGrpcLoad {
 
     private static final String ORDERED_TOPIC = "v5-ledger";
     private static final List<NodeId> MACHINES = List.of(new NodeId("g0"), new NodeId("g1"));
-    private static final long WITHIN_NANOS = 120 * RunPlan.SECOND;
+    private static final long TIMEOUT_NANOS = 120 * RunPlan.SECOND;
     private static final long CONSUMED_NANOS = 165 * RunPlan.SECOND;
 
     private static final List<GrpcConsumer.Source> SOURCES = List.of(
@@ -92,15 +92,15 @@ final class SimulatedGrpcLoad {
             }
             for (var source : SOURCES) startWorker(machine, source, source.group());
         }
-        demands.demand(
+        demands.await(
                 "version 5 consumers start",
-                WITHIN_NANOS,
+                TIMEOUT_NANOS,
                 () -> workers.stream().allMatch(worker -> worker.consumer.hasStarted()));
         replaceOneWorker();
         send(new GrpcProducer(client(MACHINES.getFirst(), "producer")));
         payments = Optional.of(new GrpcPayments(client(MACHINES.getLast(), "payer"), id -> owe(TOPIC, id)));
         payments.get().start(hasWrongClocks());
-        if (SimulatedUsers.areIn(cluster.plan()))
+        if (SimulatedUsers.areEnabled(cluster.plan()))
             clients.addAll(UnauthorizedGrpcClients.start(cluster, MACHINES.getLast(), violated));
     }
 
@@ -141,22 +141,22 @@ final class SimulatedGrpcLoad {
                 Stream.empty());
         var quota = new SettingsChange(new TreeMap<>(Map.of(QuotaKind.MESSAGES_OUT.key(), "3")), List.of());
         for (var machine : MACHINES)
-            setup.add(new SimulatedClient.Ask(
+            setup.add(new SimulatedClient.RequestSpec(
                     RequestCode.CHANGE_SETTINGS,
                     Fields.of("scope", "client:v5-simple@" + machine),
                     quota.encode(),
                     GrpcClient.TIMEOUT_NANOS));
         if (cluster.world().random("quota of a group").nextInt(4) == 0)
-            setup.add(new SimulatedClient.Ask(
+            setup.add(new SimulatedClient.RequestSpec(
                     RequestCode.CHANGE_SETTINGS,
                     Fields.of("scope", "group:v5-simple"),
                     new SettingsChange(new TreeMap<>(Map.of(QuotaKind.MESSAGES_OUT.key(), "5")), List.of()).encode(),
                     GrpcClient.TIMEOUT_NANOS));
-        if (SimulatedUsers.areIn(plan)) SimulatedUsers.creation().forEach(setup::add);
+        if (SimulatedUsers.areEnabled(plan)) SimulatedUsers.creation().forEach(setup::add);
         setup.start();
         ofDeadLetters.start();
-        demands.demand(
-                "what version 5 clients need is created", WITHIN_NANOS, () -> setup.isDone() && ofDeadLetters.isDone());
+        demands.await(
+                "what version 5 clients need is created", TIMEOUT_NANOS, () -> setup.isDone() && ofDeadLetters.isDone());
     }
 
     private GrpcClient client(NodeId machine, String name) {
@@ -217,7 +217,7 @@ final class SimulatedGrpcLoad {
         payments.ifPresent(payer -> {
             payer.stop();
             payer.answerChecksAt(client(MACHINES.getFirst(), "payer"));
-            demands.demand("version 5 transactions finish", WITHIN_NANOS, payer::hasStopped);
+            demands.await("version 5 transactions finish", TIMEOUT_NANOS, payer::hasStopped);
         });
     }
 
@@ -227,9 +227,9 @@ final class SimulatedGrpcLoad {
         if (!isPlanned) return;
         isFinishing = true;
         workers.forEach(GrpcWorker::finish);
-        cluster.theArchive().ifPresent(SimulatedArchive::heal);
+        cluster.archive().ifPresent(SimulatedArchive::heal);
 
-        demands.demand("the version 5 producer finishes", WITHIN_NANOS, () -> !isSending);
+        demands.await("the version 5 producer finishes", TIMEOUT_NANOS, () -> !isSending);
         if (!hasWrongClocks()) {
             new GrpcDrill(cluster, demands, violated).run();
             awaitLedgers();
@@ -254,12 +254,12 @@ final class SimulatedGrpcLoad {
             var queue = new QueueId(shard, Names.deadLetterTopic(source.group()), 0);
             var found = new ReplicaContents(shard);
             var outcome = new ArrayList<String>();
-            demands.demand(
+            demands.await(
                     "the dead letters have a leader",
-                    WITHIN_NANOS,
+                    TIMEOUT_NANOS,
                     () -> cluster.leader(shard).isPresent());
             new QueueReader(reader, cluster.leader(shard).orElseThrow(), queue, found, outcome::add).start();
-            demands.demand("the dead letters are read", WITHIN_NANOS, () -> !outcome.isEmpty());
+            demands.await("the dead letters are read", TIMEOUT_NANOS, () -> !outcome.isEmpty());
             if (!outcome.getFirst().isEmpty()) violated.accept(outcome.getFirst());
             found.of(queue).forEach(letter -> ledger.deadLettered(letter.id()));
             cluster.situations()

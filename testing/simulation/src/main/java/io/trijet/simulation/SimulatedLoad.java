@@ -91,9 +91,9 @@ final class SimulatedLoad {
         pops.start();
     }
 
-    /// Slows the producers down after the faults are repaired; see `BasicLoad.eased`.
-    void ease() {
-        producers.forEach(SimulatedProducer::ease);
+    /// Slows the producers down after the faults are repaired; see `BasicLoad.slowed`.
+    void slowDown() {
+        producers.forEach(SimulatedProducer::slowDown);
     }
 
     /// Returns a condition that holds once every producer has had a send acknowledged after this call.
@@ -112,16 +112,16 @@ final class SimulatedLoad {
         var world = cluster.world();
         producers.forEach(SimulatedProducer::stop);
         delayed.forEach(DelayedProducer::stop);
-        demandEnd("producers finish", producers);
-        demandEnd("delayed sends finish", delayed);
-        long deliveredNanos = world.nanos() + DelayedProducer.LONGEST_NANOS + 2 * RunPlan.SECOND;
+        awaitIdle("producers finish", producers);
+        awaitIdle("delayed sends finish", delayed);
+        long deliveredNanos = world.nanos() + DelayedProducer.MAX_DELAY_NANOS + 2 * RunPlan.SECOND;
         transactions.forEach(SimulatedTransactions::stop);
-        demandEnd("transactions finish", transactions);
+        awaitIdle("transactions finish", transactions);
         // Leaders scan for pending transactions once a second.
         if (!transactions.isEmpty()) world.runFor(2 * RunPlan.SECOND);
         // With room for one append and one waiting decision, each round of checks decides only one transaction.
         boolean isThrottled = plan.faults().contains(Fault.LOW_LIMITS);
-        demands.demand(
+        demands.await(
                 "every transaction is decided",
                 FINISH_NANOS,
                 convergence::nothingIsPending,
@@ -130,7 +130,7 @@ final class SimulatedLoad {
         pops.finish();
         if (!delayed.isEmpty()) world.runUntil(deliveredNanos);
         // With room for one append, a filtering group skips only a few messages per second.
-        demands.demand(
+        demands.await(
                 "every popped message is done",
                 FINISH_NANOS,
                 pops::areDone,
@@ -138,18 +138,18 @@ final class SimulatedLoad {
         long now = world.nanos();
         // The consumers' offsets may include messages that were lost.
         if (plan.faults().contains(Fault.LOST_MAJORITY))
-            demands.demand(
+            demands.await(
                     "consumers pull again",
                     FINISH_NANOS,
                     () -> consumers.stream().allMatch(one -> one.answeredPullNanos() >= now));
-        demands.demand("consumers reach the end", FINISH_NANOS, this::consumersAreAtTheEnd);
+        demands.await("consumers reach the end", FINISH_NANOS, this::consumersAreAtTheEnd);
         consumers.forEach(SimulatedConsumer::stop);
-        demandEnd("consumers finish", consumers);
-        demandEnd("consumers that pop finish", pops.end());
+        awaitIdle("consumers finish", consumers);
+        awaitIdle("consumers that pop finish", pops.end());
     }
 
-    private void demandEnd(String what, List<? extends SimulatedApplication> applications) {
-        demands.demand(what, FINISH_NANOS, () -> applications.stream().allMatch(SimulatedApplication::isIdle));
+    private void awaitIdle(String what, List<? extends SimulatedApplication> applications) {
+        demands.await(what, FINISH_NANOS, () -> applications.stream().allMatch(SimulatedApplication::isIdle));
     }
 
     private boolean consumersAreAtTheEnd() {
@@ -172,20 +172,20 @@ final class SimulatedLoad {
     }
 
     private boolean isAtEnd(SimulatedConsumer consumer, long end) {
-        return consumer.position() == end
-                || (consumer.position() > end && !plan.faults().contains(Fault.LOST_MAJORITY));
+        return consumer.nextOffset() == end
+                || (consumer.nextOffset() > end && !plan.faults().contains(Fault.LOST_MAJORITY));
     }
 
     /// Checks the delayed messages, popped messages and transactions in the logs of the stopped members. `starts`
     /// maps each shard to the highest log start position among its replicas.
-    void checkLogs(Guarantee promise, Map<String, Long> starts, Consumer<Violation> violated) {
-        delayed.forEach(each -> each.check(promise, clocks.periods(), violated));
-        pops.check(promise, starts, violated);
+    void checkLogs(Guarantee guarantee, Map<String, Long> starts, Consumer<Violation> violated) {
+        delayed.forEach(each -> each.check(guarantee, clocks.periods(), violated));
+        pops.check(guarantee, starts, violated);
         for (var one : transactions)
             TransactionsEndAsDecided.check(
                     one.ended(),
                     LogDump.of(cluster.members().getFirst(), SimulatedTransactions.TOPIC, starts::get),
-                    promise.acknowledgedSurvives(),
+                    guarantee.acknowledgedSurvives(),
                     what -> violated.accept(new Violation("transactions end as decided", what)));
     }
 }

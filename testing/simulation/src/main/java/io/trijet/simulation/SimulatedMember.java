@@ -118,11 +118,11 @@ final class SimulatedMember {
         parts.routes()
                 .grpc()
                 .listensAt(new Address(parts.config().own().broker().host(), 8081));
-        return new MessagingService(parts, this::letsIn);
+        return new MessagingService(parts, this::acceptsClients);
     }
 
     /// Returns true if clients can connect.
-    boolean letsIn() {
+    boolean acceptsClients() {
         return broker().isPresent()
                 && !isShut
                 && !isCutOff
@@ -140,7 +140,7 @@ final class SimulatedMember {
     }
 
     /// Rejects or accepts clients, as the server's listener does.
-    private void environment(Optional<String> shutBecause) {
+    private void onAdmissionChanged(Optional<String> shutBecause) {
         isShut = shutBecause.isPresent();
         shutBecause.ifPresent(why -> connections.forEach(connection -> connection.close(why)));
     }
@@ -195,7 +195,7 @@ final class SimulatedMember {
     void restore(DiskSnapshot copy) {
         wasWiped = true;
         machine.disk().faults().clear();
-        machine.disk().leaveAll();
+        machine.disk().restoreFreeSpace();
         machine.disk().revive();
         SimulatedCluster.orFail(() -> {
             copy.restoreTo(machine.disk());
@@ -290,7 +290,7 @@ final class SimulatedMember {
                 if (isNew) StoredNodes.write(environment.disk(), nodes);
                 var begun = new BrokerNode(config, environment);
                 begun.start();
-                begun.onAdmission(this::environment);
+                begun.onAdmission(this::onAdmissionChanged);
                 var joining = machine.lane(JOINING);
                 joining.post(
                         () -> new JoinRequests(cluster.apply(begun), begun.config(), begun.disks(), started, joining)
@@ -324,24 +324,24 @@ final class SimulatedMember {
 
     /// Returns true during a graceful shutdown.
     boolean isLeaving() {
-        return machine.isUp() && leaving.filter(GracefulStop::isUnderWay).isPresent();
+        return machine.isUp() && leaving.filter(GracefulStop::isInProgress).isPresent();
     }
 
     /// Starts a process with a configuration that it must reject, and stops it. Returns true if the error named the
     /// configuration as the cause.
     boolean rejects(NodeConfig other) {
         var environment = machine.start();
-        var said = new ArrayList<String>();
+        var errors = new ArrayList<String>();
         machine.lane(config.shards().getFirst()).run(() -> {
             try {
                 var begun = new BrokerNode(other, environment);
                 whenEnded.accept(this, new IllegalStateException("started with an old configuration: " + begun.view()));
             } catch (IOException | NodeDied e) {
-                said.add(String.valueOf(e.getMessage()));
+                errors.add(String.valueOf(e.getMessage()));
             }
         });
         machine.kill();
-        return said.stream().anyMatch(why -> why.contains("configured for"));
+        return errors.stream().anyMatch(why -> why.contains("configured for"));
     }
 
     /// Returns an outdated configuration with one member fewer.
@@ -389,11 +389,11 @@ final class SimulatedMember {
     }
 
     /// Records that a disk fault was injected, so that an exit caused by an I/O error is not a violation.
-    void excuse() {
+    void expectDiskFailure() {
         hasBadDisk = true;
     }
 
-    boolean isExcused(Throwable why) {
+    boolean isExpectedFailure(Throwable why) {
         return why instanceof NodeDied || (hasBadDisk && isAboutDisk(why)) || wasRemoved(why);
     }
 

@@ -51,11 +51,11 @@ final class SimulatedMirror {
     private final NodeId machine;
     private final Map<SimulatedCluster, SimulatedClient> clients = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
-    private Optional<Life> life = Optional.empty();
+    private Optional<Incarnation> incarnation = Optional.empty();
     private Task task = Task.NOTHING;
     private boolean hasFaults = true;
     private int heldSends;
-    private String lastWords = "";
+    private String lastMessage = "";
 
     private enum Task {
         NOTHING,
@@ -89,7 +89,7 @@ final class SimulatedMirror {
                 .withTail(0.01, RunPlan.SECOND);
         for (var member : destination.cluster().members())
             destination.cluster().network().quality(machine, member.id(), far);
-        strikeLater();
+        scheduleFault();
     }
 
     private SimulatedClient client(MirroredSite site) {
@@ -143,34 +143,34 @@ final class SimulatedMirror {
     }
 
     /// Returns the mirror's most recent note or error.
-    String lastWords() {
-        return lastWords;
+    String lastMessage() {
+        return lastMessage;
     }
 
     private void begin(Task next) {
         task = next;
-        life = Optional.empty();
+        incarnation = Optional.empty();
         start();
     }
 
     private void start() {
-        if (task == Task.NOTHING || life.isPresent()) return;
+        if (task == Task.NOTHING || incarnation.isPresent()) return;
         notes.clear();
-        var process = new Life();
-        life = Optional.of(process);
+        var process = new Incarnation();
+        incarnation = Optional.of(process);
         var _ = work(process).whenComplete((_, failure) -> {
             if (failure == null) {
                 stop();
                 return;
             }
-            lastWords = ExceptionText.of(failure);
+            lastMessage = ExceptionText.of(failure);
             if (!(failure.getCause() instanceof SiteException))
-                violated.accept(new Violation("a mirror ended by itself", lastWords));
+                violated.accept(new Violation("a mirror ended by itself", lastMessage));
             kill();
         });
     }
 
-    private CompletableFuture<?> work(Life process) {
+    private CompletableFuture<?> work(Incarnation process) {
         var from = process.site(source);
         var to = process.site(destination);
         if (task == Task.DEAD_LETTERS)
@@ -183,20 +183,20 @@ final class SimulatedMirror {
     }
 
     private void kill() {
-        life = Optional.empty();
+        incarnation = Optional.empty();
         world.after(chance.nextLong(RESTART_NANOS), this::start);
     }
 
-    private void strikeLater() {
+    private void scheduleFault() {
         world.after(chance.nextLong(8 * RunPlan.SECOND), () -> {
             if (!hasFaults) return;
-            if (life.isPresent() && chance.nextBoolean()) {
+            if (incarnation.isPresent() && chance.nextBoolean()) {
                 source.cluster().situations().met(Situation.MIRROR_KILLED);
                 kill();
             } else {
                 cut(chance.nextBoolean() ? client(source) : client(destination));
             }
-            strikeLater();
+            scheduleFault();
         });
     }
 
@@ -213,9 +213,9 @@ final class SimulatedMirror {
     }
 
     /// One mirror process. After it dies, none of its futures completes.
-    private final class Life implements MirrorTimer, Mirror.Listener {
+    private final class Incarnation implements MirrorTimer, Mirror.Listener {
         private boolean isAlive() {
-            return life.equals(Optional.of(this));
+            return incarnation.equals(Optional.of(this));
         }
 
         /// Returns this process's client for the site. All simulated clusters have the same addresses, so each
@@ -235,7 +235,7 @@ final class SimulatedMirror {
             var answer = new CompletableFuture<Frame>();
             if (!isAlive()) return answer;
             var member = client.cluster().at(to.toString()).orElseThrow();
-            var ask = new SimulatedClient.Ask(call.code(), call.fields(), call.body(), call.timeoutNanos());
+            var request = new SimulatedClient.RequestSpec(call.code(), call.fields(), call.body(), call.timeoutNanos());
             Consumer<SimulatedClient.Reply> complete = reply -> {
                 if (!isAlive()) return;
                 if (reply instanceof SimulatedClient.Reply.Answered(var frame))
@@ -247,8 +247,8 @@ final class SimulatedMirror {
             boolean isSend =
                     call.code() == RequestCode.SEND_BATCH_MESSAGE || call.code() == RequestCode.SEND_MESSAGE_V2;
             if (isSend && hasFaults && chance.nextInt(40) == 0)
-                holdBack(() -> client.ask(member, ask, _ -> heldSends--), complete);
-            else client.ask(member, ask, complete);
+                holdBack(() -> client.request(member, request, _ -> heldSends--), complete);
+            else client.request(member, request, complete);
             return answer;
         }
 
@@ -288,7 +288,7 @@ final class SimulatedMirror {
 
         @Override
         public void note(String text) {
-            lastWords = text;
+            lastMessage = text;
             notes.add(text);
             if (text.contains("does not store the queue mapping") && text.contains("max-key-values"))
                 history.mappingRejected(source.name());
@@ -298,7 +298,7 @@ final class SimulatedMirror {
         public void report(long askedNanos, List<QueueStatus> queues) {
             long askedMillis = wallMillis() - (nanos() - askedNanos) / RunPlan.MILLI - 1;
             for (var queue : queues) {
-                if (!queue.trouble().isEmpty()) lastWords = queue.toString();
+                if (!queue.trouble().isEmpty()) lastMessage = queue.toString();
                 history.add(new MirrorHistory.Reported(
                         source.name(),
                         new QueueId(queue.broker(), queue.topic(), queue.queue()),

@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 /// no leader for a while, or if the leader asks to be replaced. It tries another member if rejected, and accepts data
 /// loss only if the plan allows it.
 final class SimulatedOperator {
-    private static final long GLANCE_NANOS = 500 * RunPlan.MILLI;
-    private static final long PATIENCE_NANOS = 2_000 * RunPlan.MILLI;
+    private static final long POLL_NANOS = 500 * RunPlan.MILLI;
+    private static final long PROMOTE_AFTER_NANOS = 2_000 * RunPlan.MILLI;
     private static final int REJECTIONS_BEFORE_LOSS = 2;
 
     private final SimulatedCluster cluster;
@@ -34,7 +34,7 @@ final class SimulatedOperator {
     void start() {
         boolean isNeeded =
                 cluster.plan().mode() == ReplicationMode.ASYNC || cluster.plan().mode() == ReplicationMode.SYNC;
-        if (isNeeded) world.after(GLANCE_NANOS, this::look);
+        if (isNeeded) world.after(POLL_NANOS, this::poll);
     }
 
     boolean hasAcceptedLoss() {
@@ -68,19 +68,19 @@ final class SimulatedOperator {
         });
     }
 
-    private void look() {
-        world.after(GLANCE_NANOS, this::look);
-        if (cluster.leader().filter(leader -> !asksForAnother(leader)).isPresent()) {
+    private void poll() {
+        world.after(POLL_NANOS, this::poll);
+        if (cluster.leader().filter(leader -> !needsReplacement(leader)).isPresent()) {
             leaderlessSinceNanos = -1;
             rejections = 0;
             return;
         }
         if (leaderlessSinceNanos < 0) leaderlessSinceNanos = world.nanos();
-        if (world.nanos() - leaderlessSinceNanos >= PATIENCE_NANOS) promoteSomebody();
+        if (world.nanos() - leaderlessSinceNanos >= PROMOTE_AFTER_NANOS) promoteSomebody();
     }
 
     /// Returns true if the leader's log has damage that no other member can repair.
-    private static boolean asksForAnother(SimulatedMember leader) {
+    private static boolean needsReplacement(SimulatedMember leader) {
         return SimulatedCluster.shard(leader, SimulatedCluster.SHARD)
                 .filter(shard -> !shard.damage().isEmpty())
                 .filter(shard -> !shard.replication().trouble().isEmpty())
@@ -96,9 +96,9 @@ final class SimulatedOperator {
             cluster.situations().met(Situation.DATA_LOSS_ACCEPTED);
         }
         // A process that dies during the request never responds.
-        var patience = world.after(10 * RunPlan.SECOND, () -> isAsking = false);
+        var timeout = world.after(10 * RunPlan.SECOND, () -> isAsking = false);
         member.broker().orElseThrow().promote(SimulatedCluster.SHARD, accepts, outcome -> {
-            patience.cancel();
+            timeout.cancel();
             isAsking = false;
             switch (outcome) {
                 case PromoteOutcome.Promoted _ -> cluster.situations().met(Situation.PROMOTED);

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// All POP consumers of a run. A third of the runs have some.
 final class SimulatedPops {
     /// The tolerance for clock drift between nodes.
-    private static final long APART_NANOS = 50 * RunPlan.MILLI;
+    private static final long DRIFT_NANOS = 50 * RunPlan.MILLI;
     /// The largest tolerated error of a leader's clock. With a larger one, a message may still be invisible when
     /// the consumers finish.
     private static final long MAX_CLOCK_ERROR_MILLIS = 100;
@@ -41,13 +41,13 @@ final class SimulatedPops {
         this.clocks = clocks;
         this.cluster = cluster;
         this.history = history;
-        machines = areIn(cluster.world(), cluster.plan().faults())
+        machines = areEnabled(cluster.world(), cluster.plan().faults())
                         && !cluster.plan().hasOnlyPlainClients()
                 ? List.of(new NodeId("w0"), new NodeId("w1"))
                 : List.of();
     }
 
-    static boolean areIn(World world, Set<Fault> faults) {
+    static boolean areEnabled(World world, Set<Fault> faults) {
         return world.random("pops").nextInt(3) == 0 || faults.contains(Fault.ALL_CLIENTS);
     }
 
@@ -107,9 +107,9 @@ final class SimulatedPops {
     }
 
     /// Checks each group's deliveries against the logs of the stopped members. See `SimulatedLoad` for `starts`.
-    void check(Guarantee promise, Map<String, Long> starts, Consumer<Violation> violated) {
+    void check(Guarantee guarantee, Map<String, Long> starts, Consumer<Violation> violated) {
         // As with consumer offsets, only an elected leader is sure to know what earlier leaders returned.
-        if (consumers.isEmpty() || !promise.progressIsKept()) return;
+        if (consumers.isEmpty() || !guarantee.progressIsKept()) return;
         Function<String, ReplicaContents> logs =
                 topic -> LogDump.of(cluster.members().getFirst(), topic, starts::get);
         Consumer<String> report = what -> violated.accept(new Violation("popped messages", what));
@@ -129,32 +129,32 @@ final class SimulatedPops {
     /// Returns the tolerance for invisible times. The clock error counts twice, because one leader may have been
     /// behind and the next ahead.
     private long slackNanos() {
-        return APART_NANOS + 2 * clocks.maxErrorMillis() * RunPlan.MILLI;
+        return DRIFT_NANOS + 2 * clocks.maxErrorMillis() * RunPlan.MILLI;
     }
 
     private void checkFiltered(ReplicaContents stored, Consumer<String> report) {
-        var filtered = new FilteredPops(history, PopGroup.SELECTIVE.named(), PopGroup::isSelected);
-        filtered.checkGiven(report);
+        var filtered = new FilteredPops(history, PopGroup.SELECTIVE.groupName(), PopGroup::isSelected);
+        filtered.checkDeliveries(report);
         // After a reset the group may wait for an archive that is still down.
-        if (isTimeKnown() && cluster.theArchive().isEmpty())
+        if (isTimeKnown() && cluster.archive().isEmpty())
             filtered.checkDone(stored, operator.orElseThrow().resetNanos(), report);
     }
 
     private void check(
             PopGroup group, ReplicaContents stored, Function<String, ReplicaContents> logs, Consumer<String> report) {
-        var dead = logs.apply(Names.deadLetterTopic(group.named()));
-        var popped = new PoppedMessages(history, group.named(), group.attempts(), slackNanos());
-        popped.checkGiven(report);
+        var dead = logs.apply(Names.deadLetterTopic(group.groupName()));
+        var popped = new PoppedMessages(history, group.groupName(), group.attempts(), slackNanos());
+        popped.checkDeliveries(report);
         cluster.situations().met(Situation.POPPED_MESSAGE_DEAD, popped.checkDead(dead, report));
         if (group != PopGroup.IMPATIENT && popped.redrivenCount() > 0)
-            report.accept(group.named() + " received dead letters of another group");
+            report.accept(group.groupName() + " received dead letters of another group");
         if (group == PopGroup.IMPATIENT)
-            PoppedMessages.checkRedrivenOnce(logs.apply(Names.retryTopic(group.named())), report);
+            PoppedMessages.checkRedrivenOnce(logs.apply(Names.retryTopic(group.groupName())), report);
         if (!isTimeKnown() || !group.acknowledges()) return;
         if (group == PopGroup.RETURNING)
             popped.checkDone(logs.apply(group.topic()), absent.orElseThrow()::isOwed, dead, report);
         else popped.checkDone(stored, dead, report);
         if (group == PopGroup.IMPATIENT)
-            popped.checkRedriven(logs.apply(Names.retryTopic(group.named())), group.topic(), dead, report);
+            popped.checkRedriven(logs.apply(Names.retryTopic(group.groupName())), group.topic(), dead, report);
     }
 }

@@ -33,7 +33,7 @@ final class SimulatedProducer extends SimulatedApplication {
     }
 
     /// Slows the producer down after a few more messages at full speed.
-    void ease() {
+    void slowDown() {
         easedFrom = sequence + MESSAGES_BEFORE_EASING;
     }
 
@@ -52,7 +52,7 @@ final class SimulatedProducer extends SimulatedApplication {
                     id, MessageBodies.of(id, chance.nextInt(plan.load().maxBodyBytes()))));
         }
         if (count > 1) situations.met(Situation.BATCH_SENT);
-        attempt(new SendProtocol.Load(new QueueId(anyGroup(), topic, chance.nextInt(plan.queues())), drafts), 1);
+        attempt(new SendProtocol.Load(new QueueId(anyShard(), topic, chance.nextInt(plan.queues())), drafts), 1);
     }
 
     private void attempt(SendProtocol.Load load, int attempt) {
@@ -62,7 +62,7 @@ final class SimulatedProducer extends SimulatedApplication {
             return;
         }
         long started = world.nanos();
-        caller.ask(addressee.get(), SendProtocol.ask(load, plan.queues(), world.nanos()), reply -> {
+        caller.request(addressee.get(), SendProtocol.request(load, plan.queues(), world.nanos()), reply -> {
             var outcome = SendProtocol.outcome(reply);
             var stored = new Stored(SendProtocol.queueOffset(reply), SendProtocol.positions(reply));
             remember(load, attempt, started, addressee.get().id(), outcome, stored);
@@ -80,9 +80,9 @@ final class SimulatedProducer extends SimulatedApplication {
     /// Returns the node to send to: the known leader or, if nodes forward requests, sometimes a random replica.
     private Optional<SimulatedMember> addressee(String shard) {
         var leader = router.leader(shard);
-        boolean isPassedOn =
+        boolean isForwarded =
                 plan.mode() == ReplicationMode.RAFT && !router.replicas(shard).isEmpty() && chance.nextInt(8) == 0;
-        if (!isPassedOn) return leader;
+        if (!isForwarded) return leader;
         var other =
                 router.replicas(shard).get(chance.nextInt(router.replicas(shard).size()));
         if (leader.isPresent() && !leader.get().equals(other))
@@ -104,7 +104,7 @@ final class SimulatedProducer extends SimulatedApplication {
     private void pause() {
         long nanos = sequence < easedFrom
                 ? plan.load().pauseNanos()
-                : 2 * plan.load().eased().pauseNanos();
+                : 2 * plan.load().slowed().pauseNanos();
         world.after(chance.nextLong(2 * nanos), this::next);
     }
 

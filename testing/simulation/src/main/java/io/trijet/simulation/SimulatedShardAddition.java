@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 /// open it.
 final class SimulatedShardAddition {
     private static final long MAX_PAUSE_NANOS = 3 * RunPlan.SECOND;
-    private static final long AGAIN_NANOS = RunPlan.SECOND;
+    private static final long RETRY_NANOS = RunPlan.SECOND;
     private static final long DOWN_NANOS = 50 * RunPlan.MILLI;
 
     private final SimulatedCluster cluster;
@@ -51,7 +51,7 @@ final class SimulatedShardAddition {
             if (isKnownTo(broker)) lacking().ifPresent(this::restart);
             else add(broker);
         });
-        world.after(isFinishing ? AGAIN_NANOS : chance.nextLong(MAX_PAUSE_NANOS), this::step);
+        world.after(isFinishing ? RETRY_NANOS : chance.nextLong(MAX_PAUSE_NANOS), this::step);
     }
 
     private boolean isKnownTo(BrokerNode broker) {
@@ -77,7 +77,7 @@ final class SimulatedShardAddition {
         return serving.stream()
                 .filter(member -> !member.isLeaving())
                 .filter(member -> member.broker()
-                        .filter(broker -> broker.newShards().trouble().isPresent())
+                        .filter(broker -> broker.newShards().warning().isPresent())
                         .isPresent())
                 .findFirst();
     }

@@ -34,12 +34,12 @@ final class SimulatedTransactions extends SimulatedApplication {
 
     SimulatedTransactions(SimulatedClient caller) {
         super(caller, TOPIC, "transactions " + caller.self());
-        caller.onRequest(this::asked);
+        caller.onRequest(this::handleCheck);
     }
 
     @Override
     void start() {
-        beat();
+        sendHeartbeats();
         super.start();
     }
 
@@ -48,36 +48,36 @@ final class SimulatedTransactions extends SimulatedApplication {
         return ended.values();
     }
 
-    private void beat() {
+    private void sendHeartbeats() {
         var heartbeat = new Heartbeat(caller.self().name(), List.of(GROUP), List.of(), 0, false);
-        var ask = new SimulatedClient.Ask(RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode(), TIMEOUT_NANOS);
-        for (var member : caller.cluster().members()) caller.ask(member, ask, _ -> {});
-        world.after(HEARTBEAT_NANOS, this::beat);
+        var ask = new SimulatedClient.RequestSpec(RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode(), TIMEOUT_NANOS);
+        for (var member : caller.cluster().members()) caller.request(member, ask, _ -> {});
+        world.after(HEARTBEAT_NANOS, this::sendHeartbeats);
     }
 
     @Override
     void next() {
         if (hasEnded()) return;
         var id = caller.self() + "-" + sequence++;
-        var shard = anyGroup();
+        var shard = anyShard();
         var queue = new QueueId(shard, TOPIC, chance.nextInt(plan.queues()));
         var leader = router.leader(shard);
         if (leader.isEmpty()) {
-            goOn();
+            scheduleNext();
             return;
         }
         var draft = new SendProtocol.Draft(
                 id, MessageBodies.of(id, chance.nextInt(plan.load().maxBodyBytes())));
         var load = new SendProtocol.Load(queue, new ArrayList<>(List.of(draft)));
-        caller.ask(leader.get(), SendProtocol.askHalf(load, GROUP, plan.queues(), world.nanos()), reply -> {
+        caller.request(leader.get(), SendProtocol.halfRequest(load, GROUP, plan.queues(), world.nanos()), reply -> {
             if (SendProtocol.outcome(reply) == SendOutcome.OK) stored(id, shard, leader.get(), reply);
             // As in the official client, the local transaction is not started, or is rolled back.
             else ended.put(id, new Transaction(id, shard, -1, false));
-            goOn();
+            scheduleNext();
         });
     }
 
-    private void goOn() {
+    private void scheduleNext() {
         world.after(chance.nextLong(PAUSE_NANOS), () -> router.refresh(this::next));
     }
 
@@ -94,7 +94,7 @@ final class SimulatedTransactions extends SimulatedApplication {
             report(leader, id, SendProtocol.physicalOffset(reply), SendProtocol.queueOffset(reply), commits);
     }
 
-    private void asked(SimulatedMember member, Frame request) {
+    private void handleCheck(SimulatedMember member, Frame request) {
         if (request.code() != RequestCode.CHECK_TRANSACTION_STATE) return;
         var id = String.valueOf(request.fields().get("msgId"));
         situations.met(Situation.TRANSACTION_CHECKED);
@@ -110,7 +110,7 @@ final class SimulatedTransactions extends SimulatedApplication {
 
     private void report(SimulatedMember member, String id, long physicalOffset, long queueOffset, boolean commits) {
         int outcome = commits ? MessageSysFlag.TRANSACTION_COMMIT : MessageSysFlag.TRANSACTION_ROLLBACK;
-        caller.report(
+        caller.sendOneWay(
                 member,
                 RequestCode.END_TRANSACTION,
                 Fields.builder()

@@ -38,45 +38,45 @@ final class SimulatedUsers {
 
     private SimulatedUsers() {}
 
-    static boolean areIn(RunPlan plan) {
+    static boolean areEnabled(RunPlan plan) {
         return plan.faults().contains(Fault.USERS);
     }
 
     static NodeConfig.Settings enforced(NodeConfig.Settings settings, RunPlan plan) {
-        if (!areIn(plan)) return settings;
+        if (!areEnabled(plan)) return settings;
         return settings.with(
                 new AccessSettings(AccessMode.ENFORCING, UserSecrets.unsealed(), Optional.of(ADMIN), false, 100));
     }
 
     static UnaryOperator<Frame> signer(Credentials user, RunPlan plan) {
-        if (!areIn(plan)) return UnaryOperator.identity();
+        if (!areEnabled(plan)) return UnaryOperator.identity();
         var signature = new RequestSignature(user.secret());
         return request -> signature.sign(request, user.user());
     }
 
     static Optional<Credentials> worker(RunPlan plan) {
-        return areIn(plan) ? Optional.of(WORKER) : Optional.empty();
+        return areEnabled(plan) ? Optional.of(WORKER) : Optional.empty();
     }
 
     /// Returns the requests that create `WORKER` and `GUEST` with their ACLs.
-    static List<SimulatedClient.Ask> creation() {
+    static List<SimulatedClient.RequestSpec> creation() {
         return Stream.concat(creation(WORKER, "Topic:v5-*", "Group:v5-*"), creation(GUEST, "Topic:other"))
                 .toList();
     }
 
-    private static Stream<SimulatedClient.Ask> creation(Credentials user, String... resources) {
+    private static Stream<SimulatedClient.RequestSpec> creation(Credentials user, String... resources) {
         var info = new UserInfo(user.user(), Optional.of(user.secret()), Optional.empty(), Optional.empty());
         var entries = Stream.of(resources)
                 .map(resource -> AclInfo.entry(resource, List.of("Pub", "Sub"), List.of(), "Allow"))
                 .toList();
         var acl = new AclInfo(new Acl(user.user(), entries, List.of()));
         return Stream.of(
-                new SimulatedClient.Ask(
+                new SimulatedClient.RequestSpec(
                         RequestCode.AUTH_CREATE_USER,
                         Fields.of("username", user.user()),
                         info.encode(),
                         GrpcClient.TIMEOUT_NANOS),
-                new SimulatedClient.Ask(
+                new SimulatedClient.RequestSpec(
                         RequestCode.AUTH_CREATE_ACL,
                         Fields.of("subject", AclInfo.subjectOf(user.user())),
                         acl.encode(),

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /// shard. Meanwhile the cluster repairs replicas automatically.
 final class SimulatedVoterChanges {
     private static final long MAX_PAUSE_NANOS = 3 * RunPlan.SECOND;
-    private static final long AGAIN_NANOS = RunPlan.SECOND;
+    private static final long RETRY_NANOS = RunPlan.SECOND;
     private static final long REMOVE_NANOS = 300 * RunPlan.MILLI;
     private static final int MAX_LISTED = 20;
 
@@ -64,7 +64,7 @@ final class SimulatedVoterChanges {
     private void step() {
         if (isLast) return;
         requestChange();
-        ask();
+        submitChange();
         joinBySelf();
         removeSoon(changeCount);
         world.after(chance.nextLong(MAX_PAUSE_NANOS), this::step);
@@ -74,7 +74,7 @@ final class SimulatedVoterChanges {
     private void removeSoon(int change) {
         world.after(REMOVE_NANOS, () -> {
             if (change != changeCount) return;
-            if (!leaving(newest).isEmpty()) ask();
+            if (!nodesToRemove(newest).isEmpty()) submitChange();
             removeSoon(change);
         });
     }
@@ -93,37 +93,37 @@ final class SimulatedVoterChanges {
         while (true) {
             var nodes = new TreeSet<NodeId>();
             for (var member : cluster.members()) if (chance.nextBoolean()) nodes.add(member.id());
-            boolean areTooMany = isLast && nodes.size() > NodeConfig.MAX_FORMED;
+            boolean areTooMany = isLast && nodes.size() > NodeConfig.MAX_INITIAL_MEMBERS;
             if (nodes.size() != 2 && nodes.size() >= cluster.plan().minVoters() && !areTooMany) return nodes;
         }
     }
 
     private void requestChange() {
         // Keep the voters every other time, so that former voters can be removed.
-        boolean staySo = !isLast && !newest.isAsFormed() && changeCount % 2 == 0;
-        wanted = staySo ? new TreeSet<>(newest.with(NodeList.Role.VOTER)) : any();
+        boolean keepsVoters = !isLast && !newest.isAsFormed() && changeCount % 2 == 0;
+        wanted = keepsVoters ? new TreeSet<>(newest.with(NodeList.Role.VOTER)) : any();
         replicationFactor = isLast || chance.nextBoolean() ? 0 : 3;
         // With this many voters, not every node can replicate every shard.
-        if (wanted.size() > NodeConfig.MAX_FORMED) replicationFactor = 3;
+        if (wanted.size() > NodeConfig.MAX_INITIAL_MEMBERS) replicationFactor = 3;
         if (replicationFactor > 0) for (var member : cluster.members()) racks.put(member.id(), "r" + chance.nextInt(4));
         changeCount++;
         isAccepted = false;
     }
 
     /// Sends the requested change to a random node, which forwards it.
-    private void ask() {
+    private void submitChange() {
         if (cluster.wasRecovered()) replaceRelisted();
         var members =
                 cluster.members().stream().filter(member -> !member.isAbsent()).toList();
-        members.get(chance.nextInt(members.size())).broker().ifPresent(this::ask);
+        members.get(chance.nextInt(members.size())).broker().ifPresent(this::submitChange);
     }
 
-    private void ask(BrokerNode broker) {
+    private void submitChange(BrokerNode broker) {
         var known = broker.nodeList();
         // The response to an earlier request that added or removed nodes may have been lost.
         follow(known);
         var next = (known.isAsFormed() ? cluster.formedNodes() : isLast ? withNobodyAway(known) : known)
-                .after(wanted, coming(known), leaving(known))
+                .after(wanted, nodesToAdd(known), nodesToRemove(known))
                 .withRacks(racks)
                 .withReplicationFactor(
                         replicationFactor, broker.config().added().count(known));
@@ -148,7 +148,7 @@ final class SimulatedVoterChanges {
 
     /// Returns the machines to add: the requested voters that are not listed or, for the final change, all unlisted
     /// machines.
-    private SortedMap<NodeId, Address> coming(NodeList known) {
+    private SortedMap<NodeId, Address> nodesToAdd(NodeList known) {
         var listed = known.present().stream().map(NodeList.Listed::node).toList();
         var coming = new TreeMap<NodeId, Address>();
         for (var member : cluster.members())
@@ -159,7 +159,7 @@ final class SimulatedVoterChanges {
 
     /// Returns at most one learner to remove. Returns none once the list is long, because the number of nodes over
     /// a cluster's lifetime is limited.
-    private Set<NodeId> leaving(NodeList known) {
+    private Set<NodeId> nodesToRemove(NodeList known) {
         int max =
                 Math.min(MAX_LISTED, NodeConfig.MAX_MEMBERS - cluster.members().size());
         if (isLast || known.nodes().size() > max) return Set.of();
@@ -207,15 +207,15 @@ final class SimulatedVoterChanges {
 
     /// Requests all nodes as voters, with a replication factor of 3, if the cluster exceeds the maximum initial
     /// size. Call after the faults.
-    void growWhole() {
-        if (!isOn() || cluster.members().size() <= NodeConfig.MAX_FORMED) return;
+    void growToAllNodes() {
+        if (!isOn() || cluster.members().size() <= NodeConfig.MAX_INITIAL_MEMBERS) return;
         isLast = true;
         wanted = new TreeSet<>(
                 cluster.members().stream().map(SimulatedMember::id).toList());
         replicationFactor = 3;
         changeCount++;
         isAccepted = false;
-        insist();
+        retryUntilAccepted();
     }
 
     /// Requests a final change, and retries until it is accepted. Call after the faults.
@@ -223,13 +223,13 @@ final class SimulatedVoterChanges {
         if (!isOn()) return;
         isLast = true;
         requestChange();
-        insist();
+        retryUntilAccepted();
     }
 
-    private void insist() {
+    private void retryUntilAccepted() {
         if (isAccepted) return;
-        ask();
-        world.after(AGAIN_NANOS, this::insist);
+        submitChange();
+        world.after(RETRY_NANOS, this::retryUntilAccepted);
     }
 
     /// Returns true once every shard has the voters of the final change, or if no such change was requested.

@@ -154,8 +154,8 @@ final class SimulationRun {
         pressure.start();
         burst.start();
         memory.start();
-        cluster.wearOut();
-        new InvariantWatcher(cluster, growth, () -> !promise().readsAreStable(), this::violated).start();
+        cluster.degradeLinks();
+        new InvariantWatcher(cluster, growth, () -> !guarantee().readsAreStable(), this::violated).start();
         new TwoZoneWatcher(cluster, this::violated).start();
         load.start();
         faults.start();
@@ -173,7 +173,7 @@ final class SimulationRun {
         runFaults();
         began.accept(Phase.RECOVER);
         faults.repair();
-        load.ease();
+        load.slowDown();
         recover();
         editors.finish();
         finishEdits.run();
@@ -181,10 +181,10 @@ final class SimulationRun {
         began.accept(Phase.SETTLE);
         settle();
         began.accept(Phase.JUDGE);
-        judge();
+        verify();
         began.accept(Phase.RESTORE);
         // Outside `raft`, a deposed leader may be unaware of its successor and confirm a stale log end.
-        boolean isBinding = promise().acknowledgedSurvives() && !operator.hasPromoted();
+        boolean isBinding = guarantee().acknowledgedSurvives() && !operator.hasPromoted();
         backups.restore(load.history(), isBinding);
         began.accept(Phase.IDLE_LOG);
         new IdleLog(cluster, demands).check(entitlement);
@@ -208,7 +208,7 @@ final class SimulationRun {
         entitlement.start();
         operator.start();
         new LogReader(cluster).start();
-        demands.demand("the cluster forms", FORM_NANOS, cluster::isLed);
+        demands.await("the cluster forms", FORM_NANOS, cluster::hasLeaders);
         create("setup");
     }
 
@@ -217,7 +217,7 @@ final class SimulationRun {
         var setup =
                 new TopicSetup(client, load.topics(), plan.keeping().topicAttributes(), plan.queues(), load.groups());
         setup.start();
-        demands.demand("topics and groups are created", FORM_NANOS, setup::isDone);
+        demands.await("topics and groups are created", FORM_NANOS, setup::isDone);
     }
 
     private void violated(Violation violation) {
@@ -227,23 +227,23 @@ final class SimulationRun {
     /// Waits until the repaired cluster has completed pending changes and acknowledges every producer again.
     private void recover() {
         cluster.network().quality(LinkQuality.PERFECT);
-        demands.demand(
+        demands.await(
                 "stopping nodes have stopped",
                 RECOVER_NANOS,
                 () -> cluster.members().stream().noneMatch(SimulatedMember::isLeaving));
         if (losesMajority()) restoreVoters();
-        demands.demand("a leader exists after healing", RECOVER_NANOS, cluster::isLed);
+        demands.await("a leader exists after healing", RECOVER_NANOS, cluster::hasLeaders);
         pressure.relieve();
-        demands.demand("the upgrade is finished", RECOVER_NANOS, upgrade::isDone);
+        demands.await("the upgrade is finished", RECOVER_NANOS, upgrade::isDone);
         addition.finish();
-        demands.demand("the added shard is there", RECOVER_NANOS, addition::isDone);
-        voterChanges.growWhole();
-        demands.demand("a large cluster has all nodes", RECOVER_NANOS, voterChanges::isDone);
+        demands.await("the added shard is there", RECOVER_NANOS, addition::isDone);
+        voterChanges.growToAllNodes();
+        demands.await("a large cluster has all nodes", RECOVER_NANOS, voterChanges::isDone);
         voterChanges.finish();
-        demands.demand("the wanted nodes vote", RECOVER_NANOS, voterChanges::isDone);
+        demands.await("the wanted nodes vote", RECOVER_NANOS, voterChanges::isDone);
         // If data loss was allowed, the topic itself may be lost.
-        if (!promise().acknowledgedSurvives()) create("setup again");
-        demands.demand("sends are acknowledged again after healing", RECOVER_NANOS, load.isAcknowledgedAgain());
+        if (!guarantee().acknowledgedSurvives()) create("setup again");
+        demands.await("sends are acknowledged again after healing", RECOVER_NANOS, load.isAcknowledgedAgain());
     }
 
     private boolean losesMajority() {
@@ -255,8 +255,8 @@ final class SimulationRun {
     private void restoreVoters() {
         // A last recovery command may still be in progress.
         world.runFor(RunPlan.SECOND);
-        rescuer.lookAfter(cluster.members(), recovered::isRestored);
-        demands.demand("all vote again after a forced recovery", RECOVER_NANOS, recovered::isRestored);
+        rescuer.recoverUntil(cluster.members(), recovered::isRestored);
+        demands.await("all vote again after a forced recovery", RECOVER_NANOS, recovered::isRestored);
     }
 
     /// Ends the load, and waits until the replicas are equal.
@@ -273,32 +273,32 @@ final class SimulationRun {
         memory.checkReleased();
         // The last messages may push older ones over the topic's size limit.
         if (plan.keeping().isTopicSized()) world.runFor(5 * RunPlan.SECOND);
-        demands.demand("replicas become equal", SETTLE_NANOS, convergence::replicasAreEqual);
+        demands.await("replicas become equal", SETTLE_NANOS, convergence::replicasAreEqual);
         if (plan.faults().stream().noneMatch(Fault::isLatent)) return;
-        demands.demand("every log is scrubbed and whole", SETTLE_NANOS, convergence.isScrubbed());
+        demands.await("every log is scrubbed and whole", SETTLE_NANOS, convergence.isScrubbed());
         long repaired = cluster.members().stream()
                 .mapToLong(member -> member.machine().meter().count(StorageMetric.DAMAGE_REPAIRED))
                 .sum();
         situations.met(Situation.DAMAGE_MENDED_IN_PLACE, repaired);
     }
 
-    private void judge() {
+    private void verify() {
         // Heal the archive only now, because most files are archived while the load ends. Then wait out the nodes'
         // backoff.
-        cluster.theArchive().ifPresent(SimulatedArchive::heal);
-        if (cluster.theArchive().isPresent() && !plan.isLight()) world.runFor(ARCHIVE_NANOS);
+        cluster.archive().ifPresent(SimulatedArchive::heal);
+        if (cluster.archive().isPresent() && !plan.isLight()) world.runFor(ARCHIVE_NANOS);
         second.check();
         var contents = new FinalContents(cluster);
         contents.pull(load.queues(), demands, this::violated);
         // During the read another member may have become leader and begun a term.
-        demands.demand("replicas are equal at the end", SETTLE_NANOS, convergence::logsEndTogether);
+        demands.await("replicas are equal at the end", SETTLE_NANOS, convergence::logsEndTogether);
         // A leader applies a change to its state shortly before the record is in its log.
         if (!convergence.areStatesEqual()) {
             world.runFor(RunPlan.MILLI);
-            demands.demand("replicas are equal after that", SETTLE_NANOS, convergence::logsEndTogether);
+            demands.await("replicas are equal after that", SETTLE_NANOS, convergence::logsEndTogether);
         }
         convergence.checkStates(this::violated);
-        editors.check(promise());
+        editors.check(guarantee());
         recoveries = cluster.recoveries();
         for (var member : cluster.members()) {
             member.holdDown();
@@ -312,10 +312,10 @@ final class SimulationRun {
                     cluster.shards().stream()
                             .filter(replicas.getLast()::lacksFirst)
                             .count());
-        load.checkLogs(promise(), starts, this::violated);
-        burst.check(promise(), starts, this::violated);
+        load.checkLogs(guarantee(), starts, this::violated);
+        burst.check(guarantee(), starts, this::violated);
         var allowance = entitlement.allowance();
-        var evidence = new RunEvidence(load.history(), replicas, promise(), allowance, growth);
+        var evidence = new RunEvidence(load.history(), replicas, guarantee(), allowance, growth);
         violations.addAll(Checks.run(evidence));
         if (losesMajority()) recovered.check(evidence, this::violated);
         var numbers = RunSummary.of(evidence);
@@ -325,7 +325,7 @@ final class SimulationRun {
     }
 
     /// Returns the `Guarantee` that the mode provides, given the faults that occurred.
-    private Guarantee promise() {
+    private Guarantee guarantee() {
         if (operator.hasAcceptedLoss() || rescuer.hasAcceptedLoss()) return Guarantee.COUNTED;
         if (plan.flush() == FlushMode.ASYNC && (faults.hasCutPower() || faults.hasBrokenDisk()))
             return Guarantee.COUNTED;

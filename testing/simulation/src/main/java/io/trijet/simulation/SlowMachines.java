@@ -9,7 +9,7 @@ final class SlowMachines extends FaultSource {
         super(kind);
     }
 
-    void strike(SimulatedMember member) {
+    void inject(SimulatedMember member) {
         met(Situation.SLOWED);
         long late = (60 + chance.nextInt(140)) * RunPlan.MILLI;
         long over = world.nanos() + 4 * RunPlan.SECOND + upTo(8_000);
@@ -18,13 +18,13 @@ final class SlowMachines extends FaultSource {
             return;
         }
         var usual = cluster.plan().intensity().members();
-        speak(member, usual.withDelay(late, usual.meanExtraNanos()));
+        setOutgoingQuality(member, usual.withDelay(late, usual.meanExtraNanos()));
         world.at(over, () -> {
-            if (!isOver()) speak(member, usual);
+            if (!isOver()) setOutgoingQuality(member, usual);
         });
     }
 
-    private void speak(SimulatedMember member, LinkQuality quality) {
+    private void setOutgoingQuality(SimulatedMember member, LinkQuality quality) {
         for (var other : cluster.members())
             if (other != member) cluster.network().quality(member.id(), other.id(), quality);
     }

@@ -16,23 +16,23 @@ import java.util.function.BooleanSupplier;
 /// It is restored only once every other member has seen this member's progress beyond the copy. Otherwise the cluster
 /// could not detect the rollback, through no fault of its own.
 final class StaleDisk {
-    private static final long GLANCE_NANOS = 1_100 * RunPlan.MILLI;
+    private static final long POLL_NANOS = 1_100 * RunPlan.MILLI;
     /// The number of polls with a working connection after which a progress report is assumed to have arrived.
     /// Members report every second, and up to one message in thirty is lost.
-    private static final int CONNECTED_MOMENTS = 3;
+    private static final int CONNECTED_POLLS = 3;
 
     private final SimulatedMember member;
     private final SimulatedCluster cluster;
-    private final FaultInjector breaker;
+    private final FaultInjector injector;
     private final DiskSnapshot copy;
     private final Map<String, Long> ends = new TreeMap<>();
     private final int process;
-    private final Map<NodeId, Integer> heard = new TreeMap<>();
+    private final Map<NodeId, Integer> connectedPolls = new TreeMap<>();
 
-    StaleDisk(SimulatedMember member, SimulatedCluster cluster, FaultInjector breaker) {
+    StaleDisk(SimulatedMember member, SimulatedCluster cluster, FaultInjector injector) {
         this.member = member;
         this.cluster = cluster;
-        this.breaker = breaker;
+        this.injector = injector;
         copy = DiskSnapshot.of(member.machine().disk());
         process = member.machine().processes();
         for (var shard : cluster.shards())
@@ -42,14 +42,14 @@ final class StaleDisk {
 
     /// Waits until every other member has seen enough progress, then for `moreNanos`, and restores the copy.
     void restoreLater(long moreNanos, Runnable down) {
-        if (breaker.isStopped()) {
-            breaker.copyIsGone();
-        } else if (isHeardByAll()) {
+        if (injector.isStopped()) {
+            injector.releaseRollback();
+        } else if (isProgressKnownToAll()) {
             cluster.world().after(moreNanos, () -> restore(down));
         } else {
-            if (member.isServing() && wentOn())
-                for (var other : others()) if (receive(other)) heard.merge(other.id(), 1, Integer::sum);
-            cluster.world().after(GLANCE_NANOS, () -> restoreLater(moreNanos, down));
+            if (member.isServing() && hasAdvanced())
+                for (var other : others()) if (isConnectedTo(other)) connectedPolls.merge(other.id(), 1, Integer::sum);
+            cluster.world().after(POLL_NANOS, () -> restoreLater(moreNanos, down));
         }
     }
 
@@ -57,16 +57,16 @@ final class StaleDisk {
         return cluster.members().stream().filter(other -> other != member).toList();
     }
 
-    private boolean isHeardByAll() {
-        return others().stream().allMatch(other -> heard.getOrDefault(other.id(), 0) >= CONNECTED_MOMENTS);
+    private boolean isProgressKnownToAll() {
+        return others().stream().allMatch(other -> connectedPolls.getOrDefault(other.id(), 0) >= CONNECTED_POLLS);
     }
 
     /// Returns true if this member and `other` can exchange messages.
-    private boolean receive(SimulatedMember other) {
-        return other.isServing() && hears(member, other) && hears(other, member);
+    private boolean isConnectedTo(SimulatedMember other) {
+        return other.isServing() && considersAlive(member, other) && considersAlive(other, member);
     }
 
-    private boolean hears(SimulatedMember one, SimulatedMember another) {
+    private boolean considersAlive(SimulatedMember one, SimulatedMember another) {
         return cluster.shards().stream()
                 .allMatch(shard -> SimulatedCluster.shard(one, shard).stream()
                         .flatMap(view -> view.replication().replicas().stream())
@@ -74,7 +74,7 @@ final class StaleDisk {
     }
 
     /// Returns true if, since the copy was taken, the member has restarted or all its shards have advanced.
-    private boolean wentOn() {
+    private boolean hasAdvanced() {
         if (member.machine().processes() != process) return true;
         return cluster.shards().stream()
                 .allMatch(shard -> SimulatedCluster.shard(member, shard)
@@ -83,12 +83,12 @@ final class StaleDisk {
     }
 
     private void restore(Runnable down) {
-        breaker.copyIsGone();
-        boolean isAnyLost = breaker.isAnyRotten()
-                || (cluster.members().stream().anyMatch(SimulatedMember::wasWiped) && !cluster.isWhole());
-        if (breaker.isStopped() || isAnyLost) return;
+        injector.releaseRollback();
+        boolean isAnyLost = injector.isAnyCorrupted()
+                || (cluster.members().stream().anyMatch(SimulatedMember::wasWiped) && !cluster.isHealthy());
+        if (injector.isStopped() || isAnyLost) return;
         cluster.situations().met(Situation.OLDER_COPY_RESTORED);
-        breaker.rolledBack(hasCaughtUp());
+        injector.rolledBack(hasCaughtUp());
         for (var shard : cluster.shards())
             SimulatedCluster.shard(member, shard).ifPresent(view -> member.rollsBackFrom(view.replication()));
         if (member.machine().isUp()) member.machine().kill();

@@ -150,14 +150,14 @@ final class Subscriber {
 
     /// Sets whether the application is stalled. A stalled application takes no messages from its client, whose
     /// cache fills up.
-    void isStalled(boolean stalled) {
+    void setStalled(boolean stalled) {
         isStalled = stalled;
         var blocked = List.copyOf(blockedCalls);
         blockedCalls.clear();
         blocked.forEach(Runnable::run);
     }
 
-    void isBroken(boolean broken) {
+    void setBroken(boolean broken) {
         isBroken = broken;
     }
 

@@ -37,7 +37,7 @@ final class TakenOverDeadLetters {
     private final List<String> brokers;
     private boolean isOver;
     private int count;
-    private int underWay;
+    private int inFlightCount;
 
     TakenOverDeadLetters(MirroredSite old, MirroredSite own, SimulatedMirror copier, Consumer<Violation> violated) {
         this.old = old;
@@ -73,13 +73,13 @@ final class TakenOverDeadLetters {
         world.after(chance.nextLong(300 * RunPlan.MILLI), () -> {
             if (isOver) return;
             var broker = brokers.get(chance.nextInt(brokers.size()));
-            underWay++;
-            old.ask(broker, send(broker, "dead-" + count++), _ -> underWay--);
+            inFlightCount++;
+            old.request(broker, send(broker, "dead-" + count++), _ -> inFlightCount--);
             sendLater();
         });
     }
 
-    private SimulatedClient.Ask send(String broker, String id) {
+    private SimulatedClient.RequestSpec send(String broker, String id) {
         var properties =
                 MessageProperties.NONE.with(PropertyNames.UNIQUE_KEY, id).with(PropertyNames.RETRY_TOPIC, "orders");
         var fields = Fields.builder()
@@ -95,7 +95,7 @@ final class TakenOverDeadLetters {
                 .add("j", chance.nextInt(20))
                 .add("n", broker);
         var body = MemorySegment.ofArray(id.getBytes(StandardCharsets.UTF_8));
-        return new SimulatedClient.Ask(RequestCode.SEND_MESSAGE_V2, fields.build(), body, MirroredSite.TIMEOUT_NANOS);
+        return new SimulatedClient.RequestSpec(RequestCode.SEND_MESSAGE_V2, fields.build(), body, MirroredSite.TIMEOUT_NANOS);
     }
 
     private void copyLater() {
@@ -112,8 +112,8 @@ final class TakenOverDeadLetters {
     }
 
     /// Checks the copied dead letters. Call after `repair`, once both clusters are healthy.
-    void judge() {
-        old.demand("the last dead letters arrive", () -> underWay == 0 && copier.isStopped() && copier.isQuiet());
+    void verify() {
+        old.await("the last dead letters arrive", () -> inFlightCount == 0 && copier.isStopped() && copier.isQuiet());
         var copies = copy();
         var originals = new TreeSet<String>();
         for (var broker : brokers) {
@@ -134,7 +134,7 @@ final class TakenOverDeadLetters {
     /// Runs the copier once, and returns all dead letters at the destination.
     private List<String> copy() {
         copier.copyDeadLetters();
-        old.demand("the dead letters are copied", copier::isStopped);
+        old.await("the dead letters are copied", copier::isStopped);
         return contents(own, SimulatedCluster.SHARD);
     }
 

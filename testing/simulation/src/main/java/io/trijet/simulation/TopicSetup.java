@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 /// Creates the clients' topic and groups on each shard, as `mqadmin` does.
 final class TopicSetup {
     private static final long TIMEOUT_NANOS = 3_000 * RunPlan.MILLI;
-    private static final long AGAIN_NANOS = 200 * RunPlan.MILLI;
+    private static final long RETRY_NANOS = 200 * RunPlan.MILLI;
 
     private final SimulatedClient caller;
-    private final ArrayDeque<SimulatedClient.Ask> asks = new ArrayDeque<>();
+    private final ArrayDeque<SimulatedClient.RequestSpec> requests = new ArrayDeque<>();
 
     TopicSetup(SimulatedClient caller, String topic, int queues, List<String> groups) {
         this(caller, List.of(topic), "", queues, groups.stream().map(GroupConfig::named));
@@ -29,13 +29,13 @@ final class TopicSetup {
         var all = groups.toList();
         for (var broker : caller.cluster().initialShards()) {
             for (var topic : topics)
-                asks.add(ask(
+                requests.add(ask(
                         RequestCode.UPDATE_AND_CREATE_TOPIC,
                         topic(broker, topic, attributes, queues),
                         Response.NO_BODY));
             for (var group : all) {
                 var body = Json.writeBytes(group.toJson());
-                asks.add(ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.of("bname", broker), body));
+                requests.add(ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.of("bname", broker), body));
             }
         }
     }
@@ -55,38 +55,38 @@ final class TopicSetup {
                 .build();
     }
 
-    void add(SimulatedClient.Ask ask) {
-        asks.add(ask);
+    void add(SimulatedClient.RequestSpec request) {
+        requests.add(request);
     }
 
     /// Repeats the requests until everything is created.
     void start() {
-        var ask = asks.peek();
-        if (ask == null) return;
+        var request = requests.peek();
+        if (request == null) return;
         var leader = caller.cluster().leader();
         if (leader.isEmpty()) {
-            again();
+            retry();
             return;
         }
-        caller.ask(leader.get(), ask, reply -> {
+        caller.request(leader.get(), request, reply -> {
             if (reply instanceof SimulatedClient.Reply.Answered(var frame) && frame.code() == ResponseCode.SUCCESS) {
-                asks.remove();
+                requests.remove();
                 start();
             } else {
-                again();
+                retry();
             }
         });
     }
 
     boolean isDone() {
-        return asks.isEmpty();
+        return requests.isEmpty();
     }
 
-    private void again() {
-        caller.cluster().world().after(AGAIN_NANOS, this::start);
+    private void retry() {
+        caller.cluster().world().after(RETRY_NANOS, this::start);
     }
 
-    private static SimulatedClient.Ask ask(int code, Fields fields, MemorySegment body) {
-        return new SimulatedClient.Ask(code, fields, body, TIMEOUT_NANOS);
+    private static SimulatedClient.RequestSpec ask(int code, Fields fields, MemorySegment body) {
+        return new SimulatedClient.RequestSpec(code, fields, body, TIMEOUT_NANOS);
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 ///
 /// It checks only periods in which every member keeps running, and only a safe end that has advanced under one leader.
 final class TwoZoneWatcher {
-    private static final long LOOK_NANOS = 200 * RunPlan.MILLI;
+    private static final long POLL_NANOS = 200 * RunPlan.MILLI;
 
     private record Lead(String shard, long term, Generation generation) {}
 
@@ -32,10 +32,10 @@ final class TwoZoneWatcher {
     }
 
     void start() {
-        if (cluster.zones().needsTwoZones()) cluster.world().observe(LOOK_NANOS, this::look);
+        if (cluster.zones().needsTwoZones()) cluster.world().observe(POLL_NANOS, this::poll);
     }
 
-    private void look() {
+    private void poll() {
         var running = cluster.members().stream()
                 .filter(member -> member.broker().isPresent())
                 .map(member -> member.machine().processes())

@@ -33,7 +33,7 @@ final class WrongClocks extends FaultSource {
     }
 
     /// Corrects the member's clock or sets it to a wrong time. Half of the time it also restarts the process.
-    void strike(SimulatedMember member, MachineFailures machines) {
+    void inject(SimulatedMember member, MachineFailures machines) {
         long wrong = cluster.members().stream()
                 .filter(each -> !each.machine().clock().isWallRight())
                 .count();

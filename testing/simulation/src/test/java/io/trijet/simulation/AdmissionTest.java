@@ -18,7 +18,7 @@ final class AdmissionTest {
         var old = scene.leader();
         scene.isolate(old);
         assertThat(scene.sendTo(old)).isEqualTo(SendOutcome.UNKNOWN);
-        scene.until("the doors are shut", () -> !old.letsIn());
+        scene.until("the doors are shut", () -> !old.acceptsClients());
         assertThat(old.machine().meter().count(BrokerMetric.DOORS_SHUT)).isEqualTo(1);
         // Refused is known: the send went nowhere.
         assertThat(scene.sendTo(old)).isEqualTo(SendOutcome.FAIL);
@@ -26,7 +26,7 @@ final class AdmissionTest {
         scene.sendAcknowledged(3);
 
         scene.cluster().network().healAll();
-        scene.until("the doors are open", old::letsIn);
+        scene.until("the doors are open", old::acceptsClients);
         scene.until("it hands over what it gets", () -> scene.sendTo(old) == SendOutcome.OK);
         scene.untilEqual();
         scene.judge(Guarantee.KEPT);
@@ -40,11 +40,11 @@ final class AdmissionTest {
         scene.until(
                 "sends are acknowledged by two",
                 () -> scene.cluster().leader().isPresent() && scene.send() == SendOutcome.OK);
-        assertThat(scene.member(1).letsIn()).isTrue();
+        assertThat(scene.member(1).acceptsClients()).isTrue();
         scene.kill(scene.member(1));
-        scene.until("the doors are shut", () -> !scene.member(2).letsIn());
+        scene.until("the doors are shut", () -> !scene.member(2).acceptsClients());
         scene.start(scene.member(0));
-        scene.until("the doors are open", scene.member(2)::letsIn);
+        scene.until("the doors are open", scene.member(2)::acceptsClients);
         scene.sendThrough(1);
         scene.start(scene.member(1));
         scene.untilEqual();

@@ -33,7 +33,7 @@ final class ArchivedBackupTest {
 
     private static final BackupLink.Conditions HEALTHY = new BackupLink.Conditions() {
         @Override
-        public void travel(boolean isForKept) {}
+        public void simulateTransit(boolean isForKept) {}
 
         @Override
         public void unconfirmed() {
@@ -48,14 +48,14 @@ final class ArchivedBackupTest {
             SEGMENT_BYTES,
             RetentionPlan.byLimits(Duration.ofDays(1), SEGMENT_BYTES, SEGMENT_BYTES)
                     .keepingTopic(RetentionPlan.ALL));
-    private final SimulatedArchive archive = scene.cluster().theArchive().orElseThrow();
+    private final SimulatedArchive archive = scene.cluster().archive().orElseThrow();
     private final SimulatedMember first = scene.member(0);
     private final SimulatedMember second = scene.member(1);
     private final SimulatedNode machine =
             new SimulatedNode(scene.world(), new SimulatedNetwork(scene.world()), new NodeId("backup"));
 
     ArchivedBackupTest() {
-        archive.breakDown(FOREVER_NANOS);
+        archive.startOutage(FOREVER_NANOS);
         while (scene.replication(second).start() < 4 * SEGMENT_BYTES) {
             scene.sendAcknowledged(100);
             scene.untilEqual();
@@ -64,7 +64,7 @@ final class ArchivedBackupTest {
         archive.heal();
         scene.until(
                 "a file is archived", () -> first.machine().meter().count(StorageMetric.ARCHIVED_FILES_REPLACED) > 0);
-        archive.breakDown(FOREVER_NANOS);
+        archive.startOutage(FOREVER_NANOS);
     }
 
     private void failOver() {
@@ -81,7 +81,7 @@ final class ArchivedBackupTest {
         var links = Stream.of(members)
                 .map(member -> new BackupLink(member, world, HEALTHY))
                 .toList();
-        var patience = new FailoverSource.Patience(
+        var patience = new FailoverSource.WaitPolicy(
                 Duration.ofSeconds(10), machine.clock(), time -> world.runFor(time.toNanos()), _ -> {});
         var source = new FailoverSource(links, patience, true);
         var manifest = SimulatedCommand.run(

@@ -169,7 +169,7 @@ final class DivergedNodeListsTest {
     private void sendWithout(int machine) {
         scene.kill(scene.member(machine));
         scene.pass(3_000);
-        assertThat(cluster.isLed()).isTrue();
+        assertThat(cluster.hasLeaders()).isTrue();
         scene.sendThrough(1);
         assertThat(scene.violations()).isEmpty();
     }

@@ -40,7 +40,7 @@ final class ForcedRecoveryTest {
                 .isEqualTo(RecoveryOutcome.Verdict.DONE);
         scene.until(
                 "it serves",
-                () -> scene.leads(scene.member(number)) && scene.member(number).letsIn());
+                () -> scene.leads(scene.member(number)) && scene.member(number).acceptsClients());
     }
 
     private static void restore(Scene scene) {
@@ -341,14 +341,14 @@ final class ForcedRecoveryTest {
     @Test
     void a_node_whose_disk_is_too_full_to_join_stops_serving_until_it_has_room() {
         var scene = recoveredWrongly();
-        for (int number : List.of(0, 2)) scene.member(number).machine().disk().leave(0);
+        for (int number : List.of(0, 2)) scene.member(number).machine().disk().limitFreeSpace(0);
 
         scene.cluster().network().healAll();
         scene.pass(3_000);
 
         assertThat(scene.replication(scene.member(0)).trouble()).contains("free some space");
         assertThat(List.of(0, 2)).noneMatch(number -> scene.leads(scene.member(number)));
-        for (int number : List.of(0, 2)) scene.member(number).machine().disk().leaveAll();
+        for (int number : List.of(0, 2)) scene.member(number).machine().disk().restoreFreeSpace();
         restore(scene);
         assertThat(scene.ids(scene.member(0))).containsExactly("a", "b", "x", "y", "z");
     }

@@ -68,8 +68,8 @@ final class GrownRecoveryTest {
     private void recoverAll() {
         var survivors =
                 cluster.members().stream().filter(SimulatedMember::isServing).toList();
-        new RecoveringOperator(cluster).lookAfter(survivors, cluster::isLed);
-        scene.until("every broker name has a leader", cluster::isLed);
+        new RecoveringOperator(cluster).recoverUntil(survivors, cluster::hasLeaders);
+        scene.until("every broker name has a leader", cluster::hasLeaders);
     }
 
     @ParameterizedTest

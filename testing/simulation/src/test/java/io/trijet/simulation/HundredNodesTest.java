@@ -27,7 +27,7 @@ final class HundredNodesTest {
     void nobody_is_suspected_and_all_report_the_same_route_also_a_second_after_a_leader_died() {
         scene.sendAcknowledged(3);
         var operator = new SimulatedVoterChanges(cluster, new RecoveryWatcher(cluster));
-        operator.growWhole();
+        operator.growToAllNodes();
         // Asked after each event it would take longer than the nodes.
         for (int i = 0; i < 300 && !operator.isDone(); i++) scene.pass(100);
         assertThat(operator.isDone()).as(() -> MemberStates.of(cluster)).isTrue();
@@ -62,12 +62,12 @@ final class HundredNodesTest {
     /// That of every node that runs.
     private TopicRoute route() {
         var fields = Fields.of("topic", Scene.TOPIC, "acceptStandardJsonOnly", "true");
-        var ask = new SimulatedClient.Ask(RequestCode.GET_ROUTEINFO_BY_TOPIC, fields, Response.NO_BODY, RunPlan.SECOND);
+        var ask = new SimulatedClient.RequestSpec(RequestCode.GET_ROUTEINFO_BY_TOPIC, fields, Response.NO_BODY, RunPlan.SECOND);
         var serving =
                 cluster.members().stream().filter(SimulatedMember::isServing).toList();
         List<TopicRoute> routes = new ArrayList<>();
         for (var member : serving)
-            client.ask(member, ask, reply -> {
+            client.request(member, ask, reply -> {
                 if (reply instanceof SimulatedClient.Reply.Answered(var frame))
                     routes.add(TopicRoute.fromJson(Json.read(frame.body())));
             });

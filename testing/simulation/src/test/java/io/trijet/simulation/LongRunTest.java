@@ -41,9 +41,9 @@ final class LongRunTest {
                 Scene.QUEUE, List.of(new SendProtocol.Draft(id, MessageBodies.of(id, BODY_BYTES))));
         List<SendOutcome> outcomes = new ArrayList<>();
         scene.caller("filler")
-                .ask(
+                .request(
                         scene.leader(),
-                        SendProtocol.ask(load, 1, scene.world().nanos()),
+                        SendProtocol.request(load, 1, scene.world().nanos()),
                         reply -> outcomes.add(SendProtocol.outcome(reply)));
         scene.until("a large message is acknowledged", () -> !outcomes.isEmpty());
         assertThat(outcomes).containsExactly(SendOutcome.OK);

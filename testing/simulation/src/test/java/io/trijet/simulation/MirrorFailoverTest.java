@@ -96,7 +96,7 @@ final class MirrorFailoverTest {
         call(
                 second,
                 QUEUE.broker(),
-                new SimulatedClient.Ask(
+                new SimulatedClient.RequestSpec(
                         RequestCode.HEART_BEAT, Fields.NONE, Json.writeBytes(heartbeat), MirroredSite.TIMEOUT_NANOS));
         pause(first, true);
         assertThat(once(there)).contains("keeps {\"consumeEnable\":true}");
@@ -112,7 +112,7 @@ final class MirrorFailoverTest {
                 3,
                 Stream.empty());
         setup.start();
-        first.demand("the topic has priorities", setup::isDone);
+        first.await("the topic has priorities", setup::isDone);
         assertThat(once(there)).isEmpty();
         sites.pass(2);
         assertThat(second.queues()).hasSize(3).allMatch(queue -> queue.broker().equals(QUEUE.broker()));

@@ -96,8 +96,8 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
                     .map(id -> new SendProtocol.Draft(id, MessageBodies.of(id, bytes)))
                     .toList();
             var replies = new ArrayList<SimulatedClient.Reply>();
-            client.ask(
-                    scene.leader(), SendProtocol.ask(new SendProtocol.Load(Scene.QUEUE, drafts), 1, 0), replies::add);
+            client.request(
+                    scene.leader(), SendProtocol.request(new SendProtocol.Load(Scene.QUEUE, drafts), 1, 0), replies::add);
             scene.until("the batch is stored", () -> !replies.isEmpty());
             assertThat(SendProtocol.outcome(replies.getFirst())).isEqualTo(SendOutcome.OK);
             return ids;
@@ -132,8 +132,8 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
                                 () -> answer.completeExceptionally(new SiteException(rejection, "rejected")));
                 return answer;
             }
-            var ask = new SimulatedClient.Ask(call.code(), call.fields(), call.body(), call.timeoutNanos());
-            client.ask(scene.leader(), ask, reply -> {
+            var ask = new SimulatedClient.RequestSpec(call.code(), call.fields(), call.body(), call.timeoutNanos());
+            client.request(scene.leader(), ask, reply -> {
                 if (reply instanceof SimulatedClient.Reply.Answered(var frame)) answer.complete(frame);
                 else answer.completeExceptionally(new SiteException(SiteException.Kind.UNREACHABLE, "no response"));
             });

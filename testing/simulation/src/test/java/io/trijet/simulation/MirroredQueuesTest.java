@@ -29,7 +29,7 @@ final class MirroredQueuesTest {
     MirroredQueuesTest() throws IOException {
         var world = new World(1);
         var options = RunOptions.of(Optional.of(ReplicationMode.RAFT), 0).with(Fault.MIRROR);
-        plan = RunPlan.draw(world, options).calm(1, 1);
+        plan = RunPlan.draw(world, options).withoutFaults(1, 1);
         var cluster = new SimulatedCluster(world, plan, new Situations(), MirroredQueuesTest::violated);
         source = new MirroredSite("A", cluster, List.of());
         destination = new MirroredSite("B", cluster.another('s', "second", plan), List.of());
@@ -52,15 +52,15 @@ final class MirroredQueuesTest {
 
     private void send(int queueId, String id, long bytes) {
         var draft = new SendProtocol.Draft(id, new byte[Math.toIntExact(bytes)]);
-        var ask = SendProtocol.ask(new SendProtocol.Load(queue(queueId), List.of(draft)), 2, 0);
+        var ask = SendProtocol.request(new SendProtocol.Load(queue(queueId), List.of(draft)), 2, 0);
         var successes = new ArrayList<Boolean>();
-        source.ask(SimulatedCluster.SHARD, ask, response -> successes.add(MirroredSite.isSuccess(response)));
-        source.demand("the send is acknowledged", () -> successes.contains(true));
+        source.request(SimulatedCluster.SHARD, ask, response -> successes.add(MirroredSite.isSuccess(response)));
+        source.await("the send is acknowledged", () -> successes.contains(true));
     }
 
     private void mirrorOnce() {
         mirror.runOnce();
-        source.demand("the mirror copies everything", mirror::isStopped);
+        source.await("the mirror copies everything", mirror::isStopped);
     }
 
     @Test
@@ -75,7 +75,7 @@ final class MirroredQueuesTest {
         send(1, "a", 10);
         mirrorOnce();
         destination.grow();
-        destination.demand(
+        destination.await(
                 "the route has the new queue", () -> destination.queues().size() == 2);
         send(1, "b", 10);
         mirrorOnce();

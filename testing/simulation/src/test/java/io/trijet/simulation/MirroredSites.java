@@ -36,7 +36,7 @@ final class MirroredSites {
     private final RunPlan plan = RunPlan.draw(
             world, RunOptions.of(Optional.of(ReplicationMode.RAFT), 0).with(Fault.MIRROR));
     private final SimulatedCluster model =
-            new SimulatedCluster(world, plan.calm(1, 1), new Situations(), MirroredSites::violated);
+            new SimulatedCluster(world, plan.withoutFaults(1, 1), new Situations(), MirroredSites::violated);
     private int mirrorCount;
 
     private static void violated(Violation violation) {
@@ -46,7 +46,7 @@ final class MirroredSites {
     /// It has no topic yet.
     MirroredSite site(char letter, int shards) throws IOException {
         var site =
-                new MirroredSite("" + letter, model.another(letter, "site-" + letter, plan.calm(1, shards)), List.of());
+                new MirroredSite("" + letter, model.another(letter, "site-" + letter, plan.withoutFaults(1, shards)), List.of());
         site.form();
         return site;
     }
@@ -66,7 +66,7 @@ final class MirroredSites {
     /// Returns its notes.
     static String once(SimulatedMirror mirror) {
         mirror.runOnce();
-        mirror.source().demand("the mirror copies everything", mirror::isStopped);
+        mirror.source().await("the mirror copies everything", mirror::isStopped);
         return String.join("\n", mirror.notes());
     }
 
@@ -83,7 +83,7 @@ final class MirroredSites {
         var drafts = letters.chars()
                 .mapToObj(id -> new SendProtocol.Draft(Character.toString(id), new byte[1]))
                 .toList();
-        call(site, queue.broker(), SendProtocol.ask(new SendProtocol.Load(queue, drafts), 2, 0));
+        call(site, queue.broker(), SendProtocol.request(new SendProtocol.Load(queue, drafts), 2, 0));
     }
 
     static void send(MirroredSite site, MessageProperties properties, int sysFlag) {
@@ -105,13 +105,13 @@ final class MirroredSites {
         call(
                 site,
                 QUEUE.broker(),
-                new SimulatedClient.Ask(frame.code(), frame.fields(), body, MirroredSite.TIMEOUT_NANOS));
+                new SimulatedClient.RequestSpec(frame.code(), frame.fields(), body, MirroredSite.TIMEOUT_NANOS));
     }
 
-    static void call(MirroredSite site, String broker, SimulatedClient.Ask ask) {
+    static void call(MirroredSite site, String broker, SimulatedClient.RequestSpec ask) {
         var answers = new ArrayList<Optional<Frame>>();
-        site.ask(broker, ask, answers::add);
-        site.demand("the request is answered", () -> !answers.isEmpty());
+        site.request(broker, ask, answers::add);
+        site.await("the request is answered", () -> !answers.isEmpty());
         assertThat(answers.getFirst()).matches(MirroredSite::isSuccess);
     }
 

@@ -55,8 +55,8 @@ final class ObservationTest {
         new TwoZoneWatcher(cluster, _ -> {}).start();
         new RecoveryWatcher(cluster).start();
         cluster.world().observe(3 * RunPlan.MILLI, () -> {
-            invariants.look();
-            if (cluster.isWhole() && convergence.logsEndTogether()) convergence.checkStates(_ -> {});
+            invariants.poll();
+            if (cluster.isHealthy() && convergence.logsEndTogether()) convergence.checkStates(_ -> {});
         });
     }
 }

@@ -68,7 +68,7 @@ final class PowerAndDiskTest {
         scene.sendAcknowledged(5);
         var copy = DiskSnapshot.of(member.machine().disk());
         scene.sendAcknowledged(5);
-        member.machine().disk().leave(0);
+        member.machine().disk().limitFreeSpace(0);
         scene.kill(member);
         member.restore(copy);
         scene.start(member);
@@ -95,7 +95,7 @@ final class PowerAndDiskTest {
         var scene = Scene.of(ReplicationMode.SINGLE, 1);
         scene.sendAcknowledged(5);
         var node = scene.member(0);
-        node.excuse();
+        node.expectDiskFailure();
         node.machine().disk().faults().failFsyncs(name -> true, 1);
         assertThat(scene.send()).isEqualTo(SendOutcome.UNKNOWN);
         scene.until(
@@ -115,11 +115,11 @@ final class PowerAndDiskTest {
         scene.sendAcknowledged(5);
         var disk = scene.member(0).machine().disk();
         disk.capacity(64 << 20);
-        disk.leave(1 << 20);
+        disk.limitFreeSpace(1 << 20);
         scene.until("sends are refused", () -> scene.send() == SendOutcome.FAIL);
         int processes = scene.member(0).machine().processes();
         assertThat(scene.ids(scene.member(0))).contains("m0", "m4");
-        disk.leaveAll();
+        disk.restoreFreeSpace();
         scene.until("sends are taken again", () -> scene.send() == SendOutcome.OK);
         assertThat(scene.member(0).machine().processes()).isEqualTo(processes);
         scene.untilEqual();
@@ -130,10 +130,10 @@ final class PowerAndDiskTest {
     void a_slave_whose_disk_is_full_leaves_and_comes_back_and_nothing_is_lost() {
         var scene = Scene.of(ReplicationMode.SYNC, 3);
         var slave = scene.member(2);
-        slave.excuse();
-        slave.machine().disk().leave(0);
+        slave.expectDiskFailure();
+        slave.machine().disk().limitFreeSpace(0);
         for (int i = 0; i < 200; i++) scene.send();
-        slave.machine().disk().leaveAll();
+        slave.machine().disk().restoreFreeSpace();
         scene.until("sends are acknowledged", () -> scene.send() == SendOutcome.OK);
         scene.untilEqual();
         scene.judge(Guarantee.KEPT);
@@ -143,7 +143,7 @@ final class PowerAndDiskTest {
     void a_slave_whose_disk_takes_no_writes_does_not_hold_up_the_others() {
         var scene = Scene.of(ReplicationMode.SYNC, 3);
         var slave = scene.member(1);
-        slave.excuse();
+        slave.expectDiskFailure();
         slave.machine().disk().faults().failWrites(name -> true, Integer.MAX_VALUE);
         scene.send();
         scene.pass(1_500);
@@ -197,13 +197,13 @@ final class PowerAndDiskTest {
         List<SendOutcome> outcomes = new ArrayList<>();
         scene.begin(hung, scene.nextId(), 1, outcomes::add);
         scene.pass(1_500);
-        assertThat(hung.letsIn()).isFalse();
+        assertThat(hung.acceptsClients()).isFalse();
         assertThat(hung.hasClients()).isFalse();
         assertThat(outcomes).hasSize(1).doesNotContain(SendOutcome.OK, SendOutcome.FAIL);
         scene.sendThrough(5);
         assertThat(scene.leader()).isNotEqualTo(hung);
         scene.pass(20_000);
-        assertThat(hung.letsIn()).isTrue();
+        assertThat(hung.acceptsClients()).isTrue();
         scene.sendAcknowledged(5);
         scene.untilEqual();
         scene.judge(Guarantee.KEPT);

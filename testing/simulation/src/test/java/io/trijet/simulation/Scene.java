@@ -176,7 +176,7 @@ final class Scene {
         var body = MessageBodies.of(id, 40);
         var load = new SendProtocol.Load(QUEUE, List.of(new SendProtocol.Draft(id, body)));
         underWay++;
-        client.ask(member, SendProtocol.ask(load, 1, started), reply -> {
+        client.request(member, SendProtocol.request(load, 1, started), reply -> {
             underWay--;
             var outcome = SendProtocol.outcome(reply);
             history.add(new ClientCall.Send(
@@ -196,9 +196,9 @@ final class Scene {
 
     /// Asks a member for the queue's end; `whenDone` hears it, or -1.
     void beginEnd(SimulatedMember member, Consumer<Long> whenDone) {
-        var ask = new SimulatedClient.Ask(
+        var ask = new SimulatedClient.RequestSpec(
                 RequestCode.GET_MAX_OFFSET, queueFields().build(), Response.NO_BODY, SendProtocol.TIMEOUT_NANOS);
-        client.ask(
+        client.request(
                 member,
                 ask,
                 reply -> whenDone.accept(
@@ -238,8 +238,8 @@ final class Scene {
 
     /// What a member answers to `caller`.
     Frame answer(SimulatedClient caller, SimulatedMember member, int code, Fields fields) {
-        var ask = new SimulatedClient.Ask(code, fields, Response.NO_BODY, 3 * RunPlan.SECOND);
-        SimulatedClient.Reply reply = await("an answer to code " + code, done -> caller.ask(member, ask, done::add));
+        var ask = new SimulatedClient.RequestSpec(code, fields, Response.NO_BODY, 3 * RunPlan.SECOND);
+        SimulatedClient.Reply reply = await("an answer to code " + code, done -> caller.request(member, ask, done::add));
         if (reply instanceof SimulatedClient.Reply.Answered(var frame)) return frame;
         throw new AssertionError("code " + code + " at " + member.id() + ": " + reply);
     }
@@ -335,9 +335,9 @@ final class Scene {
     private long askLeader(int code, Fields fields, String wanted) {
         return await(
                 "an answer to code " + code,
-                done -> client.ask(
+                done -> client.request(
                         leader(),
-                        new SimulatedClient.Ask(code, fields, Response.NO_BODY, 3 * RunPlan.SECOND),
+                        new SimulatedClient.RequestSpec(code, fields, Response.NO_BODY, 3 * RunPlan.SECOND),
                         reply -> {
                             if (!(reply instanceof SimulatedClient.Reply.Answered(var frame))
                                     || frame.code() != ResponseCode.SUCCESS) done.add(-1L);

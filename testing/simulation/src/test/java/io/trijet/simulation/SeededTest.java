@@ -50,7 +50,7 @@ final class SeededTest {
             scene.kill(member);
             member.wipe();
             scene.start(member);
-            scene.until("all are whole again", () -> scene.cluster().isWhole() && leads(scene));
+            scene.until("all are whole again", () -> scene.cluster().isHealthy() && leads(scene));
             scene.sendThrough(3);
             scene.untilEqual();
         }

@@ -44,7 +44,7 @@ final class SlowMachinesTest {
         long[] ledSince = {Long.MAX_VALUE};
         boolean isLasting = world.runUntil(
                 () -> {
-                    if (!cluster.isLed()) ledSince[0] = Long.MAX_VALUE;
+                    if (!cluster.hasLeaders()) ledSince[0] = Long.MAX_VALUE;
                     else if (ledSince[0] == Long.MAX_VALUE) ledSince[0] = world.nanos();
                     return ledSince[0] != Long.MAX_VALUE && world.nanos() - ledSince[0] >= LASTING_NANOS;
                 },

@@ -75,7 +75,7 @@ final class UserChangesTest {
             if (dies) {
                 scene.until("the leader is dead", () -> !leader.isServing());
                 scene.start(leader);
-                scene.until("it is back", leader::letsIn);
+                scene.until("it is back", leader::acceptsClients);
             }
         }
 
@@ -85,7 +85,7 @@ final class UserChangesTest {
             scene.until(
                     user + " is out everywhere",
                     () -> scene.cluster().members().stream()
-                            .noneMatch(member -> member.letsIn() && mayEnter(member, user)));
+                            .noneMatch(member -> member.acceptsClients() && mayEnter(member, user)));
             assertThat(scene.world().nanos() - answered).isLessThan(RunPlan.SECOND);
         }
 
@@ -93,14 +93,14 @@ final class UserChangesTest {
         private void change(int code, String user, boolean mayEnter) {
             var info = new UserInfo(user, Optional.of(SECRET), Optional.empty(), Optional.of(mayEnter));
             var body = code == RequestCode.AUTH_DELETE_USER ? Response.NO_BODY : info.encode();
-            var ask = new SimulatedClient.Ask(code, Fields.of("username", user), body, 3 * RunPlan.SECOND);
+            var ask = new SimulatedClient.RequestSpec(code, Fields.of("username", user), body, 3 * RunPlan.SECOND);
             scene.until("the change of " + user, () -> {
                 var open = scene.cluster().members().stream()
-                        .filter(SimulatedMember::letsIn)
+                        .filter(SimulatedMember::acceptsClients)
                         .toList();
                 if (open.isEmpty()) return false;
                 List<Reply> replies = new ArrayList<>();
-                operator.ask(open.get(chance.nextInt(open.size())), ask, replies::add);
+                operator.request(open.get(chance.nextInt(open.size())), ask, replies::add);
                 scene.until("an answer or none", () -> !replies.isEmpty());
                 return isDone(replies.getFirst());
             });

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /// A copy of a whole simulated disk at one moment: a backup, or a volume snapshot.
 public final class DiskSnapshot {
     private final Map<String, byte[]> files = new TreeMap<>();
-    private final Map<String, DiskSnapshot> below = new TreeMap<>();
+    private final Map<String, DiskSnapshot> subdirectories = new TreeMap<>();
 
     private DiskSnapshot() {}
 
@@ -17,7 +17,7 @@ public final class DiskSnapshot {
     public static DiskSnapshot of(SimulatedDisk disk) {
         var copy = new DiskSnapshot();
         for (var name : disk.names()) copy.files.put(name, disk.bytes(name));
-        for (var name : disk.directories()) copy.below.put(name, of(disk.directory(name)));
+        for (var name : disk.directories()) copy.subdirectories.put(name, of(disk.directory(name)));
         return copy;
     }
 
@@ -27,6 +27,6 @@ public final class DiskSnapshot {
         for (var file : files.entrySet()) disk.replace(file.getKey(), MemorySegment.ofArray(file.getValue()));
         disk.fsyncNames();
         for (var name : disk.directories())
-            below.getOrDefault(name, new DiskSnapshot()).restoreTo(disk.directory(name));
+            subdirectories.getOrDefault(name, new DiskSnapshot()).restoreTo(disk.directory(name));
     }
 }

@@ -158,15 +158,15 @@ final class FileImage {
     /// Completes an fsync successfully.
     void endFsync(Snapshot snapshot) {
         if (!fsyncing.remove(snapshot)) return;
-        for (int i = 0; i < snapshot.sectors.length; i++) settle(snapshot, i);
+        for (int i = 0; i < snapshot.sectors.length; i++) persist(snapshot, i);
         durableLength = snapshot.length;
     }
 
     /// Fails an fsync: some of its sectors reached the medium. The rest are dropped: clean in the cache, but not
     /// durable.
-    void failFsync(Snapshot snapshot, RandomGenerator chance) {
+    void failFsync(Snapshot snapshot, RandomGenerator random) {
         if (!fsyncing.remove(snapshot)) return;
-        for (int i = 0; i < snapshot.sectors.length; i++) if (chance.nextInt(4) == 0) settle(snapshot, i);
+        for (int i = 0; i < snapshot.sectors.length; i++) if (random.nextInt(4) == 0) persist(snapshot, i);
     }
 
     /// Completes every fsync in progress: one that began later and has just completed covers them.
@@ -180,27 +180,27 @@ final class FileImage {
         int sector = sectorOf(position);
         if (!dirty.get(sector) || isFsyncing(sector)) return;
         dirty.clear(sector);
-        if (!isLost) settle(sector);
+        if (!isLost) persist(sector);
     }
 
     /// Simulates a power cut: each sector without a completed fsync independently survives or is lost, and so does
     /// the length. Afterwards the cache equals the medium. Returns the number of lost sectors.
-    int losePower(RandomGenerator chance, double survival) {
+    int losePower(RandomGenerator random, double survival) {
         int lost = 0;
         for (var snapshot : fsyncing) {
             for (int i = 0; i < snapshot.sectors.length; i++) {
-                if (chance.nextDouble() < survival) settle(snapshot, i);
+                if (random.nextDouble() < survival) persist(snapshot, i);
                 else lost++;
             }
-            if (chance.nextDouble() < survival) durableLength = snapshot.length;
+            if (random.nextDouble() < survival) durableLength = snapshot.length;
         }
         fsyncing.clear();
         for (int sector = dirty.nextSetBit(0); sector >= 0; sector = dirty.nextSetBit(sector + 1)) {
-            if (chance.nextDouble() < survival) settle(sector);
+            if (random.nextDouble() < survival) persist(sector);
             else lost++;
         }
-        if (chance.nextDouble() < survival) durableLength = length;
-        showPlatter();
+        if (random.nextDouble() < survival) durableLength = length;
+        reloadFromMedium();
         return lost;
     }
 
@@ -212,7 +212,7 @@ final class FileImage {
     /// Drops clean pages from the cache: bytes that a failed fsync dropped show their old content again.
     void evictClean(long position, long size) {
         for (int sector = sectorOf(position); sector < sectorOf(position + size); sector++) {
-            if (!dirty.get(sector) && !isFsyncing(sector)) showPlatter(sector);
+            if (!dirty.get(sector) && !isFsyncing(sector)) reloadFromMedium(sector);
         }
     }
 
@@ -223,13 +223,13 @@ final class FileImage {
     }
 
     /// Zeroes the sector at `position`, as if it had never been written.
-    void forget(long position) {
+    void zeroSector(long position) {
         long start = startOf(position);
         change(start, MemorySegment.ofArray(new byte[sizeAt(start)]));
     }
 
     /// Makes the sector at `position` unreadable, and fills it with garbage for code that reads it anyway.
-    void spoil(long position) {
+    void makeUnreadable(long position) {
         long start = startOf(position);
         var garbage = new byte[sizeAt(start)];
         Arrays.fill(garbage, (byte) 0xDB);
@@ -261,7 +261,7 @@ final class FileImage {
     }
 
     /// Truncates the file durably.
-    void shorten(long size) {
+    void truncate(long size) {
         resize(size);
         endFsync(beginFsync());
     }
@@ -274,7 +274,7 @@ final class FileImage {
         return Arrays.copyOf(durable, Math.toIntExact(durableLength));
     }
 
-    private void showPlatter() {
+    private void reloadFromMedium() {
         dirty.clear();
         length = durableLength;
         reserve(length);
@@ -284,7 +284,7 @@ final class FileImage {
         outgrown.clear();
     }
 
-    private void showPlatter(int sector) {
+    private void reloadFromMedium(int sector) {
         long from = (long) sector * SECTOR;
         if (from + SECTOR <= durable.length)
             MemorySegment.copy(durable, (int) from, cached, ValueLayout.JAVA_BYTE, from, SECTOR);
@@ -296,13 +296,13 @@ final class FileImage {
         return false;
     }
 
-    private void settle(Snapshot snapshot, int index) {
+    private void persist(Snapshot snapshot, int index) {
         int sector = snapshot.sectors[index];
         reserveDurable(sector);
         System.arraycopy(snapshot.content, index * SECTOR, durable, sector * SECTOR, SECTOR);
     }
 
-    private void settle(int sector) {
+    private void persist(int sector) {
         reserveDurable(sector);
         MemorySegment.copy(cached, ValueLayout.JAVA_BYTE, (long) sector * SECTOR, durable, sector * SECTOR, SECTOR);
     }

@@ -58,7 +58,7 @@ final class Link {
     /// Returns the arrival time of a message of this size that is sent now. Messages arrive in order unless a
     /// reordering fault is injected.
     long arrivalNanos(long bytes) {
-        long arrival = leaves(bytes) + travel();
+        long arrival = departureNanos(bytes) + travel();
         boolean overtakes = quality.reorder() > 0 && reorder.nextDouble() < quality.reorder();
         if (overtakes) return arrival + travel();
         lastArrivalNanos = Math.max(lastArrivalNanos, arrival);
@@ -67,14 +67,14 @@ final class Link {
 
     /// Returns the arrival time of a chunk of a byte stream, which is never reordered.
     long streamArrivalNanos(long bytes, long lastArrival) {
-        return Math.max(lastArrival, leaves(bytes) + travel());
+        return Math.max(lastArrival, departureNanos(bytes) + travel());
     }
 
     void queued(long bytes) {
         queuedBytes += bytes;
     }
 
-    private long leaves(long bytes) {
+    private long departureNanos(long bytes) {
         if (quality.bytesPerSecond() == 0) return world.nanos();
         long takes = Math.multiplyExact(bytes, SECOND) / quality.bytesPerSecond();
         sentUntilNanos = Math.max(sentUntilNanos, world.nanos()) + takes;

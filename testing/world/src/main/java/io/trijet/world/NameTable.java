@@ -16,13 +16,13 @@ import java.util.random.RandomGenerator;
 /// The file names of one simulated directory in two versions: as processes see them and as they are on the medium. Each
 /// change that was not fsynced independently survives a power cut or is lost.
 final class NameTable {
-    private final TreeMap<String, FileImage> seen = new TreeMap<>();
+    private final TreeMap<String, FileImage> visible = new TreeMap<>();
     private final TreeMap<String, FileImage> durable = new TreeMap<>();
     private final Deque<Change> unsynced = new ArrayDeque<>();
     /// The number of names of each file. After a power cut, a renamed file may have more than one.
     private final Map<FileImage, Integer> nameCounts = new HashMap<>();
 
-    private long settled;
+    private long persistedChanges;
 
     /// The total sectors of all visible files, cached because every write needs it.
     private long allocatedSectors;
@@ -36,11 +36,11 @@ final class NameTable {
     }
 
     List<String> names() {
-        return List.copyOf(seen.keySet());
+        return List.copyOf(visible.keySet());
     }
 
     Collection<FileImage> files() {
-        return seen.values();
+        return visible.values();
     }
 
     long allocatedSectors() {
@@ -49,14 +49,14 @@ final class NameTable {
 
     private void show(String name, FileImage file) {
         hide(name);
-        seen.put(name, file);
+        visible.put(name, file);
         allocatedSectors += file.allocatedSectors();
         nameCounts.merge(file, 1, Integer::sum);
         file.whenResized(added -> allocatedSectors += (long) added * nameCounts.getOrDefault(file, 0));
     }
 
     private void hide(String name) {
-        var file = seen.remove(name);
+        var file = visible.remove(name);
         if (file == null) return;
         allocatedSectors -= file.allocatedSectors();
         if (nameCounts.merge(file, -1, Integer::sum) == 0) nameCounts.remove(file);
@@ -64,7 +64,7 @@ final class NameTable {
 
     /// Returns all distinct files that could exist after a power cut.
     Collection<FileImage> allFiles() {
-        Set<FileImage> all = new LinkedHashSet<>(seen.values());
+        Set<FileImage> all = new LinkedHashSet<>(visible.values());
         all.addAll(durable.values());
         for (var change : unsynced) {
             if (change instanceof Change.Put put) all.add(put.file);
@@ -73,7 +73,7 @@ final class NameTable {
     }
 
     Optional<FileImage> file(String name) {
-        return Optional.ofNullable(seen.get(name));
+        return Optional.ofNullable(visible.get(name));
     }
 
     Optional<FileImage> durableFile(String name) {
@@ -86,7 +86,7 @@ final class NameTable {
     }
 
     void move(String from, String to) {
-        var file = seen.get(from);
+        var file = visible.get(from);
         if (file == null) throw new IllegalArgumentException("no file " + from);
         hide(from);
         show(to, file);
@@ -100,22 +100,22 @@ final class NameTable {
 
     /// Returns the number of directory changes so far.
     long changes() {
-        return settled + unsynced.size();
+        return persistedChanges + unsynced.size();
     }
 
     /// Makes the given number of changes durable, counted from the first, in order.
     void fsync(long changes) {
-        for (; settled < changes; settled++) apply(unsynced.removeFirst());
+        for (; persistedChanges < changes; persistedChanges++) apply(unsynced.removeFirst());
     }
 
     /// Simulates a power cut, and returns the number of lost changes.
-    int losePower(RandomGenerator chance, double survival) {
+    int losePower(RandomGenerator random, double survival) {
         int lost = 0;
         for (var change : unsynced) {
-            if (chance.nextDouble() < survival) apply(change);
+            if (random.nextDouble() < survival) apply(change);
             else lost++;
         }
-        settled = changes();
+        persistedChanges = changes();
         unsynced.clear();
         names().forEach(this::hide);
         durable.forEach(this::show);

@@ -33,12 +33,12 @@ public final class OlderMember {
                     @Override
                     public void send(NodeId to, String channel, MemorySegment head, MemorySegment body) {
                         boolean isHello = shards.contains(channel) && isHello(head);
-                        network.send(to, channel, isHello ? aged(head) : head, body);
+                        network.send(to, channel, isHello ? withOldVersion(head) : head, body);
                     }
 
                     @Override
                     public void onReceive(String channel, Lane lane, Receiver receiver) {
-                        network.onReceive(channel, lane, shards.contains(channel) ? new OldEars(receiver) : receiver);
+                        network.onReceive(channel, lane, shards.contains(channel) ? new OldVersionReceiver(receiver) : receiver);
                     }
 
                     @Override
@@ -67,7 +67,7 @@ public final class OlderMember {
         return message.byteSize() > MAX_VERSION && message.get(ValueLayout.JAVA_BYTE, KIND) == HELLO;
     }
 
-    private static MemorySegment aged(MemorySegment hello) {
+    private static MemorySegment withOldVersion(MemorySegment hello) {
         var bytes = MemorySegment.ofArray(hello.toArray(ValueLayout.JAVA_BYTE));
         assert bytes.get(ValueLayout.JAVA_BYTE, ANSWER) <= 1 : "not the layout of a hello";
         bytes.set(ValueLayout.JAVA_BYTE, MIN_VERSION, OLD);
@@ -75,11 +75,11 @@ public final class OlderMember {
         return bytes;
     }
 
-    private record OldEars(Network.Receiver receiver) implements Network.Receiver {
+    private record OldVersionReceiver(Network.Receiver receiver) implements Network.Receiver {
         @Override
         public void received(NodeId from, MemorySegment message) {
             if (!isHello(message)) receiver.received(from, message);
-            else if (message.get(ValueLayout.JAVA_BYTE, MIN_VERSION) <= OLD) receiver.received(from, aged(message));
+            else if (message.get(ValueLayout.JAVA_BYTE, MIN_VERSION) <= OLD) receiver.received(from, withOldVersion(message));
         }
 
         @Override

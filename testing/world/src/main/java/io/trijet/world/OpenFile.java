@@ -52,8 +52,8 @@ final class OpenFile implements DiskFile {
         file.write(target, bytes);
         if (faults.losesWrite(path)) {
             for (long at = target; at < target + bytes.byteSize(); at += FileImage.SECTOR) file.writeBack(at, true);
-        } else if (bytes.byteSize() > 0 && medium.chance().nextInt(8) == 0) {
-            file.writeBack(target + medium.chance().nextLong(bytes.byteSize()), false);
+        } else if (bytes.byteSize() > 0 && medium.random().nextInt(8) == 0) {
+            file.writeBack(target + medium.random().nextLong(bytes.byteSize()), false);
         }
     }
 
@@ -76,7 +76,7 @@ final class OpenFile implements DiskFile {
         var snapshot = file.beginFsync();
         medium.awaitFsync();
         if (medium.faults().failsFsync(path)) {
-            file.failFsync(snapshot, medium.chance());
+            file.failFsync(snapshot, medium.random());
             throw new IOException(path + ": Input/output error");
         }
         file.endFsyncs();
@@ -95,7 +95,7 @@ final class OpenFile implements DiskFile {
         lastFsyncEndNanos = Math.max(lastFsyncEndNanos + 1, medium.fsyncEndNanos());
         medium.endFsyncAt(lastFsyncEndNanos, () -> {
             if (fails) {
-                file.failFsync(snapshot, medium.chance());
+                file.failFsync(snapshot, medium.random());
                 lane.post(() -> fsynced.failed(new IOException(path + ": Input/output error")));
             } else {
                 file.endFsync(snapshot);
@@ -135,6 +135,6 @@ final class OpenFile implements DiskFile {
     }
 
     private MemorySegment prefix(MemorySegment bytes) {
-        return bytes.asSlice(0, medium.chance().nextLong(bytes.byteSize() + 1));
+        return bytes.asSlice(0, medium.random().nextLong(bytes.byteSize() + 1));
     }
 }

@@ -20,31 +20,31 @@ public final class SimulatedArchive implements ObjectStorage {
     private static final long MILLI = 1_000_000;
 
     private final World world;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final SortedMap<String, byte[]> objects = new TreeMap<>();
     private long maxNanos = MILLI;
-    private double trouble;
+    private double failureRate;
     private long downUntilNanos = Long.MIN_VALUE;
 
     public SimulatedArchive(World world) {
         this.world = world;
-        chance = world.random("archive");
+        random = world.random("archive");
     }
 
     /// Sets the maximum latency of a call, and the fraction of calls that fail.
-    public void wearOut(long newMostNanos, double share) {
-        maxNanos = newMostNanos;
-        trouble = share;
+    public void degrade(long newMaxNanos, double share) {
+        maxNanos = newMaxNanos;
+        failureRate = share;
     }
 
     /// Rejects all calls for the next `nanos`.
-    public void breakDown(long nanos) {
+    public void startOutage(long nanos) {
         downUntilNanos = world.nanos() + nanos;
     }
 
     /// Clears all faults and restores normal latency.
     public void heal() {
-        wearOut(MILLI, 0);
+        degrade(MILLI, 0);
         downUntilNanos = Long.MIN_VALUE;
     }
 
@@ -71,7 +71,7 @@ public final class SimulatedArchive implements ObjectStorage {
     }
 
     @Override
-    public void put(String name, Content content, Lane lane, Answer<Long> answer) {
+    public void put(String name, Content content, Lane lane, Callback<Long> answer) {
         var bytes = new byte[Math.toIntExact(content.bytes())];
         try (content) {
             content.read(0, MemorySegment.ofArray(bytes));
@@ -86,7 +86,7 @@ public final class SimulatedArchive implements ObjectStorage {
     }
 
     @Override
-    public void get(String name, long position, int bytes, Lane lane, Answer<MemorySegment> answer) {
+    public void get(String name, long position, int bytes, Lane lane, Callback<MemorySegment> answer) {
         call(lane, answer, () -> {
             var object = objects.get(name);
             if (object == null) return null;
@@ -98,7 +98,7 @@ public final class SimulatedArchive implements ObjectStorage {
     }
 
     @Override
-    public void delete(String name, Lane lane, Answer<String> answer) {
+    public void delete(String name, Lane lane, Callback<String> answer) {
         call(lane, answer, () -> {
             objects.remove(name);
             return name;
@@ -110,18 +110,18 @@ public final class SimulatedArchive implements ObjectStorage {
     }
 
     /// Runs an operation with simulated latency and faults. `work` returns null if the object does not exist.
-    private <T> void call(Lane lane, Answer<T> answer, Supplier<@Nullable T> work) {
-        boolean fails = chance.nextDouble() < trouble;
-        boolean isDone = !fails || chance.nextBoolean();
-        boolean isLate = fails && chance.nextInt(3) == 0;
-        long takes = 1 + chance.nextLong(maxNanos);
+    private <T> void call(Lane lane, Callback<T> answer, Supplier<@Nullable T> work) {
+        boolean fails = random.nextDouble() < failureRate;
+        boolean isDone = !fails || random.nextBoolean();
+        boolean isLate = fails && random.nextInt(3) == 0;
+        long takes = 1 + random.nextLong(maxNanos);
         world.after(takes, () -> {
             if (world.nanos() < downUntilNanos) {
                 lane.post(() -> answer.failed(new IOException("the archive is down")));
             } else if (!fails) {
                 var result = work.get();
                 if (result == null) lane.post(() -> answer.failed(new IOException("there is no such object")));
-                else lane.post(() -> answer.came(result));
+                else lane.post(() -> answer.completed(result));
             } else {
                 if (isDone) world.after(isLate ? takes * 3 : 0, () -> carryOut(work));
                 lane.post(() -> answer.failed(new IOException("no answer came from the archive")));

@@ -39,7 +39,7 @@ final class SimulatedByteStream {
     }
 
     /// Drops everything that has not arrived.
-    void forget() {
+    void dropInTransit() {
         inTransit.clear();
     }
 

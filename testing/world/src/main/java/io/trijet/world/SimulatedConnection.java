@@ -84,7 +84,7 @@ public final class SimulatedConnection implements Connection {
 
     /// Simulates a power cut on the client's machine, possibly in the middle of a send. The node is not notified.
     public void vanish() {
-        toServer.forget();
+        toServer.dropInTransit();
         hasVanished = true;
         isClosedAtClient = true;
     }
@@ -118,7 +118,7 @@ public final class SimulatedConnection implements Connection {
     }
 
     @Override
-    public void close(String why) {
+    public void close(String reason) {
         if (isClosedAtServer) return;
         closeServerEnd();
         leave(() -> toClient.add(new byte[0], _ -> closeClientEnd()));

@@ -18,13 +18,13 @@ import java.util.function.LongConsumer;
 /// Every file has an image in the page cache and one on the medium, per 512-byte sector. `kill` ends the process (kill
 /// -9) and keeps the page cache. `losePower` cuts the machine's power: the seed decides for each sector and each file
 /// name that was not fsynced whether it survives. Both close all open files; the next process uses the same disk.
-/// `faults` makes calls fail; `rot` and `shorten` corrupt stored bytes. Also works without a lane: a call then only
+/// `faults` makes calls fail; `rot` and `truncate` corrupt stored bytes. Also works without a lane: a call then only
 /// takes time.
 public final class SimulatedDisk implements Disk {
     private final SimulatedMedium medium;
     private final String path;
     private final NameTable table = new NameTable();
-    private final TreeMap<String, SimulatedDisk> below = new TreeMap<>();
+    private final TreeMap<String, SimulatedDisk> subdirectories = new TreeMap<>();
     private long lockedBy = -1;
     private boolean isLockedByOther;
 
@@ -47,7 +47,7 @@ public final class SimulatedDisk implements Disk {
     public DiskFile create(String name, long size) throws IOException {
         check(name);
         boolean dies = medium.change(path + name, 0);
-        if (dies && medium.chance().nextBoolean()) throw medium.die("create " + path + name);
+        if (dies && medium.random().nextBoolean()) throw medium.die("create " + path + name);
         if (exists(name)) throw new IOException(path + name + " exists");
         var file = new FileImage();
         file.resize(size);
@@ -78,7 +78,7 @@ public final class SimulatedDisk implements Disk {
     public void replace(String name, MemorySegment content) throws IOException {
         check(name);
         boolean dies = medium.change(path + name, content.byteSize());
-        if (dies && medium.chance().nextBoolean()) throw medium.die("replace " + path + name);
+        if (dies && medium.random().nextBoolean()) throw medium.die("replace " + path + name);
         var faults = medium.faults();
         if (faults.failsWrite(path + name) || faults.failsFsync(path + name))
             throw new IOException(path + name + ": Input/output error");
@@ -106,7 +106,7 @@ public final class SimulatedDisk implements Disk {
     public void rename(String from, String to) throws IOException {
         check(to);
         boolean dies = medium.change(path + from, 0);
-        if (dies && medium.chance().nextBoolean()) throw medium.die("rename " + path + from);
+        if (dies && medium.random().nextBoolean()) throw medium.die("rename " + path + from);
         file(from);
         table.move(from, to);
         if (dies) throw medium.die("rename " + path + from);
@@ -115,7 +115,7 @@ public final class SimulatedDisk implements Disk {
     @Override
     public void delete(String name) {
         boolean dies = medium.change(path + name, 0);
-        if (dies && medium.chance().nextBoolean()) throw medium.die("delete " + path + name);
+        if (dies && medium.random().nextBoolean()) throw medium.die("delete " + path + name);
         if (exists(name)) table.drop(name);
         if (dies) throw medium.die("delete " + path + name);
     }
@@ -152,7 +152,7 @@ public final class SimulatedDisk implements Disk {
     public SimulatedDisk directory(String name) {
         check(name);
         medium.touch(path + name);
-        return below.computeIfAbsent(name, _ -> new SimulatedDisk(medium, path + name + "/"));
+        return subdirectories.computeIfAbsent(name, _ -> new SimulatedDisk(medium, path + name + "/"));
     }
 
     @Override
@@ -198,7 +198,7 @@ public final class SimulatedDisk implements Disk {
 
     /// Sets the duration of an fsync. One in fifty takes ten times as long, unless both bounds are equal.
     public void fsyncTakes(long minNanos, long maxNanos) {
-        medium.fsync(minNanos, maxNanos);
+        medium.fsyncTakes(minNanos, maxNanos);
     }
 
     /// Makes overwrites need free space too, as on btrfs and ZFS.
@@ -216,13 +216,13 @@ public final class SimulatedDisk implements Disk {
     }
 
     /// Fills the disk with other data until only `bytes` are free.
-    public void leave(long bytes) {
-        medium.leave(bytes);
+    public void limitFreeSpace(long bytes) {
+        medium.limitFreeSpace(bytes);
     }
 
-    /// Frees the space that `leave` filled with unrelated data.
-    public void leaveAll() {
-        medium.leaveAll();
+    /// Frees the space that `limitFreeSpace` filled with unrelated data.
+    public void restoreFreeSpace() {
+        medium.restoreFreeSpace();
     }
 
     /// Simulates the death of the process that uses the disk.
@@ -266,13 +266,13 @@ public final class SimulatedDisk implements Disk {
     }
 
     /// Simulates a lost write by zeroing one sector of a file.
-    public void forget(String name, long position) {
-        present(name).forget(position);
+    public void zeroSector(String name, long position) {
+        present(name).zeroSector(position);
     }
 
     /// Makes a sector of a file unreadable until it is written as a whole.
-    public void spoil(String name, long position) {
-        present(name).spoil(position);
+    public void makeUnreadable(String name, long position) {
+        present(name).makeUnreadable(position);
     }
 
     /// Returns whether a sector of the file was made unreadable and has not been rewritten since.
@@ -287,8 +287,8 @@ public final class SimulatedDisk implements Disk {
     }
 
     /// Truncates a file on the medium and in the cache.
-    public void shorten(String name, long size) {
-        present(name).shorten(size);
+    public void truncate(String name, long size) {
+        present(name).truncate(size);
     }
 
     /// Returns the file's content as a process would read it.
@@ -304,13 +304,13 @@ public final class SimulatedDisk implements Disk {
     /// Returns this directory, followed by all its descendants.
     public List<SimulatedDisk> tree() {
         List<SimulatedDisk> all = new ArrayList<>(List.of(this));
-        for (var directory : below.values()) all.addAll(directory.tree());
+        for (var directory : subdirectories.values()) all.addAll(directory.tree());
         return all;
     }
 
     /// Returns the names of the direct subdirectories.
     public List<String> directories() {
-        return List.copyOf(below.keySet());
+        return List.copyOf(subdirectories.keySet());
     }
 
     private FileImage present(String name) {

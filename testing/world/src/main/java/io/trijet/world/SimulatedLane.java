@@ -70,7 +70,7 @@ public final class SimulatedLane implements Lane {
     public Timer at(long deadlineNanos, Runnable task) {
         assert isCurrent() : "timer set outside of the lane";
         var alarm = new Alarm(task);
-        alarm.happening = world.at(clock.worldNanos(deadlineNanos), () -> post(alarm));
+        alarm.event = world.at(clock.worldNanos(deadlineNanos), () -> post(alarm));
         return alarm;
     }
 
@@ -158,7 +158,7 @@ public final class SimulatedLane implements Lane {
     /// A timer. If cancelled it does not run, even if it was due and waited for a pass.
     private static final class Alarm implements Timer, Runnable {
         private final Runnable task;
-        private Timer happening = () -> {};
+        private Timer event = () -> {};
         private boolean isCancelled;
 
         Alarm(Runnable task) {
@@ -173,7 +173,7 @@ public final class SimulatedLane implements Lane {
         @Override
         public void cancel() {
             isCancelled = true;
-            happening.cancel();
+            event.cancel();
         }
     }
 }

@@ -16,7 +16,7 @@ final class SimulatedMedium {
 
     private final World world;
     private final DiskFaults faults = new DiskFaults(this::stallMoved);
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final RandomGenerator latency;
     private final List<NameTable> directories = new ArrayList<>();
     private final List<Pending> pending = new ArrayList<>();
@@ -41,7 +41,7 @@ final class SimulatedMedium {
 
     SimulatedMedium(World world, String name) {
         this.world = world;
-        chance = world.random("disk " + name);
+        random = world.random("disk " + name);
         latency = world.random("disk latency " + name);
     }
 
@@ -49,8 +49,8 @@ final class SimulatedMedium {
         return faults;
     }
 
-    RandomGenerator chance() {
-        return chance;
+    RandomGenerator random() {
+        return random;
     }
 
     World world() {
@@ -126,7 +126,7 @@ final class SimulatedMedium {
         isDead = false;
     }
 
-    void fsync(long minNanos, long maxNanos) {
+    void fsyncTakes(long minNanos, long maxNanos) {
         minFsyncNanos = minNanos;
         maxFsyncNanos = maxNanos;
     }
@@ -160,11 +160,11 @@ final class SimulatedMedium {
     }
 
     /// Fills the disk with other data until only `bytes` are free.
-    void leave(long bytes) {
+    void limitFreeSpace(long bytes) {
         foreignBytes = Math.max(0, capacity - ownBytes() - bytes);
     }
 
-    void leaveAll() {
+    void restoreFreeSpace() {
         foreignBytes = 0;
     }
 
@@ -195,7 +195,7 @@ final class SimulatedMedium {
         process++;
         openPaths.clear();
         for (var directory : directories) {
-            for (var file : directory.files()) if (chance.nextBoolean()) file.evictClean();
+            for (var file : directory.files()) if (random.nextBoolean()) file.evictClean();
         }
     }
 
@@ -204,15 +204,15 @@ final class SimulatedMedium {
         process++;
         openPaths.clear();
         pending.clear();
-        double survival = switch (chance.nextInt(4)) {
+        double survival = switch (random.nextInt(4)) {
             case 0 -> 0;
             case 1 -> 1;
             case 2 -> 0.5;
-            default -> chance.nextDouble();
+            default -> random.nextDouble();
         };
         for (var directory : directories) {
-            for (var file : directory.allFiles()) lostSectors += file.losePower(chance, survival);
-            lostNames += directory.losePower(chance, survival);
+            for (var file : directory.allFiles()) lostSectors += file.losePower(random, survival);
+            lostNames += directory.losePower(random, survival);
         }
         powerCuts++;
         world.trace(lostSectors + powerCuts);

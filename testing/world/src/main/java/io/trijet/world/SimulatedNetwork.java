@@ -20,7 +20,7 @@ public final class SimulatedNetwork {
     private static final long CONNECT_NANOS = 1_000_000;
 
     private final World world;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final Map<Direction, Link> links = new TreeMap<>();
     private final Map<NodeId, NetworkEndpoint> endpoints = new TreeMap<>();
     private LinkQuality quality = LinkQuality.PERFECT;
@@ -36,7 +36,7 @@ public final class SimulatedNetwork {
 
     public SimulatedNetwork(World world) {
         this.world = world;
-        chance = world.random("network");
+        random = world.random("network");
     }
 
     /// Creates the endpoint of a new process on this machine, replacing that of the previous process.
@@ -117,7 +117,7 @@ public final class SimulatedNetwork {
         link(one, other).cut(false);
         link(other, one).cut(false);
         if (!wasCut) return;
-        if (chance.nextDouble() < brokenByCut) breakConnection(one, other);
+        if (random.nextDouble() < brokenByCut) breakConnection(one, other);
         connectLater(one, other);
     }
 

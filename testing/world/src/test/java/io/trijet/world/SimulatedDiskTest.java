@@ -203,11 +203,11 @@ final class SimulatedDiskTest {
     void a_full_disk_rejects_new_sectors_and_takes_old_ones() throws IOException {
         var file = disk.create("f", 0);
         file.write(0, bytes(SECTOR, 1));
-        disk.leave(0);
+        disk.limitFreeSpace(0);
         file.write(0, bytes(SECTOR, 2));
         assertThatThrownBy(() -> file.write(SECTOR, bytes(1, 3))).hasMessageContaining("No space left");
         assertThat(disk.usableBytes()).isZero();
-        disk.leaveAll();
+        disk.restoreFreeSpace();
         file.write(SECTOR, bytes(1, 3));
         assertThat(file.size()).isEqualTo(SECTOR + 1);
     }
@@ -242,7 +242,7 @@ final class SimulatedDiskTest {
         disk.fsyncNames();
         disk.losePower();
         assertThat(disk.bytes("f")[2 * SECTOR]).isZero();
-        disk.shorten("f", SECTOR);
+        disk.truncate("f", SECTOR);
         var after = disk.open("f");
         assertThatThrownBy(() -> after.read(SECTOR, bytes(1, 0))).isInstanceOf(EOFException.class);
     }
@@ -254,7 +254,7 @@ final class SimulatedDiskTest {
         file.fsync();
         disk.fsyncNames();
         disk.misplace("f", 3, 2 * SECTOR + 5);
-        disk.forget("f", SECTOR + 5);
+        disk.zeroSector("f", SECTOR + 5);
         for (var found : List.of(disk.bytes("f"), disk.durableBytes("f"))) {
             assertThat(found).hasSize(2 * SECTOR + 10);
             assertThat(found[9]).isEqualTo((byte) 1);
@@ -267,7 +267,7 @@ final class SimulatedDiskTest {
     void a_truncated_end_is_zero_when_the_file_grows_again() throws IOException {
         var file = disk.create("f", 0);
         file.write(0, bytes(3 * SECTOR, 1));
-        disk.shorten("f", 10);
+        disk.truncate("f", 10);
         file.write(2 * SECTOR, bytes(1, 2));
         file.fsync();
         disk.fsyncNames();

@@ -21,14 +21,14 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
         int maxUsers = limits.counts().getOrDefault(CatalogLimits.MAX_USERS, Integer.MAX_VALUE);
         for (var user : access.creations()) {
             var place = placeOf(user.name());
-            UserRules.nameFault(user.name()).ifPresent(why -> faults.add(place, why));
+            UserRules.validateName(user.name()).ifPresent(why -> faults.add(place, why));
             PlanCheck.require(Gated.USERS, limits, place, faults);
             if (++userCount > maxUsers)
                 faults.add(place, "this would exceed the limit of " + maxUsers + " users (max-users)");
         }
         changedUsers()
                 .forEach(user -> user.password()
-                        .flatMap(UserRules::secretFault)
+                        .flatMap(UserRules::validateSecret)
                         .ifPresent(why -> faults.add(placeOf(user.name()), why)));
         access.roles().forEach((user, roles) -> {
             var place = wanted.places().of(Section.USERS, user, UserReader.ROLES);
@@ -66,7 +66,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
             if (!RoleName.isRole(put.user())) continue;
             var role = RoleName.of(put.user());
             PlanCheck.require(Gated.ROLES, limits, place, faults);
-            UserRules.nameFault(role).ifPresent(why -> faults.add(place, why));
+            UserRules.validateName(role).ifPresent(why -> faults.add(place, why));
             if (roles.add(role) && roles.size() > UserRules.MAX_ROLES)
                 faults.add(place, "this would exceed the limit of " + UserRules.MAX_ROLES + " roles");
         }

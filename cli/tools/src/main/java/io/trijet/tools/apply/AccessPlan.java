@@ -123,10 +123,10 @@ record AccessPlan(
                 && before.password().isPresent()
                 && !user.secret().equals(before.password());
         if (isNewSecret) details.add(new Detail("secret", "", ""));
-        var trouble = user.secret().isPresent() && before.password().isEmpty()
+        var reason = user.secret().isPresent() && before.password().isEmpty()
                 ? "only a super user can compare secrets"
                 : user.secretTrouble();
-        if (!trouble.isEmpty()) notes.add("user " + name + " keeps its secret: " + trouble);
+        if (!reason.isEmpty()) notes.add("user " + name + " keeps its secret: " + reason);
         compare(UserReader.SUPER, before.isSuper().orElse(false), user.isSuper(), details);
         compare(UserReader.ENABLED, before.isEnabled().orElse(true), user.isEnabled(), details);
         if (!details.isEmpty())
@@ -169,7 +169,7 @@ record AccessPlan(
         for (var user : sorted(creations, this::creationRank)) users.create(user);
         for (var user : sorted(updates, user -> isRevoking(user) ? 1 : 0)) if (!locksOut(user)) users.update(user);
         for (var acl : policies.puts()) users.put(acl);
-        for (var given : roles.entrySet()) users.giveRoles(given.getKey(), given.getValue());
+        for (var given : roles.entrySet()) users.setRoles(given.getKey(), given.getValue());
     }
 
     private static List<UserInfo> sorted(List<UserInfo> users, ToIntFunction<UserInfo> rank) {

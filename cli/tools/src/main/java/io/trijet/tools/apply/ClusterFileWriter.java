@@ -110,7 +110,7 @@ public final class ClusterFileWriter {
             Settings<C> settings, SortedMap<String, SortedMap<String, C>> byBroker) {
         var all = new TreeMap<String, Object>();
         for (var configs : byBroker.values())
-            configs.forEach((name, config) -> all.computeIfAbsent(name, _ -> values(settings.unusual(config))));
+            configs.forEach((name, config) -> all.computeIfAbsent(name, _ -> values(settings.nonDefault(config))));
         return all;
     }
 

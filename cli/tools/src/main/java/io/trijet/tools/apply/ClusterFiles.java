@@ -124,7 +124,7 @@ public final class ClusterFiles {
     private void read(Section section, Member all) {
         sections.add(section);
         places.addSection(section, all.place());
-        if (all.value().isNothing())
+        if (all.value().isNull())
             faults.add(all.place(), all.key() + " is empty: write '" + all.key() + ": {}' if there should be none");
         for (var member : all.value().members("names with their settings", faults)) {
             var before = places.add(section, member);
@@ -143,7 +143,7 @@ public final class ClusterFiles {
                                     Names.isDeadLetterTopic(name) ? Settings.OF_DEAD_LETTERS : Settings.OF_TOPIC));
                 }
                 case GROUPS -> {
-                    check(member, NameRules.groupFault(name, Limits.DEFAULT));
+                    check(member, NameRules.validateGroup(name, Limits.DEFAULT));
                     groups.put(name, values(member, Settings.OF_GROUP));
                 }
                 case ROLES -> roles.put(name, policyReader.role(member));
@@ -160,10 +160,10 @@ public final class ClusterFiles {
 
     private static Optional<String> topicFault(String topic) {
         if (Names.isDeadLetterTopic(topic))
-            return NameRules.groupFault(Names.groupOf(topic).orElseThrow(), Limits.DEFAULT);
+            return NameRules.validateGroup(Names.groupOf(topic).orElseThrow(), Limits.DEFAULT);
         return PresentState.isOfSystem(topic)
                 ? Optional.of("topic " + topic + " is a system topic")
-                : NameRules.topicFault(topic, Limits.DEFAULT);
+                : NameRules.validateTopic(topic, Limits.DEFAULT);
     }
 
     private <C extends NamedConfig<C>> Map<String, String> values(Member named, Settings<C> settings) {

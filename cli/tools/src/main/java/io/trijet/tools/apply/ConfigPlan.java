@@ -60,7 +60,7 @@ record ConfigPlan<C extends NamedConfig<C>>(
         edited.forEach((broker, config) -> {
             var old = known.get(broker);
             var change = old == null
-                    ? Change.of(Kind.MAKE, settings.what(), name, settings.unusual(config))
+                    ? Change.of(Kind.MAKE, settings.what(), name, settings.nonDefault(config))
                     : Change.of(Kind.CHANGE, settings.what(), name, settings.differences(old, config));
             if (old == null || !change.settings().isEmpty())
                 different.computeIfAbsent(change, _ -> new ArrayList<>()).add(broker);
@@ -78,19 +78,19 @@ record ConfigPlan<C extends NamedConfig<C>>(
     /// Returns the edit that sets only the values given in the file. Defaults apply only to a new topic or group.
     private static <C extends NamedConfig<C>> Edit.Put<C> edit(
             Settings<C> settings, String name, Map<String, String> values, Collection<C> known) {
-        var usual = settings.usual().apply(name);
+        var defaults = settings.usual().apply(name);
         var initial = new HashMap<>(settings.initial().apply(name));
         initial.putAll(values);
-        var patch = settings.patch(values, known.isEmpty() ? List.of(usual) : known);
-        boolean staysPut = known.stream()
+        var patch = settings.patch(values, known.isEmpty() ? List.of(defaults) : known);
+        boolean hasFixedPlacement = known.stream()
                 .anyMatch(config ->
                         settings.staysPut().test(config) || settings.staysPut().test(patch.applyTo(config)));
         return settings.edits()
                 .put(
-                        settings.with(initial, usual),
+                        settings.with(initial, defaults),
                         patch,
                         Edit.Mode.CREATE_OR_ALTER,
-                        staysPut ? BrokerSelection.PRESENT : BrokerSelection.ALL);
+                        hasFixedPlacement ? BrokerSelection.PRESENT : BrokerSelection.ALL);
     }
 
     /// Returns the config that a changed topic or group will have on each shard; empty if the plan deletes it.

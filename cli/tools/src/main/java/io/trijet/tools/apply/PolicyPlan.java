@@ -49,7 +49,7 @@ record PolicyPlan(List<Change> changes, List<Acl> puts, List<Removal> removals) 
                     old.isEmpty() ? Kind.MAKE : Kind.CHANGE,
                     POLICY,
                     user + " " + entry.resource(),
-                    List.of(new Detail("", old.map(PolicyPlan::words).orElse(""), words(entry)))));
+                    List.of(new Detail("", old.map(PolicyPlan::describe).orElse(""), describe(entry)))));
         }
         return different;
     }
@@ -77,7 +77,7 @@ record PolicyPlan(List<Change> changes, List<Acl> puts, List<Removal> removals) 
                 && new HashSet<>(one.sources()).equals(new HashSet<>(other.sources()));
     }
 
-    private static String words(PolicyEntry entry) {
+    private static String describe(PolicyEntry entry) {
         var actions = entry.actions().stream().map(Action::text).collect(Collectors.joining(","));
         var sources = entry.sources().stream().map(AddressRange::toString).collect(Collectors.joining(","));
         return entry.decision().toLowerCase(Locale.ROOT) + " " + actions

@@ -38,15 +38,15 @@ public final class ReservedTime {
 
     private static String hours(String time) {
         if (time.equals(DEFAULT)) return NONE;
-        var wrong = "a topic's retention must be a whole number of hours, such as 12h or 30d, or 'default'; was '"
+        var error = "a topic's retention must be a whole number of hours, such as 12h or 30d, or 'default'; was '"
                 + time + "'";
         Duration kept;
         try {
             kept = Units.duration(time);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(wrong, e);
+            throw new IllegalArgumentException(error, e);
         }
-        if (kept.isZero() || !kept.equals(Duration.ofHours(kept.toHours()))) throw new IllegalArgumentException(wrong);
+        if (kept.isZero() || !kept.equals(Duration.ofHours(kept.toHours()))) throw new IllegalArgumentException(error);
         return Long.toString(kept.toHours());
     }
 }

@@ -41,7 +41,7 @@ record ScopeReader(FileErrors faults) {
 
     private Optional<String> quota(String scope, Member member, QuotaKind kind) {
         var text = member.value().text().orElse("");
-        var fault = SettingScope.parse(scope).flatMap(kind::faultFor).or(() -> kind.fault(text));
+        var fault = SettingScope.parse(scope).flatMap(kind::validateScope).or(() -> kind.validate(text));
         fault.ifPresent(what -> faults.add(member.value().place(), what));
         return fault.isEmpty() ? Optional.of(kind.text(kind.parse(text))) : Optional.empty();
     }

@@ -21,9 +21,9 @@ record SecretSource(Map<String, String> environment) {
     record Found(Optional<String> secret, String trouble) {
         static final Found NONE = new Found(Optional.empty(), "");
 
-        private static Found of(String text, String trouble) {
+        private static Found of(String text, String error) {
             var secret = text.strip();
-            return secret.isEmpty() ? new Found(Optional.empty(), trouble) : new Found(Optional.of(secret), "");
+            return secret.isEmpty() ? new Found(Optional.empty(), error) : new Found(Optional.of(secret), "");
         }
     }
 

@@ -84,7 +84,7 @@ record Settings<C extends NamedConfig<C>>(
                             Values.RETENTION_SIZE,
                             ReservedSize::of,
                             (patch, size) -> ReservedSize.patch(patch, orDefault(size))),
-                    member("ordered", Values.TRUTH, "order", TopicConfig::ordered)));
+                    member("ordered", Values.BOOLEAN, "order", TopicConfig::ordered)));
 
     /// The keys for dead-letter topics. The broker creates these topics, and only their retention can be
     /// configured.
@@ -105,9 +105,9 @@ record Settings<C extends NamedConfig<C>>(
             _ -> false,
             Edit.PutGroup::new,
             List.<Setting<GroupConfig>>of(
-                    member("consumes", Values.TRUTH, "consumeEnable", GroupConfig::consumeEnabled),
-                    member("broadcasts", Values.TRUTH, "consumeBroadcastEnable", GroupConfig::broadcastEnabled),
-                    member("ordered", Values.TRUTH, "consumeMessageOrderly", GroupConfig::orderly),
+                    member("consumes", Values.BOOLEAN, "consumeEnable", GroupConfig::consumeEnabled),
+                    member("broadcasts", Values.BOOLEAN, "consumeBroadcastEnable", GroupConfig::broadcastEnabled),
+                    member("ordered", Values.BOOLEAN, "consumeMessageOrderly", GroupConfig::orderly),
                     member(
                             "max-retries",
                             Values.count(-1, Integer.MAX_VALUE),
@@ -183,7 +183,7 @@ record Settings<C extends NamedConfig<C>>(
     }
 
     /// Returns the settings of a configuration that differ from the defaults.
-    List<Change.Detail> unusual(C config) {
+    List<Change.Detail> nonDefault(C config) {
         return differences(usual.apply(config.name()), config).stream()
                 .map(detail -> new Change.Detail(detail.setting(), "", detail.after()))
                 .toList();

@@ -30,8 +30,8 @@ record UserReader(SecretSource secrets, PolicyReader policyReader, FileErrors fa
             switch (member.key()) {
                 case SECRET -> found = secrets.ofText(value, text(member), faults);
                 case SECRET_FILE -> found = secrets.ofFile(value, text(member), faults);
-                case SUPER -> isSuper = truth(member);
-                case ENABLED -> isEnabled = truth(member);
+                case SUPER -> isSuper = readBoolean(member);
+                case ENABLED -> isEnabled = readBoolean(member);
                 case ROLES -> roles = names(member);
                 case PolicyReader.POLICIES -> policies = Optional.of(policyReader.read(value));
                 case PolicyReader.DEFAULT_POLICIES -> defaults = Optional.of(policyReader.read(value));
@@ -53,10 +53,10 @@ record UserReader(SecretSource secrets, PolicyReader policyReader, FileErrors fa
         return member.value().text().orElse("");
     }
 
-    private Optional<Boolean> truth(Member member) {
-        var truth = member.value().text().flatMap(Values.TRUTH.read());
-        if (truth.isEmpty()) faults.add(member.value().place(), member.key() + " is " + Values.TRUTH.expected());
-        return truth.map(Boolean::parseBoolean);
+    private Optional<Boolean> readBoolean(Member member) {
+        var parsed = member.value().text().flatMap(Values.BOOLEAN.read());
+        if (parsed.isEmpty()) faults.add(member.value().place(), member.key() + " is " + Values.BOOLEAN.expected());
+        return parsed.map(Boolean::parseBoolean);
     }
 
     private Optional<List<String>> names(Member member) {

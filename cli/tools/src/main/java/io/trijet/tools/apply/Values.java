@@ -9,7 +9,7 @@ import java.util.function.Function;
 /// The valid values of a setting. `expected` describes them for error messages; `read` returns a value's canonical
 /// spelling, or empty if it is invalid.
 record Values(String expected, Function<String, Optional<String>> read) {
-    static final Values TRUTH =
+    static final Values BOOLEAN =
             new Values("true or false", text -> BooleanWords.read(text).map(String::valueOf));
 
     static final Values RETENTION =

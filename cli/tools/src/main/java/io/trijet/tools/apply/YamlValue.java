@@ -69,7 +69,7 @@ record YamlValue(String file, Node node) {
     }
 
     /// Returns whether the value is absent or `null`.
-    boolean isNothing() {
+    boolean isNull() {
         return node instanceof ScalarNode && node.getTag().equals(Tag.NULL);
     }
 
@@ -80,7 +80,7 @@ record YamlValue(String file, Node node) {
 
     /// Returns the scalar's text, or empty for a list, a mapping or null.
     Optional<String> text() {
-        return node instanceof ScalarNode scalar && !isNothing() ? Optional.of(scalar.getValue()) : Optional.empty();
+        return node instanceof ScalarNode scalar && !isNull() ? Optional.of(scalar.getValue()) : Optional.empty();
     }
 
     /// Returns the elements of a list of scalars or of a comma-separated scalar; empty for any other value.
@@ -100,7 +100,7 @@ record YamlValue(String file, Node node) {
         var members = new LinkedHashMap<String, Member>();
         var visited = Collections.newSetFromMap(new IdentityHashMap<Node, Boolean>());
         var waiting = new ArrayDeque<YamlValue>();
-        if (!isNothing()) waiting.push(this);
+        if (!isNull()) waiting.push(this);
         while (!waiting.isEmpty()) {
             var next = waiting.pop();
             if (!visited.add(next.node)) continue;

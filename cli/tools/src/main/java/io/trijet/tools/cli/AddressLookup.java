@@ -50,13 +50,13 @@ final class AddressLookup {
     }
 
     /// Returns the node URLs of the cluster with the given name servers; never empty. If no advertised URL works,
-    /// tries the default URLs in `usual`, and their ports on the name servers' hosts.
-    static List<String> nodesOf(List<Address> nameServers, List<String> usual) throws Failure {
+    /// tries the default URLs in `defaultUrls`, and their ports on the name servers' hosts.
+    static List<String> nodesOf(List<Address> nameServers, List<String> defaultUrls) throws Failure {
         var advertised = AdvertisedNode.first(nameServers);
         var found = advertised.isPresent() ? advertisedNodes(advertised.get()) : List.<String>of();
         if (!found.isEmpty()) return found;
-        var candidates = new LinkedHashSet<>(usual);
-        for (var nameServer : nameServers) for (var url : usual) candidates.add(Nodes.besideIt(url, nameServer.host()));
+        var candidates = new LinkedHashSet<>(defaultUrls);
+        for (var nameServer : nameServers) for (var url : defaultUrls) candidates.add(Nodes.withHost(url, nameServer.host()));
         var answering = new LinkedHashMap<String, NodeStatus>();
         for (var url : candidates) status(url).ifPresent(status -> answering.put(url, status));
         var clusterId = advertised
@@ -90,7 +90,7 @@ final class AddressLookup {
 
     /// Returns the URLs advertised by the live members of the given node's cluster; empty if the user may not read
     /// them.
-    static List<String> advertisedBeside(String url, NodeStatus node) {
+    static List<String> advertisedPeerUrls(String url, NodeStatus node) {
         return AdvertisedNode.first(clientAddresses(url, node)).stream()
                 .filter(own -> own.clusterId().equals(node.clusterId()))
                 .flatMap(own -> own.members().stream())

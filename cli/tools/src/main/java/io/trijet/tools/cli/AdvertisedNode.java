@@ -65,7 +65,7 @@ record AdvertisedNode(Address address, String clusterId, String url) {
 
     private static Optional<Frame> ask(Address address, int code, Fields fields) {
         try (var client = OwnCredentials.connect(address, TIMEOUT)) {
-            return Optional.of(client.ask(code, fields)).filter(answer -> answer.code() == ResponseCode.SUCCESS);
+            return Optional.of(client.call(code, fields)).filter(answer -> answer.code() == ResponseCode.SUCCESS);
         } catch (IOException _) {
             return Optional.empty();
         }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
                     + " broker names are included; run the command again when nodes are added or removed."
         })
 public final class BalancerCommand implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     @Mixin
     private CommandContext context = new CommandContext();
@@ -75,7 +75,7 @@ public final class BalancerCommand implements Callable<Integer> {
         var found = new TreeMap<String, BalancerTargets>();
         for (var node : nodes.all()) {
             try (var api = new HttpApi(node.http())) {
-                found.put(node.node(), api.get("/v1/balancer", BalancerTargets.class, PATIENCE));
+                found.put(node.node(), api.get("/v1/balancer", BalancerTargets.class, TIMEOUT));
             } catch (Failure e) {
                 if (e.code() != ExitCode.UNREACHABLE) throw e;
                 throw e.withHint("every node must respond: start " + node.node());

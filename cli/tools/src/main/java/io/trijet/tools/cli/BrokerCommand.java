@@ -22,13 +22,13 @@ import picocli.CommandLine.Parameters;
         header = "List, add, close and open broker names",
         description = "Manages the cluster's broker names. More broker names spread the load over more nodes.")
 public final class BrokerCommand {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final long LOOK_MILLIS = 500;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final long POLL_MILLIS = 500;
 
     @Command(description = "Lists the broker names and, for new ones, the nodes that have not opened them yet.")
     int list(@Mixin CommandContext context) throws Failure, InterruptedException {
         try (var api = context.nodes().anyToLeader()) {
-            var names = api.get("/v1/broker-names", BrokerNames.class, PATIENCE);
+            var names = api.get("/v1/broker-names", BrokerNames.class, TIMEOUT);
             context.output.print(names, () -> table(names));
         }
         return ExitCode.DONE;
@@ -47,7 +47,7 @@ public final class BrokerCommand {
                     String name)
             throws Failure, InterruptedException {
         try (var api = context.nodes().anyToLeader()) {
-            api.post("/v1/broker-names", Map.of("name", name), PATIENCE);
+            api.post("/v1/broker-names", Map.of("name", name), TIMEOUT);
             var names = awaitOpened(api, name);
             return context.done(names, reported(names, name));
         }
@@ -56,14 +56,14 @@ public final class BrokerCommand {
     /// Waits until the new shard can be advertised to consumers. This takes a few seconds, unless a node cannot
     /// open it.
     private static BrokerNames awaitOpened(HttpApi api, String name) throws Failure, InterruptedException {
-        long endNanos = System.nanoTime() + PATIENCE.toNanos();
+        long endNanos = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
-            var names = api.get("/v1/broker-names", BrokerNames.class, PATIENCE);
+            var names = api.get("/v1/broker-names", BrokerNames.class, TIMEOUT);
             var added = find(names, name);
             if (added.filter(one -> !one.awaitsNodes()).isPresent()) return names;
             if (System.nanoTime() - endNanos > 0)
                 throw notOpened(name, added.map(BrokerName::missingOn).orElse(List.of()));
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
     }
 

@@ -42,7 +42,7 @@ public final class ClusterCommand {
             throws Failure, InterruptedException {
         assert rolling : "picocli requires it";
         var nodes = context.nodes();
-        var lab = nodes.askLab()
+        var lab = nodes.queryLab()
                 .orElseThrow(() -> new Failure(
                         ExitCode.UNREACHABLE,
                         "no lab is responding at " + context.cluster().lab.url() + ", and only the lab can start nodes",
@@ -70,7 +70,7 @@ public final class ClusterCommand {
     /// Stops and starts nodes through the lab, and sends all other requests directly to the nodes. `urls` is keyed
     /// by node name.
     private record ThroughLab(Map<String, String> urls, HttpApi lab) implements RollingRestart.Nodes<Failure> {
-        private static final Duration PATIENCE = Duration.ofSeconds(90);
+        private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
         @Override
         public List<String> names() {
@@ -85,22 +85,22 @@ public final class ClusterCommand {
         @Override
         public void drain(String node, Duration linger) throws Failure, InterruptedException {
             try (var api = new HttpApi(http(node))) {
-                api.post("/v1/drain", Map.of("lingerMillis", linger.toMillis()), PATIENCE.plus(linger));
+                api.post("/v1/drain", Map.of("lingerMillis", linger.toMillis()), TIMEOUT.plus(linger));
             }
         }
 
         @Override
         public void stop(String node) throws Failure, InterruptedException {
-            lab.post("/v1/nodes/" + node + "/stop", Map.of(), PATIENCE);
+            lab.post("/v1/nodes/" + node + "/stop", Map.of(), TIMEOUT);
         }
 
         @Override
         public void start(String node) throws Failure, InterruptedException {
-            lab.post("/v1/nodes/" + node + "/start", Map.of(), PATIENCE);
+            lab.post("/v1/nodes/" + node + "/start", Map.of(), TIMEOUT);
         }
 
         @Override
-        public Failure tooLate(String what) {
+        public Failure timeoutException(String what) {
             return new Failure(ExitCode.TRY_AGAIN, what, "trijet status shows what is missing; then try again");
         }
 

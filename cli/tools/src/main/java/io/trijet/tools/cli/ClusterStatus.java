@@ -74,13 +74,13 @@ record ClusterStatus(
         }
 
         private Optional<ShardReport> shard(String name) {
-            return replication.flatMap(account -> account.shard(name));
+            return replication.flatMap(report -> report.shard(name));
         }
     }
 
     static ClusterStatus of(String mode, List<Answer> answers) {
         var names = new TreeSet<String>();
-        for (var answer : answers) for (var account : answer.shards()) names.add(account.brokerName());
+        for (var answer : answers) for (var report : answer.shards()) names.add(report.brokerName());
         var shards = names.stream().map(name -> shard(name, answers)).toList();
         var seen = mode.isEmpty() ? shards.stream().map(Shard::mode).findFirst().orElse("") : mode;
         int level = highest(answers, ReplicationReport::featureLevel);
@@ -114,7 +114,7 @@ record ClusterStatus(
     private static List<String> unasked(List<Answer> answers) {
         var members = answers.stream()
                 .flatMap(answer -> answer.shards().stream())
-                .flatMap(account -> account.replicas().stream())
+                .flatMap(report -> report.replicas().stream())
                 .map(ReplicaReport::node)
                 .collect(Collectors.toCollection(TreeSet::new));
         answers.forEach(answer -> members.remove(answer.node().node()));
@@ -133,8 +133,8 @@ record ClusterStatus(
     private static List<String> damage(List<Answer> answers) {
         var sentences = new ArrayList<String>();
         for (var answer : answers)
-            for (var account : answer.shards())
-                for (var range : account.damage())
+            for (var report : answer.shards())
+                for (var range : report.damage())
                     sentences.add("corrupt on " + answer.node().node() + ": " + range.file() + " from position "
                             + range.position() + " to " + range.until() + "; " + range.remedy());
         return sentences;
@@ -149,15 +149,15 @@ record ClusterStatus(
         for (var answer : answers) {
             var node = answer.node().node();
             answer.replication().stream()
-                    .flatMap(account -> Stream.of(account.unready(), account.refusals(), account.warnings()))
+                    .flatMap(report -> Stream.of(report.unready(), report.refusals(), report.warnings()))
                     .flatMap(List::stream)
                     .filter(sentence -> !sentence.startsWith("nodes differ in ") || differences.add(sentence))
                     .forEach(sentence -> sentences.add(node + ": " + sentence));
         }
         for (var answer : answers)
-            for (var account : answer.shards())
-                if (!account.trouble().isEmpty())
-                    sentences.add(answer.node().node() + " in " + account.brokerName() + ": " + account.trouble());
+            for (var report : answer.shards())
+                if (!report.trouble().isEmpty())
+                    sentences.add(answer.node().node() + " in " + report.brokerName() + ": " + report.trouble());
         var ackZones = answers.stream()
                 .flatMap(answer -> answer.replication().flatMap(ReplicationReport::zones).stream())
                 .map(ReplicationReport.ZoneReport::ackZones);
@@ -171,8 +171,8 @@ record ClusterStatus(
     private static boolean isHealthy(List<Answer> answers, List<Shard> shards) {
         return answers.stream()
                         .allMatch(answer -> answer.replication()
-                                .filter(account -> account.unready().isEmpty()
-                                        && account.refusals().isEmpty())
+                                .filter(report -> report.unready().isEmpty()
+                                        && report.refusals().isEmpty())
                                 .isPresent())
                 && !shards.isEmpty()
                 && shards.stream()
@@ -182,19 +182,19 @@ record ClusterStatus(
     }
 
     private static Shard shard(String name, List<Answer> answers) {
-        var accounts =
+        var reports =
                 answers.stream().flatMap(answer -> answer.shard(name).stream()).toList();
-        var leading = accounts.stream().filter(ShardReport::leads).max(Comparator.comparingLong(ShardReport::term));
-        var believed = leading.or(() -> accounts.stream().max(Comparator.comparingLong(ShardReport::end)))
+        var leading = reports.stream().filter(ShardReport::leads).max(Comparator.comparingLong(ShardReport::term));
+        var authoritative = leading.or(() -> reports.stream().max(Comparator.comparingLong(ShardReport::end)))
                 .orElseThrow();
         boolean isUnasked = leading.isEmpty()
-                && believed.leader().isPresent()
+                && authoritative.leader().isPresent()
                 && answers.stream()
-                        .noneMatch(answer -> believed.leader()
+                        .noneMatch(answer -> authoritative.leader()
                                         .equals(Optional.of(answer.node().node()))
                                 && answer.replication().isPresent());
         var replicas = new ArrayList<Replica>();
-        for (var row : believed.replicas()) {
+        for (var row : authoritative.replicas()) {
             var own = answers.stream()
                     .filter(answer -> answer.node().node().equals(row.node()))
                     .flatMap(answer -> answer.shard(name).stream())
@@ -205,12 +205,12 @@ record ClusterStatus(
         }
         return new Shard(
                 name,
-                believed.mode(),
-                believed.term(),
-                leading.isPresent() || isUnasked ? believed.leader().orElse("") : "",
-                believed.acknowledgement(),
-                believed.end(),
-                believed.safeEnd(),
+                authoritative.mode(),
+                authoritative.term(),
+                leading.isPresent() || isUnasked ? authoritative.leader().orElse("") : "",
+                authoritative.acknowledgement(),
+                authoritative.end(),
+                authoritative.safeEnd(),
                 replicas);
     }
 
@@ -343,10 +343,10 @@ record ClusterStatus(
     }
 
     private static String sentence(Shard shard) {
-        var standing = shard.leader().isEmpty()
+        var leadership = shard.leader().isEmpty()
                 ? "no leader: sends wait, and reads continue on nodes that accept clients; " + howToLead(shard)
                 : shard.leader() + " is the leader in term " + shard.term();
-        return shard.brokerName() + " (" + shard.mode() + "): " + standing + ", safe up to " + shard.safeEnd() + " of "
+        return shard.brokerName() + " (" + shard.mode() + "): " + leadership + ", safe up to " + shard.safeEnd() + " of "
                 + shard.end();
     }
 

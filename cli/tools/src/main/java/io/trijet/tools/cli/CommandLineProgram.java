@@ -63,13 +63,13 @@ public final class CommandLineProgram {
     }
 
     private static int explain(Exception e, CommandLine line) {
-        if (e instanceof Failure failure) return say(line, failure);
-        if (e instanceof InterruptedException) return say(line, new Failure(ExitCode.TRY_AGAIN, "interrupted", "", e));
+        if (e instanceof Failure failure) return printFailure(line, failure);
+        if (e instanceof InterruptedException) return printFailure(line, new Failure(ExitCode.TRY_AGAIN, "interrupted", "", e));
         InternalFailure.print(e, System.getenv(), line.getErr());
         return ExitCode.INTERNAL;
     }
 
-    private static int say(CommandLine line, Failure failure) {
+    private static int printFailure(CommandLine line, Failure failure) {
         var hint = failure.hint();
         line.getErr()
                 .println(PlainLine.linesOf("trijet: " + failure.getMessage() + (hint.isEmpty() ? "" : "\n  " + hint)));

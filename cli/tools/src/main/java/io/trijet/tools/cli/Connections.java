@@ -39,7 +39,7 @@ public final class Connections extends ClusterOptions {
     private boolean isChecked;
 
     public Connections() {
-        this(System.getenv(), LocalNodeFile.USUAL);
+        this(System.getenv(), LocalNodeFile.DEFAULT_PATH);
     }
 
     Connections(Map<String, String> environment, Path usualFile) {
@@ -121,14 +121,14 @@ public final class Connections extends ClusterOptions {
         // The default lab's nodes keep running after the lab exits.
         boolean isDefaultLab = lab.isDefault() && given.isEmpty() && file().isEmpty();
         if (isUrlGiven()) return List.of(isDefaultLab ? DEFAULT_NODES : List.of(lab.url()));
-        if (given.isEmpty()) return usualNodes();
+        if (given.isEmpty()) return defaultNodes();
         var candidates = new ArrayList<String>();
-        usualNodes().forEach(candidates::addAll);
+        defaultNodes().forEach(candidates::addAll);
         if (lab.isNamed()) candidates.add(lab.checkedUrl());
         return List.of(AddressLookup.nodesOf(parseNameServers(given.get()), candidates));
     }
 
-    private List<List<String>> usualNodes() throws Failure {
+    private List<List<String>> defaultNodes() throws Failure {
         var file = file();
         if (file.isEmpty()) return List.of(DEFAULT_NODES);
         var addresses = file.get().addresses();

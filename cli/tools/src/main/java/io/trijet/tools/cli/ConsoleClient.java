@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 /// actions.
 record ConsoleClient(HttpApi node) implements AutoCloseable {
     private static final String PATH = "/v1/console/";
-    private static final Duration PATIENCE = Duration.ofSeconds(35);
-    private static final Duration QUICK = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(35);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
     static ConsoleClient of(CommandContext context) throws Failure, InterruptedException {
         var nodes = context.nodes();
@@ -25,18 +25,18 @@ record ConsoleClient(HttpApi node) implements AutoCloseable {
                 if (Nodes.status(node.http()).isPresent()) return new ConsoleClient(new HttpApi(node.http()));
         } catch (Failure e) {
             if (e.code() != ExitCode.REJECTED) throw e;
-            return ofTeam(context).orElseThrow(() -> e);
+            return forRestrictedUser(context).orElseThrow(() -> e);
         }
         throw new Failure(ExitCode.UNREACHABLE, "no node is responding", "trijet status shows why");
     }
 
     /// Connects to the first configured node that accepts the user. This serves users who lack permission to view
     /// the cluster, and so cannot list its nodes.
-    private static Optional<ConsoleClient> ofTeam(CommandContext context) throws Failure, InterruptedException {
+    private static Optional<ConsoleClient> forRestrictedUser(CommandContext context) throws Failure, InterruptedException {
         for (var url : context.cluster().nodes().stream().flatMap(List::stream).toList()) {
             var node = new HttpApi(url);
             try {
-                node.get(PATH + "access", QUICK);
+                node.get(PATH + "access", PROBE_TIMEOUT);
                 return Optional.of(new ConsoleClient(node));
             } catch (Failure _) {
                 node.close();
@@ -46,15 +46,15 @@ record ConsoleClient(HttpApi node) implements AutoCloseable {
     }
 
     <T> T get(String name, Map<String, String> query, Class<T> type) throws Failure, InterruptedException {
-        return node.get(path(name, query), type, PATIENCE);
+        return node.get(path(name, query), type, TIMEOUT);
     }
 
     <T> T post(String name, Object body, Class<T> type) throws Failure, InterruptedException {
-        return node.post(PATH + name, body, type, PATIENCE);
+        return node.post(PATH + name, body, type, TIMEOUT);
     }
 
     void post(String name, Object body) throws Failure, InterruptedException {
-        node.post(PATH + name, body, PATIENCE);
+        node.post(PATH + name, body, TIMEOUT);
     }
 
     /// Opens a client, sends one GET request, and closes the client.

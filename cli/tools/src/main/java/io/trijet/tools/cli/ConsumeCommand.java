@@ -80,7 +80,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure {
         var name = topic.name();
-        var fault = NameRules.groupFault(group, Limits.DEFAULT);
+        var fault = NameRules.validateGroup(group, Limits.DEFAULT);
         if (fault.isPresent()) throw new Failure(ExitCode.USAGE, fault.get(), "");
         var nameServers =
                 reachable(Connections.parseNameServers(context.cluster().nameServers()));

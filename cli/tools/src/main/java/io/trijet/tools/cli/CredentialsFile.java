@@ -19,7 +19,7 @@ record CredentialsFile(Path place, Path fresh) {
     /// The request that stores the new secret in the cluster.
     @FunctionalInterface
     interface Change {
-        void make() throws Failure, InterruptedException;
+        void apply() throws Failure, InterruptedException;
     }
 
     /// Reads a user's name and secret from a file given on the command line.
@@ -55,7 +55,7 @@ record CredentialsFile(Path place, Path fresh) {
     /// unknown, the temporary file with the new secret is kept.
     void keepAfter(Change change) throws Failure, InterruptedException {
         try {
-            change.make();
+            change.apply();
         } catch (Failure e) {
             boolean mayBeMade = e.code() == ExitCode.TRY_AGAIN || (e instanceof NoResponse lost && lost.wasSent());
             if (mayBeMade) throw e.withHint("if the change was made, the secret is in " + fresh);

@@ -41,42 +41,42 @@ public final class HttpApi implements AutoCloseable {
         T send() throws Failure, IOException, InterruptedException;
     }
 
-    JsonNode get(String path, Duration patience) throws Failure, InterruptedException {
+    JsonNode get(String path, Duration timeout) throws Failure, InterruptedException {
         var uri = uri(path);
-        return json(answer(() -> client.get(uri, patience)));
+        return json(execute(() -> client.get(uri, timeout)));
     }
 
     /// Sends a GET request and parses the response as the given record type.
-    <T> T get(String path, Class<T> type, Duration patience) throws Failure, InterruptedException {
-        return AnswerJson.read(get(path, patience), type);
+    <T> T get(String path, Class<T> type, Duration timeout) throws Failure, InterruptedException {
+        return AnswerJson.read(get(path, timeout), type);
     }
 
-    <T> T post(String path, Object body, Class<T> type, Duration patience) throws Failure, InterruptedException {
-        return AnswerJson.read(post(path, body, patience), type);
+    <T> T post(String path, Object body, Class<T> type, Duration timeout) throws Failure, InterruptedException {
+        return AnswerJson.read(post(path, body, timeout), type);
     }
 
     /// Sends a POST request and parses the response. Returns empty if the server lacks the route, as an earlier
     /// version may.
-    <T> Optional<T> postIfKnown(String path, Object body, Class<T> type, Duration patience)
+    <T> Optional<T> postIfKnown(String path, Object body, Class<T> type, Duration timeout)
             throws Failure, InterruptedException {
         var uri = uri(path);
         var text = AnswerJson.text(body);
-        var answer = answer(() -> client.post(uri, text, patience));
+        var answer = execute(() -> client.post(uri, text, timeout));
         return answer.status() == 404 ? Optional.empty() : Optional.of(AnswerJson.read(json(answer), type));
     }
 
-    JsonNode post(String path, Object body, Duration patience) throws Failure, InterruptedException {
+    JsonNode post(String path, Object body, Duration timeout) throws Failure, InterruptedException {
         var uri = uri(path);
         var text = AnswerJson.text(body);
-        return json(answer(() -> client.post(uri, text, patience)));
+        return json(execute(() -> client.post(uri, text, timeout)));
     }
 
     /// Sends a POST request for a streaming response, and returns the stream once it starts. The stream continues
     /// until it is closed.
-    public InputStream follow(String path, Duration patience) throws Failure, InterruptedException {
+    public InputStream follow(String path, Duration timeout) throws Failure, InterruptedException {
         var uri = uri(path);
-        return answer(() -> {
-            var response = client.follow(uri, patience);
+        return execute(() -> {
+            var response = client.follow(uri, timeout);
             if (response.statusCode() / 100 == 2) return response.body();
             try (var body = response.body()) {
                 throw rejection(response.statusCode(), body.readAllBytes());
@@ -97,7 +97,7 @@ public final class HttpApi implements AutoCloseable {
         return uri;
     }
 
-    private <T> T answer(Call<T> call) throws Failure, InterruptedException {
+    private <T> T execute(Call<T> call) throws Failure, InterruptedException {
         try {
             return call.send();
         } catch (HttpTimeoutException e) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         header = "Transfer leadership of a broker name to another node (mode raft)",
         description = "Transfers leadership of a broker name (mode raft; in other modes use trijet promote).")
 public final class LeaderCommand {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String BROKER_NAME = "the broker name (default: the only one)";
 
     /// Result of the transfer.
@@ -63,7 +63,7 @@ public final class LeaderCommand {
         var passing = nodes.toLeader(ReplicationReport::featureLevel);
         try (var node = passing.isPresent() ? passing.get() : nodes.api(wanted.leader())) {
             var answer =
-                    node.post("/v1/transfer", Map.of("group", wanted.brokerName(), "to", to), Handover.class, PATIENCE);
+                    node.post("/v1/transfer", Map.of("group", wanted.brokerName(), "to", to), Handover.class, TIMEOUT);
             return new Outcome(
                     wanted.brokerName(),
                     wanted.leader(),

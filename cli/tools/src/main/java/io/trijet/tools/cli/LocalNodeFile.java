@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /// The configuration file of this machine's node, as a source of the cluster's address.
 record LocalNodeFile(Path path, Map<String, String> values) {
-    static final Path USUAL = Path.of(ClusterAddresses.USUAL_FILE);
+    static final Path DEFAULT_PATH = Path.of(ClusterAddresses.DEFAULT_FILE);
 
     /// Reads the specified file, or else the default file if it exists and is readable.
     static Optional<LocalNodeFile> find(Optional<Path> named, Path usual) throws Failure {

@@ -20,8 +20,8 @@ import picocli.CommandLine.Option;
 /// The common part of the commands that change a cluster's membership. Prints the outcome to expect, requests the
 /// change, and waits until it has completed for every shard. A removed node leaves once its vote is no longer needed.
 final class MembershipChange {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final long LOOK_MILLIS = 500;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final long POLL_MILLIS = 500;
     private static final int DEFAULT_REPLICATION_FACTOR = 3;
 
     @Mixin
@@ -50,26 +50,26 @@ final class MembershipChange {
     record Outcome(boolean changed, List<String> voters) {}
 
     /// Sets the replication factor of every shard except the first. A value of 0 replicates to all nodes.
-    int keep(int replicationFactor) throws Failure, InterruptedException {
+    int setReplicationFactor(int replicationFactor) throws Failure, InterruptedException {
         if (isCancelled)
             throw new Failure(
                     ExitCode.USAGE,
                     "--cancel cannot be used with copies",
                     "set the previous replication factor instead");
         try (var api = context.nodes().anyToLeader()) {
-            var before = api.get("/v1/voters", ClusterVoters.class, PATIENCE);
+            var before = api.get("/v1/voters", ClusterVoters.class, TIMEOUT);
             api.post(
                     "/v1/voters",
                     Map.of("nodes", before.wanted(), "copies", replicationFactor, "dryRun", isDry),
-                    PATIENCE);
+                    TIMEOUT);
             if (isDry)
                 return context.done(
                         new Outcome(false, before.wanted()),
                         "each broker name would be replicated on " + nodes(replicationFactor));
-            follow(api, before.wanted(), List.of(), List.of());
+            awaitVoters(api, before.wanted(), List.of(), List.of());
             var kept = new StringBuilder("each broker name is replicated on " + nodes(replicationFactor));
             for (var shard :
-                    api.get("/v1/voters", ClusterVoters.class, PATIENCE).shards())
+                    api.get("/v1/voters", ClusterVoters.class, TIMEOUT).shards())
                 kept.append("\nbroker name ")
                         .append(shard.brokerName())
                         .append(": ")
@@ -79,17 +79,17 @@ final class MembershipChange {
     }
 
     /// Assigns nodes to racks, and waits for the resulting replica moves. `racks` is keyed by node name.
-    int place(Map<String, String> racks) throws Failure, InterruptedException {
+    int assignRacks(Map<String, String> racks) throws Failure, InterruptedException {
         if (isCancelled)
             throw new Failure(ExitCode.USAGE, "--cancel cannot be used with racks", "set the previous racks instead");
         try (var api = context.nodes().anyToLeader()) {
-            var before = api.get("/v1/voters", ClusterVoters.class, PATIENCE);
-            requireThere(before, racks.keySet());
-            api.post("/v1/voters", Map.of("nodes", before.wanted(), "racks", racks, "dryRun", isDry), PATIENCE);
-            if (!isDry) follow(api, before.wanted(), List.of(), List.of());
+            var before = api.get("/v1/voters", ClusterVoters.class, TIMEOUT);
+            requireMembers(before, racks.keySet());
+            api.post("/v1/voters", Map.of("nodes", before.wanted(), "racks", racks, "dryRun", isDry), TIMEOUT);
+            if (!isDry) awaitVoters(api, before.wanted(), List.of(), List.of());
             var reported = new StringBuilder(isDry ? "current racks:" : "racks:");
             for (var place :
-                    api.get("/v1/voters", ClusterVoters.class, PATIENCE).racks())
+                    api.get("/v1/voters", ClusterVoters.class, TIMEOUT).racks())
                 reported.append("\n").append(place.node()).append(": ").append(place.rack());
             return context.done(new Outcome(!isDry, before.wanted()), reported.toString());
         }
@@ -99,28 +99,28 @@ final class MembershipChange {
         return replicationFactor == 0 ? "all nodes" : replicationFactor + " nodes, and the first broker name on all";
     }
 
-    /// Adds the nodes in `coming` as members and voters, and removes those in `going`. Also sets the replication
+    /// Adds the nodes in `joining` as members and voters, and removes those in `leaving`. Also sets the replication
     /// factor (0 for all nodes) if the operator specified one.
-    int change(Collection<String> coming, Collection<String> going, OptionalInt replicationFactor)
+    int change(Collection<String> joining, Collection<String> leaving, OptionalInt replicationFactor)
             throws Failure, InterruptedException {
         var nodes = new ArrayList<NewNode>();
-        for (var one : coming) nodes.add(NewNode.parse(one));
+        for (var one : joining) nodes.add(NewNode.parse(one));
         var names = nodes.stream().map(NewNode::name).toList();
         return isCancelled
-                ? change(going, names, List.of(), OptionalInt.empty())
-                : change(names, going, nodes, replicationFactor);
+                ? change(leaving, names, List.of(), OptionalInt.empty())
+                : change(names, leaving, nodes, replicationFactor);
     }
 
-    private int change(Collection<String> coming, Collection<String> going, List<NewNode> added, OptionalInt chosen)
+    private int change(Collection<String> joining, Collection<String> leaving, List<NewNode> added, OptionalInt chosen)
             throws Failure, InterruptedException {
         NodeActions.requireLinger(linger);
         try (var api = context.nodes().anyToLeader()) {
-            var before = api.get("/v1/voters", ClusterVoters.class, PATIENCE);
+            var before = api.get("/v1/voters", ClusterVoters.class, TIMEOUT);
             requireKnown(before, added);
-            requireThere(before, going);
+            requireMembers(before, leaving);
             var wanted = new TreeSet<>(before.wanted());
-            wanted.removeAll(going);
-            wanted.addAll(coming);
+            wanted.removeAll(leaving);
+            wanted.addAll(joining);
             var voters = List.copyOf(wanted);
             int replicationFactor = chosen.orElse(defaultReplicationFactor(before, voters.size()));
             var addresses = NewNode.addresses(added);
@@ -130,19 +130,19 @@ final class MembershipChange {
                     "coming",
                     addresses,
                     "leaving",
-                    going,
+                    leaving,
                     "copies",
                     replicationFactor,
                     "dryRun",
                     isDry);
-            var outlook = standing(voters, replicationFactor)
-                    + (coming.size() > going.size() ? sharing(voters, replicationFactor) : "");
-            api.post("/v1/voters", request, PATIENCE);
+            var outlook = toleranceText(voters, replicationFactor)
+                    + (joining.size() > leaving.size() ? placementText(voters, replicationFactor) : "");
+            api.post("/v1/voters", request, TIMEOUT);
             if (isDry) return context.done(new Outcome(false, voters), "voters would be: " + text(voters) + outlook);
-            follow(api, voters, coming, going);
-            if (!going.isEmpty()) dismiss(api, going);
+            awaitVoters(api, voters, joining, leaving);
+            if (!leaving.isEmpty()) completeRemoval(api, leaving);
             var left =
-                    going.isEmpty() ? "" : "\n" + text(going) + " left the cluster and must be shut down permanently";
+                    leaving.isEmpty() ? "" : "\n" + text(leaving) + " left the cluster and must be shut down permanently";
             return context.done(new Outcome(true, voters), "voters: " + text(voters) + outlook + left);
         }
     }
@@ -155,7 +155,7 @@ final class MembershipChange {
         return before.copies() == 0 && outgrows ? DEFAULT_REPLICATION_FACTOR : before.copies();
     }
 
-    private static String sharing(List<String> voters, int replicationFactor) {
+    private static String placementText(List<String> voters, int replicationFactor) {
         if (replicationFactor == 0 || replicationFactor >= voters.size()) return "";
         return "\neach broker name is replicated on " + nodes(replicationFactor)
                 + " (trijet node copies)\nunless add-broker-names-after is 0s, the cluster gets one broker"
@@ -164,13 +164,13 @@ final class MembershipChange {
 
     /// Completes the removal of nodes. If any is still alive, waits for `--linger` first, because a removed node
     /// forwards no requests and clients refresh their routes only every 30 s.
-    private void dismiss(HttpApi api, Collection<String> going) throws Failure, InterruptedException {
-        if (!silent(api, going).containsAll(going)) {
+    private void completeRemoval(HttpApi api, Collection<String> leaving) throws Failure, InterruptedException {
+        if (!silent(api, leaving).containsAll(leaving)) {
             context.output.report(
-                    "waiting " + linger.toSeconds() + " s, until clients have routes without " + text(going) + " ...");
+                    "waiting " + linger.toSeconds() + " s, until clients have routes without " + text(leaving) + " ...");
             Thread.sleep(linger);
         }
-        api.post("/v1/voters", Map.of("left", going), PATIENCE);
+        api.post("/v1/voters", Map.of("left", leaving), TIMEOUT);
     }
 
     private static void requireKnown(ClusterVoters known, Collection<NewNode> added) throws Failure {
@@ -183,7 +183,7 @@ final class MembershipChange {
                                 + "@10.0.0.4:10912");
     }
 
-    private static void requireThere(ClusterVoters known, Collection<String> removed) throws Failure {
+    private static void requireMembers(ClusterVoters known, Collection<String> removed) throws Failure {
         for (var one : removed)
             if (!known.members().contains(one))
                 throw new Failure(
@@ -192,23 +192,23 @@ final class MembershipChange {
 
     /// Polls and prints progress until every shard has its target voters. The shards proceed independently of this
     /// command, so stopping it does not stop the change.
-    private void follow(HttpApi api, List<String> voters, Collection<String> coming, Collection<String> going)
+    private void awaitVoters(HttpApi api, List<String> voters, Collection<String> joining, Collection<String> leaving)
             throws Failure, InterruptedException {
         var reported = "";
-        var wayBack = coming.isEmpty() && going.isEmpty() ? "" : "; --cancel reverts the change";
+        var cancelHint = joining.isEmpty() && leaving.isEmpty() ? "" : "; --cancel reverts the change";
         boolean isWarned = false;
         while (true) {
-            var now = api.get("/v1/voters", ClusterVoters.class, PATIENCE);
+            var now = api.get("/v1/voters", ClusterVoters.class, TIMEOUT);
             // Allow additional voters, because other nodes may join automatically in the meantime.
-            boolean isTakenBack =
-                    !now.wanted().containsAll(voters) || going.stream().anyMatch(now.wanted()::contains);
-            if (isTakenBack)
+            boolean isReverted =
+                    !now.wanted().containsAll(voters) || leaving.stream().anyMatch(now.wanted()::contains);
+            if (isReverted)
                 throw new Failure(
                         ExitCode.REJECTED,
                         "another request has changed the target voters to " + text(now.wanted()),
                         "check trijet status");
             if (now.areAllSettled()) return;
-            var progress = missing(api, coming) + "waiting for these voters: "
+            var progress = missing(api, joining) + "waiting for these voters: "
                     + now.shards().stream()
                             .filter(shard -> !shard.hasWantedVoters())
                             .map(shard -> shard.brokerName() + ": " + text(shard.wanted()))
@@ -217,30 +217,30 @@ final class MembershipChange {
             if (!progress.equals(reported)) context.output.report(progress);
             reported = progress;
             // Print the warnings only once, because the numbers in them change while replicas catch up.
-            if (!isWarned) for (var why : now.warnings()) context.output.report(why + wayBack);
+            if (!isWarned) for (var why : now.warnings()) context.output.report(why + cancelHint);
             isWarned = !now.warnings().isEmpty();
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
     }
 
     /// Returns a note on unreachable new nodes, which the operator may have forgotten to start; empty if there are
     /// none.
-    private static String missing(HttpApi api, Collection<String> coming) throws Failure, InterruptedException {
-        var silent = silent(api, coming);
+    private static String missing(HttpApi api, Collection<String> joining) throws Failure, InterruptedException {
+        var silent = silent(api, joining);
         return silent.isEmpty() ? "" : text(silent) + " cannot be reached yet: not started? ";
     }
 
     private static Set<String> silent(HttpApi api, Collection<String> nodes) throws Failure, InterruptedException {
         var silent = new TreeSet<String>();
         for (var shard :
-                ReplicationReport.of(api.get("/v1/replication", PATIENCE)).shards())
+                ReplicationReport.of(api.get("/v1/replication", TIMEOUT)).shards())
             for (var replica : shard.replicas())
                 if (nodes.contains(replica.node()) && !replica.state().equals("ALIVE")) silent.add(replica.node());
         return silent;
     }
 
     /// Describes how many node failures the voters tolerate. A `replicationFactor` of 0 means all nodes.
-    private static String standing(List<String> voters, int replicationFactor) {
+    private static String toleranceText(List<String> voters, int replicationFactor) {
         int each = replicationFactor == 0 ? voters.size() : Math.min(replicationFactor, voters.size());
         int failures = (each - 1) / 2;
         return "; " + (failures == 0 ? "none of them may fail" : "any " + failures + " of them may fail");

@@ -35,7 +35,7 @@ public final class MessageCommand {
     private static final String CONSUMER = "consumer";
 
     /// The options that select which messages to find.
-    static final class Mark {
+    static final class Selector {
         @Option(names = "--id", description = "the message id: its unique key (msgId) or its position (offsetMsgId)")
         private Optional<String> id = Optional.empty();
 
@@ -73,9 +73,9 @@ public final class MessageCommand {
     int find(
             @Mixin CommandContext context,
             @Parameters(paramLabel = "TOPIC") String topic,
-            @ArgGroup @Nullable Mark mark)
+            @ArgGroup @Nullable Selector mark)
             throws Failure, InterruptedException {
-        var page = get(context, "messages", (mark == null ? new Mark() : mark).query(topic));
+        var page = get(context, "messages", (mark == null ? new Selector() : mark).query(topic));
         if (page.messages().isEmpty()) KnownNames.explainTopic(context, topic);
         return print(context, page);
     }

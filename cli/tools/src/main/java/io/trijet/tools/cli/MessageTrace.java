@@ -21,20 +21,20 @@ import java.util.Optional;
 record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<MessageDelivery> consumers) {
     /// The state of the message on one node.
     record Copy(String node, String role, String state) {
-        /// Derives the state from the node's own report, `account`, and the leader's report. Either is empty if
+        /// Derives the state from the node's own report, `report`, and the leader's report. Either is empty if
         /// that node did not respond.
-        static Copy of(String node, Optional<ShardReport> account, Optional<ShardReport> leader, FoundMessage message) {
+        static Copy of(String node, Optional<ShardReport> report, Optional<ShardReport> leader, FoundMessage message) {
             long position = MessageId.parse(message.id()).position();
             var reported = leader.flatMap(shard -> shard.replica(node));
             return new Copy(
                     node,
-                    account.map(ShardReport::role)
+                    report.map(ShardReport::role)
                             .or(() -> reported.map(ReplicaReport::role))
                             .orElse("-"),
-                    account.map(own -> isKeptElsewhere(own, position, leader, reported)
+                    report.map(own -> isKeptElsewhere(own, position, leader, reported)
                                     ? "kept on other nodes"
                                     : state(own, position, leader))
-                            .orElseGet(() -> heard(reported, position)));
+                            .orElseGet(() -> stateFromLeader(reported, position)));
         }
 
         /// Returns whether the node lacks the message because, according to the leader, it has no replica of the
@@ -59,7 +59,7 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
             return leader.isEmpty() ? "not on this node" : "not there yet";
         }
 
-        private static String heard(Optional<ReplicaReport> reported, long position) {
+        private static String stateFromLeader(Optional<ReplicaReport> reported, long position) {
             boolean isOnDisk = reported.flatMap(ReplicaReport::flushed)
                     .filter(end -> position < end)
                     .isPresent();
@@ -68,34 +68,34 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
     }
 
     /// Returns the shard report of the leader with the highest term, among the reports of the responding nodes.
-    static Optional<ShardReport> leader(List<ReplicationReport> accounts, String brokerName) {
-        return accounts.stream()
-                .flatMap(account -> account.shard(brokerName).stream())
+    static Optional<ShardReport> leader(List<ReplicationReport> reports, String brokerName) {
+        return reports.stream()
+                .flatMap(report -> report.shard(brokerName).stream())
                 .filter(ShardReport::leads)
                 .max(Comparator.comparingLong(ShardReport::term));
     }
 
     /// Returns the message's state on every queried node, and on replicas known only from other nodes' reports,
     /// since a dead node's address may be unknown.
-    static List<Copy> copies(Map<String, Optional<ReplicationReport>> accounts, FoundMessage message) {
-        var known = accounts.values().stream().flatMap(Optional::stream).toList();
+    static List<Copy> copies(Map<String, Optional<ReplicationReport>> reports, FoundMessage message) {
+        var known = reports.values().stream().flatMap(Optional::stream).toList();
         var leader = leader(known, message.brokerName());
-        var all = new LinkedHashMap<>(accounts);
+        var all = new LinkedHashMap<>(reports);
         known.stream()
-                .flatMap(account -> account.shard(message.brokerName()).stream())
+                .flatMap(report -> report.shard(message.brokerName()).stream())
                 .flatMap(shard -> shard.replicas().stream())
                 .forEach(replica -> all.putIfAbsent(replica.node(), Optional.empty()));
         var copies = new ArrayList<Copy>();
-        all.forEach((name, account) ->
-                copies.add(Copy.of(name, account.flatMap(each -> each.shard(message.brokerName())), leader, message)));
+        all.forEach((name, report) ->
+                copies.add(Copy.of(name, report.flatMap(each -> each.shard(message.brokerName())), leader, message)));
         return copies;
     }
 
     /// Returns whether any node reports the message as committed, that is, below its safe end.
-    static boolean isSafe(List<ReplicationReport> accounts, FoundMessage message) {
+    static boolean isSafe(List<ReplicationReport> reports, FoundMessage message) {
         long position = MessageId.parse(message.id()).position();
-        return accounts.stream()
-                .flatMap(account -> account.shard(message.brokerName()).stream())
+        return reports.stream()
+                .flatMap(report -> report.shard(message.brokerName()).stream())
                 .anyMatch(shard -> position < shard.safeEnd());
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /// A node as an operator specifies it, `NAME` or `NAME@HOST:PORT`. A new node needs the address at which the other
 /// members reach it.
 record NewNode(String name, Optional<String> address) {
-    private static final int USUAL_PORT = 10_912;
+    private static final int DEFAULT_PORT = 10_912;
 
     static NewNode parse(String text) throws Failure {
         int at = text.indexOf('@');
@@ -20,7 +20,7 @@ record NewNode(String name, Optional<String> address) {
             throw new Failure(
                     ExitCode.USAGE, "'" + text + "' is not a valid node", "use for example mq4@10.0.0.4:10912");
         boolean hasPort = address.lastIndexOf(':') > address.lastIndexOf(']');
-        return new NewNode(text.substring(0, at), Optional.of(hasPort ? address : address + ":" + USUAL_PORT));
+        return new NewNode(text.substring(0, at), Optional.of(hasPort ? address : address + ":" + DEFAULT_PORT));
     }
 
     /// Formats the nodes like the configuration key `members`, omitting those given without an address.

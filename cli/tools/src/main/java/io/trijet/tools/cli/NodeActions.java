@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         header = "Add, remove, replace and drain nodes",
         description = "Operations on individual nodes.")
 public final class NodeActions {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration MAX_LINGER = Duration.ofMinutes(2);
     private static final String LINGER = "the maximum time to wait for clients, which poll their routes"
             + " every 30 s, to move to other nodes (up to 120s; default: 35s)";
@@ -68,7 +68,7 @@ public final class NodeActions {
             context.output.report(
                     "draining " + node + ": it transfers leadership to nodes that can take it, and clients have "
                             + linger.toSeconds() + " s to move to other nodes ...");
-            api.post("/v1/drain", Map.of("lingerMillis", linger.toMillis()), PATIENCE.plus(linger));
+            api.post("/v1/drain", Map.of("lingerMillis", linger.toMillis()), TIMEOUT.plus(linger));
         }
         var moved = nodes.status().shards().stream()
                 .filter(shard -> led.contains(shard.brokerName()))
@@ -140,7 +140,7 @@ public final class NodeActions {
             @Mixin MembershipChange change,
             @Parameters(paramLabel = "COPIES", description = "3, 5, 7 or all") String replicationFactor)
             throws Failure, InterruptedException {
-        return change.keep(parseReplicationFactor(replicationFactor));
+        return change.setReplicationFactor(parseReplicationFactor(replicationFactor));
     }
 
     private static int parseReplicationFactor(String replicationFactor) throws Failure {
@@ -161,7 +161,7 @@ public final class NodeActions {
             @Parameters(paramLabel = "NODE=RACK", arity = "1..*", description = "for example mq1=eu-1a mq2=eu-1b")
                     Map<String, String> racks)
             throws Failure, InterruptedException {
-        return change.place(racks);
+        return change.assignRacks(racks);
     }
 
     @Command(
@@ -176,7 +176,7 @@ public final class NodeActions {
             @Mixin CommandContext context, @Parameters(paramLabel = "NODE", description = "for example n1") String node)
             throws Failure, InterruptedException {
         try (var api = context.nodes().api(node)) {
-            api.post("/v1/clock/confirm", Map.of(), PATIENCE);
+            api.post("/v1/clock/confirm", Map.of(), TIMEOUT);
         }
         return context.done(new Confirmed(node, true), "the clock of " + node + " is confirmed");
     }

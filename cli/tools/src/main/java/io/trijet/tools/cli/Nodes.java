@@ -18,20 +18,20 @@ import tools.jackson.databind.JsonNode;
 
 /// The nodes of a cluster, discovered through the lab or, if there is none, by querying their HTTP ports.
 record Nodes(Connections connections) {
-    private static final Duration QUICK = Duration.ofMillis(1_500);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(1_500);
     private static final String SILENT = "does not answer";
 
     /// Returns the lab's view of the cluster. Empty if no lab responds at its URL, or if options or a configuration
     /// file select the nodes instead.
     Optional<LabCluster> lab() throws Failure, InterruptedException {
-        return connections.mayHaveLab() ? askLab() : Optional.empty();
+        return connections.mayHaveLab() ? queryLab() : Optional.empty();
     }
 
     /// Queries the lab even if the nodes are configured, for commands that require a lab. Returns empty if the URL
     /// is unreachable or belongs to a node.
-    Optional<LabCluster> askLab() throws Failure, InterruptedException {
+    Optional<LabCluster> queryLab() throws Failure, InterruptedException {
         try (var lab = connections.lab()) {
-            return Optional.of(lab.get("/v1/cluster", LabCluster.class, QUICK));
+            return Optional.of(lab.get("/v1/cluster", LabCluster.class, PROBE_TIMEOUT));
         } catch (Failure e) {
             if (e.code() == ExitCode.UNREACHABLE || isNode(connections.lab.url())) return Optional.empty();
             throw e;
@@ -58,12 +58,12 @@ record Nodes(Connections connections) {
         var known = answering.stream().map(ClusterStatus.Node::node).collect(Collectors.toCollection(HashSet::new));
         var url = answering.getFirst().http();
         boolean isAnyMissing = replication(url).stream()
-                .flatMap(account -> account.shards().stream())
+                .flatMap(report -> report.shards().stream())
                 .flatMap(shard -> shard.replicas().stream())
                 .anyMatch(replica -> replica.state().equals("ALIVE") && !known.contains(replica.node()));
         var first = isAnyMissing ? status(url) : Optional.<NodeStatus>empty();
         if (first.isEmpty()) return;
-        for (var http : AddressLookup.advertisedBeside(url, first.get())) {
+        for (var http : AddressLookup.advertisedPeerUrls(url, first.get())) {
             var found = status(http)
                     .filter(node -> node.clusterId().equals(first.get().clusterId()));
             if (found.isEmpty() || !known.add(found.get().node())) continue;
@@ -82,12 +82,12 @@ record Nodes(Connections connections) {
             return nodes;
         }
         var url = connections.lab.url();
-        var brokerNames = connections.mayHaveLab() && isNode(url) ? List.of(List.of(url)) : connections.nodes();
+        var urlLists = connections.mayHaveLab() && isNode(url) ? List.of(List.of(url)) : connections.nodes();
         var rejections = new ArrayList<Failure>();
-        for (var urls : brokerNames) if (nodes.isEmpty()) ask(urls, nodes, rejections);
+        for (var urls : urlLists) if (nodes.isEmpty()) ask(urls, nodes, rejections);
         if (nodes.isEmpty() && !rejections.isEmpty()) throw rejections.getFirst();
         if (nodes.isEmpty())
-            throw unreachable(brokerNames.stream().flatMap(List::stream).toList());
+            throw unreachable(urlLists.stream().flatMap(List::stream).toList());
         return nodes;
     }
 
@@ -95,7 +95,7 @@ record Nodes(Connections connections) {
             throws InterruptedException {
         for (var url : urls) {
             try (var node = new HttpApi(url)) {
-                var status = NodeStatus.of(node.get("/v1/node", QUICK));
+                var status = NodeStatus.of(node.get("/v1/node", PROBE_TIMEOUT));
                 if (status.isPresent()) add(url, status.get(), nodes);
             } catch (Failure e) {
                 if (e.code() == ExitCode.REJECTED) rejections.add(e);
@@ -129,7 +129,7 @@ record Nodes(Connections connections) {
 
     /// Returns a URL for `host` with the scheme and port of `url`, which members on other machines are assumed to
     /// share.
-    static String besideIt(String url, String host) {
+    static String withHost(String url, String host) {
         var own = URI.create(url);
         return own.getScheme() + "://" + host + ":" + own.getPort();
     }
@@ -141,7 +141,7 @@ record Nodes(Connections connections) {
         for (var member : node.members().entrySet()) {
             boolean isKnown = nodes.stream().anyMatch(known -> known.node().equals(member.getKey()));
             if (isKnown) continue;
-            var http = besideIt(url, member.getValue());
+            var http = withHost(url, member.getValue());
             var answer = status(http)
                     .filter(found -> found.node().equals(member.getKey())
                             && found.clusterId().equals(node.clusterId()));
@@ -171,8 +171,8 @@ record Nodes(Connections connections) {
     /// `level` is above 1.
     Optional<HttpApi> toLeader(ToIntFunction<ReplicationReport> level) throws Failure, InterruptedException {
         for (var node : all()) {
-            var account = replication(node.http());
-            if (account.isPresent() && level.applyAsInt(account.get()) > 1)
+            var report = replication(node.http());
+            if (report.isPresent() && level.applyAsInt(report.get()) > 1)
                 return Optional.of(new HttpApi(node.http()));
         }
         return Optional.empty();
@@ -198,9 +198,9 @@ record Nodes(Connections connections) {
     private List<ClusterStatus.Answer> answers(Optional<LabCluster> lab) throws Failure, InterruptedException {
         var answers = new ArrayList<ClusterStatus.Answer>();
         for (var node : all(lab)) {
-            var account =
+            var report =
                     node.process().equals(SILENT) ? Optional.<ReplicationReport>empty() : replication(node.http());
-            answers.add(new ClusterStatus.Answer(node, account));
+            answers.add(new ClusterStatus.Answer(node, report));
         }
         return answers;
     }
@@ -212,7 +212,7 @@ record Nodes(Connections connections) {
 
     private static Optional<JsonNode> ask(String url, String path) throws InterruptedException {
         try (var node = new HttpApi(url)) {
-            return Optional.of(node.get(path, QUICK));
+            return Optional.of(node.get(path, PROBE_TIMEOUT));
         } catch (Failure e) {
             return Optional.empty();
         }

@@ -35,9 +35,9 @@ public final class Output {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
 
-    /// Prints a result: `value` as JSON, or the text from `forPeople`, depending on the output format.
-    public void print(Object value, Supplier<String> forPeople) {
-        var text = format == Format.JSON ? JSON.writeValueAsString(value) + "\n" : forPeople.get();
+    /// Prints a result: `value` as JSON, or the text from `humanText`, depending on the output format.
+    public void print(Object value, Supplier<String> humanText) {
+        var text = format == Format.JSON ? JSON.writeValueAsString(value) + "\n" : humanText.get();
         out().print(PlainLine.linesOf(text));
         out().flush();
     }
@@ -58,7 +58,7 @@ public final class Output {
     }
 
     /// Returns the original command line, so that the user can repeat it.
-    public String typed() {
+    public String originalCommand() {
         return "./trijet "
                 + String.join(" ", command.commandLine().getParseResult().originalArgs());
     }

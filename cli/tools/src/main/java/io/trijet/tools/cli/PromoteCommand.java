@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         description = "Makes NODE the leader. Fails with exit code 77 if acknowledged"
                 + " messages would be lost, unless --accept-data-loss is given.")
 public final class PromoteCommand implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(45);
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
     @Mixin
     private CommandContext context = new CommandContext();
@@ -80,7 +80,7 @@ public final class PromoteCommand implements Callable<Integer> {
         if (lab.isPresent()) {
             try (var api = context.cluster().lab()) {
                 var body = Map.of("node", node, "acceptDataLoss", acceptDataLoss);
-                return api.post("/v1/groups/" + name + "/promote", body, LabPromotion.class, PATIENCE)
+                return api.post("/v1/groups/" + name + "/promote", body, LabPromotion.class, TIMEOUT)
                         .outcome()
                         .orElse(new Promotion(0, 0, 0));
             }
@@ -94,7 +94,7 @@ public final class PromoteCommand implements Callable<Integer> {
                         "specify its HTTP URL with --node-urls"));
         try (var api = new HttpApi(known.http())) {
             var body = Map.of("group", name, "acceptDataLoss", acceptDataLoss);
-            return api.post("/v1/promote", body, Promotion.class, PATIENCE);
+            return api.post("/v1/promote", body, Promotion.class, TIMEOUT);
         }
     }
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
         })
 public final class QuotaCommand {
     /// The options that select the quota entity: a user, client, topic or consumer group.
-    static final class Who {
+    static final class Entity {
         @Option(
                 names = "--user",
                 paramLabel = "USER",
@@ -142,7 +142,7 @@ public final class QuotaCommand {
                 "Sets quotas, with immediate effect. Quotas that are not specified stay unchanged.",
                 "'unlimited' overrides a quota set for '*'."
             })
-    int set(@Mixin CommandContext context, @ArgGroup(multiplicity = "1") Who who, @Mixin Values values) throws Failure {
+    int set(@Mixin CommandContext context, @ArgGroup(multiplicity = "1") Entity who, @Mixin Values values) throws Failure {
         var scope = who.scope();
         var settings = values.settings();
         context.settings().change(scope, new SettingsChange(settings, List.of()));
@@ -155,7 +155,7 @@ public final class QuotaCommand {
     }
 
     @Command(description = "Removes all quotas of a user, client, topic or group. Those set for '*' then apply.")
-    int remove(@Mixin CommandContext context, @ArgGroup(multiplicity = "1") Who who) throws Failure {
+    int remove(@Mixin CommandContext context, @ArgGroup(multiplicity = "1") Entity who) throws Failure {
         var keys = Arrays.stream(QuotaKind.values()).map(QuotaKind::key).toList();
         context.settings().change(who.scope(), new SettingsChange(new TreeMap<>(), keys));
         return context.done(Map.of("who", who.scope().toString()), who.scope() + " has no quota of its own");

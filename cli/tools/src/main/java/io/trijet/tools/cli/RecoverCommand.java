@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
                     + " try again; 1: one was recovered, but another still has no leader."
         })
 public final class RecoverCommand implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(35);
+    private static final Duration TIMEOUT = Duration.ofSeconds(35);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final String POSSIBLE = "possible";
 
@@ -138,14 +138,14 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private RecoveryAnswer plan(String node) throws Failure, InterruptedException {
         try (var api = new HttpApi(url(node))) {
-            return api.get("/v1/recovery?keepThisSide=" + keep.isPresent(), RecoveryAnswer.class, PATIENCE);
+            return api.get("/v1/recovery?keepThisSide=" + keep.isPresent(), RecoveryAnswer.class, TIMEOUT);
         }
     }
 
     private RecoveryAnswer carryOut(String founder, List<String> names) throws Failure, InterruptedException {
         var body = Map.of("brokerNames", names, "acceptDataLoss", acceptsDataLoss, "keepThisSide", keep.isPresent());
         try (var api = new HttpApi(url(founder))) {
-            return api.post("/v1/recovery", body, RecoveryAnswer.class, PATIENCE);
+            return api.post("/v1/recovery", body, RecoveryAnswer.class, TIMEOUT);
         } catch (Failure e) {
             if (e.code() != ExitCode.REJECTED) throw e;
             throw new Failure(
@@ -180,7 +180,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
     /// Waits until the recovered shard has a leader, which may by now be a node that joined after the recovery.
     private void awaitServing(RecoveryAnswer.RecoveryRow done) throws Failure, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (Nodes.replication(url(done.founder()))
                 .flatMap(account -> account.shard(done.brokerName()))
                 .filter(shard -> shard.leader().isPresent())

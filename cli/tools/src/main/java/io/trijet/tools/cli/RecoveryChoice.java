@@ -20,19 +20,19 @@ final class RecoveryChoice {
     /// Chooses one of the nodes' recovery previews for each shard, preferring the preview from the surviving node
     /// whose log would be continued.
     static List<RecoveryAnswer.RecoveryRow> of(List<RecoveryAnswer> answers) {
-        var chosen = new LinkedHashMap<String, Said>();
+        var chosen = new LinkedHashMap<String, NodePreview>();
         for (var answer : answers)
             for (var row : answer.brokerNames())
-                chosen.merge(row.brokerName(), new Said(answer.node(), row), BinaryOperator.maxBy(Said.ORDER));
-        return chosen.values().stream().map(Said::row).toList();
+                chosen.merge(row.brokerName(), new NodePreview(answer.node(), row), BinaryOperator.maxBy(NodePreview.ORDER));
+        return chosen.values().stream().map(NodePreview::row).toList();
     }
 
-    private record Said(String node, RecoveryAnswer.RecoveryRow row) {
-        static final Comparator<Said> ORDER = Comparator.<Said>comparingInt(
-                        said -> BY_WEIGHT.indexOf(said.row.verdict()))
-                .thenComparingLong(said -> said.ofFounder(RecoveryAnswer.SurvivorRow::term))
-                .thenComparingLong(said -> said.ofFounder(RecoveryAnswer.SurvivorRow::end))
-                .thenComparing(said -> said.node.equals(said.row.founder()));
+    private record NodePreview(String node, RecoveryAnswer.RecoveryRow row) {
+        static final Comparator<NodePreview> ORDER = Comparator.<NodePreview>comparingInt(
+                        preview -> BY_WEIGHT.indexOf(preview.row.verdict()))
+                .thenComparingLong(preview -> preview.ofFounder(RecoveryAnswer.SurvivorRow::term))
+                .thenComparingLong(preview -> preview.ofFounder(RecoveryAnswer.SurvivorRow::end))
+                .thenComparing(preview -> preview.node.equals(preview.row.founder()));
 
         long ofFounder(ToLongFunction<RecoveryAnswer.SurvivorRow> figure) {
             return row.replicas().stream()

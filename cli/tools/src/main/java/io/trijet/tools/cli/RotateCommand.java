@@ -43,6 +43,6 @@ final class RotateCommand implements Callable<Integer> {
         if (!isFinish)
             return secret.give(context, user, value -> context.users().rotate(user, value, overlap));
         context.users().finishRotation(user);
-        return UserCommand.isNow(context, user, "without the former secret");
+        return UserCommand.printUserState(context, user, "without the former secret");
     }
 }

@@ -21,7 +21,7 @@ final class RoutePollOption {
     private Duration interval = Duration.ofSeconds(30);
 
     /// Returns the time after a route change by which all clients have stopped sending with the old route.
-    Duration known() throws Failure {
+    Duration routeTtl() throws Failure {
         if (interval.toSeconds() < 1)
             throw new Failure(ExitCode.USAGE, "--route-poll must be at least 1s", "clients poll every 30 s by default");
         return interval.plusSeconds(LAST_SENDS_SECONDS);

@@ -93,7 +93,7 @@ record SavedMessages(Path file, long skip) {
         }
         var saved = MessageDecoder.decode(stored, true, true);
         if (saved == null) return "the message is corrupt";
-        var message = again(saved);
+        var message = copyForResend(saved);
         try {
             var queue =
                     new MessageQueue(saved.getTopic(), line.path("brokerName").asString(""), saved.getQueueId());
@@ -109,7 +109,7 @@ record SavedMessages(Path file, long skip) {
     }
 
     /// Returns a copy of the saved message that can be sent as a new, normal message.
-    static Message again(Message saved) {
+    static Message copyForResend(Message saved) {
         var message = new Message(saved.getTopic(), saved.getBody());
         var properties = new HashMap<>(saved.getProperties());
         properties.keySet().removeAll(LEFT_OUT);

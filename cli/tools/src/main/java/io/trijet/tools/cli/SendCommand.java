@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
 public final class SendCommand implements Callable<Integer> {
     /// The timeout for sends and other client requests. The client's default of 3 s includes the first route
     /// lookup, and is too short for a newly started process on a busy machine, especially with TLS.
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     @Mixin
     private CommandContext context = new CommandContext();
@@ -122,8 +122,8 @@ public final class SendCommand implements Callable<Integer> {
         var nameServers = preferablyReachable();
         var producer = new DefaultMQProducer("trijet-cli", OwnCredentials.hook());
         producer.setNamesrvAddr(nameServers);
-        producer.setMqClientApiTimeout(PATIENCE_MILLIS);
-        producer.setSendMsgTimeout(PATIENCE_MILLIS);
+        producer.setMqClientApiTimeout(TIMEOUT_MILLIS);
+        producer.setSendMsgTimeout(TIMEOUT_MILLIS);
         try {
             producer.start();
             if (file.isPresent()) {

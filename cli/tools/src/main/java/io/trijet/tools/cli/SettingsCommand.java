@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class SettingsCommand {
     /// The request timeout. It is long because a change waits for a leader and for every live node.
-    private static final Duration PATIENCE = Duration.ofSeconds(35);
+    private static final Duration TIMEOUT = Duration.ofSeconds(35);
 
     private static final String NODE = "NODE";
     private static final String OF_NODE = "for this node only (default: for the cluster)";
@@ -84,7 +84,7 @@ public final class SettingsCommand {
                     .ifPresent(state -> request.put("expected", state));
         }
         try (var api = any(context.nodes())) {
-            api.post("/v1/config", request, PATIENCE);
+            api.post("/v1/config", request, TIMEOUT);
         }
         var what = change.unset.isEmpty()
                 ? change.set.entrySet().stream()
@@ -109,7 +109,7 @@ public final class SettingsCommand {
             throws Failure, InterruptedException {
         var nodes = context.nodes();
         try (var api = node.isPresent() ? nodes.api(node.get()) : any(nodes)) {
-            var page = api.get("/v1/config", NodeSettings.class, PATIENCE);
+            var page = api.get("/v1/config", NodeSettings.class, TIMEOUT);
             var wanted = keys == null ? new TreeSet<String>() : new TreeSet<>(keys);
             checkKnown(page, wanted);
             var rows = page.settings().stream()

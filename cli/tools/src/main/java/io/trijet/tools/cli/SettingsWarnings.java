@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /// Reports what a change of settings will delete, before it is made.
 final class SettingsWarnings {
-    private static final Duration PATIENCE = Duration.ofSeconds(35);
+    private static final Duration TIMEOUT = Duration.ofSeconds(35);
     private static final String ARCHIVE_GRACE = "archive-grace";
     /// The keys whose change can delete messages, including RocketMQ's alias, in lower case.
     private static final Set<String> DELETING =
@@ -46,7 +46,7 @@ final class SettingsWarnings {
     /// rejects the request as invalid.
     static Optional<DeletionPreview> preview(String url, Map<String, ?> request) throws Failure, InterruptedException {
         try (var api = new HttpApi(url)) {
-            return api.postIfKnown("/v1/config/preview", request, DeletionPreview.class, PATIENCE);
+            return api.postIfKnown("/v1/config/preview", request, DeletionPreview.class, TIMEOUT);
         } catch (Failure e) {
             if (e.code() == ExitCode.USAGE) throw e;
             return Optional.empty();

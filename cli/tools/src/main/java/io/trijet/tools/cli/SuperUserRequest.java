@@ -15,18 +15,18 @@ import java.time.Duration;
 
 /// The file in a node's data directory through which anyone with write access to it can give the cluster a super user.
 record SuperUserRequest(Path data) {
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     /// Writes the request file and waits for the node to process it. Returns true once the super user exists, or
     /// false on timeout, in which case the node processes the file when it next runs.
-    boolean make(Credentials user) throws Failure, InterruptedException {
+    boolean submit(Credentials user) throws Failure, InterruptedException {
         var file = data.resolve(SuperUserFile.NAME);
         try {
             if (read(file) instanceof SuperUserFile.Taken)
                 throw new Failure(ExitCode.TRY_AGAIN, "the node is busy with another such request", "wait a moment");
-            write(file, new SuperUserFile.Wanted(user).text());
-            long end = System.nanoTime() + PATIENCE.toNanos();
+            write(file, new SuperUserFile.Requested(user).text());
+            long end = System.nanoTime() + TIMEOUT.toNanos();
             while (System.nanoTime() < end) {
                 if (!Files.exists(file)) return true;
                 if (read(file) instanceof SuperUserFile.Rejected(var why)) {

@@ -82,7 +82,7 @@ public final class TakeoverCommand {
                             description = "additional ordered topics, whose consumers are not currently connected")
                     Set<String> ordered)
             throws Failure, InterruptedException {
-        var items = new MetadataCopy(context.own(), replace, poll.known(), context.output::report)
+        var items = new MetadataCopy(context.own(), replace, poll.routeTtl(), context.output::report)
                 .copy(context.reader(), ordered == null ? Set.of() : ordered);
         context.list(
                 items,
@@ -109,7 +109,7 @@ public final class TakeoverCommand {
                     boolean pauses,
             @Option(names = "--ignore", split = ",", paramLabel = "GROUP", description = IGNORE) Set<String> ignored)
             throws Failure, InterruptedException {
-        new OrderedMove(context.reader(), context.own(), topic, poll.known(), context.output::report)
+        new OrderedMove(context.reader(), context.own(), topic, poll.routeTtl(), context.output::report)
                 .run(ignored == null ? Set.of() : ignored, pauses);
         return context.done(Map.of("moved", topic), "topic " + topic + " has moved");
     }
@@ -161,10 +161,10 @@ public final class TakeoverCommand {
             @Mixin RoutePollOption poll,
             @Option(names = "--undo", description = "let producers send to this cluster again") boolean undo)
             throws Failure, InterruptedException {
-        var withdrawal = new TakeoverRollback(context.reader(), context.own(), poll.known());
+        var withdrawal = new TakeoverRollback(context.reader(), context.own(), poll.routeTtl());
         if (!undo)
             context.output.report(
-                    "waiting " + poll.known().toSeconds() + " s for producers to refresh their routes ...");
+                    "waiting " + poll.routeTtl().toSeconds() + " s for producers to refresh their routes ...");
         var topics = undo ? withdrawal.undo() : withdrawal.begin();
         return context.done(
                 Map.of(undo ? "opened" : "closed", topics),
@@ -185,9 +185,9 @@ public final class TakeoverCommand {
             @Option(names = "--ignore", split = ",", paramLabel = "GROUP", description = IGNORE) Set<String> ignored)
             throws Failure, InterruptedException {
         var watch = BrokerWatch.of(
-                context.reader(), context.own(), broker, ignored == null ? Set.of() : ignored, poll.known());
+                context.reader(), context.own(), broker, ignored == null ? Set.of() : ignored, poll.routeTtl());
         if (once) {
-            var left = watch.look();
+            var left = watch.poll();
             context.output.print(left, () -> text(left));
             return left.isEmpty() ? ExitCode.DONE : ExitCode.NO;
         }

@@ -30,7 +30,7 @@ final class TopicArgument {
         if (argument.isPresent() == option.isPresent())
             throw new Failure(ExitCode.USAGE, "specify exactly one topic", "as an argument or with --topic");
         var name = argument.or(() -> option).orElseThrow();
-        var fault = NameRules.topicFault(name, Limits.DEFAULT);
+        var fault = NameRules.validateTopic(name, Limits.DEFAULT);
         if (fault.isPresent()) throw new Failure(ExitCode.USAGE, fault.get(), "");
         return name;
     }

@@ -71,7 +71,7 @@ public final class TopicCommand {
     }
 
     /// The options of `topic create`. Settings that are not specified stay unchanged.
-    static final class Wanted {
+    static final class CreateOptions {
         @Option(names = "--queues", paramLabel = "N", description = QUEUES)
         private Optional<Integer> queues = Optional.empty();
 
@@ -135,7 +135,7 @@ public final class TopicCommand {
     int create(
             @Mixin CommandContext context,
             @Parameters(paramLabel = TOPIC) String topic,
-            @Mixin Wanted wanted,
+            @Mixin CreateOptions wanted,
             @Mixin Confirmation confirmation)
             throws Failure {
         var patch = wanted.patch();

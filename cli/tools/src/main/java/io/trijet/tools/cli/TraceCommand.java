@@ -41,10 +41,10 @@ final class TraceCommand implements Callable<Integer> {
     private String topic = "";
 
     @ArgGroup(multiplicity = "1")
-    private Which which = new Which();
+    private Selector which = new Selector();
 
     /// The options that select the message to trace.
-    static final class Which {
+    static final class Selector {
         @Option(names = "--id", description = "the message id: its unique key (msgId) or its position (offsetMsgId)")
         private Optional<String> id = Optional.empty();
 
@@ -57,7 +57,7 @@ final class TraceCommand implements Callable<Integer> {
         }
 
         /// Returns whether the message matches `--id`, if given. The node's search matches keys as well as ids.
-        private boolean isMeant(FoundMessage message) {
+        private boolean matches(FoundMessage message) {
             return id.isEmpty() || isId(message, id.get());
         }
     }
@@ -65,12 +65,12 @@ final class TraceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         var nodes = context.nodes();
-        var accounts = new LinkedHashMap<String, Optional<ReplicationReport>>();
+        var reports = new LinkedHashMap<String, Optional<ReplicationReport>>();
         Optional<String> answers = Optional.empty();
         for (var node : nodes.all()) {
-            var account = Nodes.replication(node.http());
-            accounts.put(node.node(), account);
-            if (answers.isEmpty() && account.isPresent()) answers = Optional.of(node.http());
+            var report = Nodes.replication(node.http());
+            reports.put(node.node(), report);
+            if (answers.isEmpty() && report.isPresent()) answers = Optional.of(node.http());
         }
         var url = answers.orElseThrow(
                 () -> new Failure(ExitCode.UNREACHABLE, "no node is responding", "trijet status shows why"));
@@ -78,7 +78,7 @@ final class TraceCommand implements Callable<Integer> {
         try (var node = new ConsoleClient(new HttpApi(url))) {
             var text = which.id.or(() -> which.key).orElse("");
             for (var message : find(node, topic, text))
-                if (which.isMeant(message)) traces.add(trace(node, accounts, message));
+                if (which.matches(message)) traces.add(trace(node, reports, message));
         }
         if (traces.isEmpty()) KnownNames.explainTopic(context, topic);
         context.output.print(traces, () -> text(traces));
@@ -92,15 +92,15 @@ final class TraceCommand implements Callable<Integer> {
     }
 
     private MessageTrace trace(
-            ConsoleClient node, Map<String, Optional<ReplicationReport>> accounts, FoundMessage message)
+            ConsoleClient node, Map<String, Optional<ReplicationReport>> reports, FoundMessage message)
             throws Failure, InterruptedException {
-        var known = accounts.values().stream().flatMap(Optional::stream).toList();
+        var known = reports.values().stream().flatMap(Optional::stream).toList();
         var trace = node.get("trace", Map.of("id", message.id()), MessageDelivery.Trace.class);
         ConsolePages.missingGroups(trace.missingBrokerNames()).ifPresent(context.output::report);
         return new MessageTrace(
                 message,
                 MessageTrace.isSafe(known, message),
-                MessageTrace.copies(accounts, message),
+                MessageTrace.copies(reports, message),
                 trace.consumers());
     }
 

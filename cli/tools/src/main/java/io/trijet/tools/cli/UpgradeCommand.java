@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
                     + " node by node; afterwards nodes of that version are rejected."
         })
 public final class UpgradeCommand implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /// The feature level assumed for versions that do not report one.
     private static final int FIRST_LEVEL = 1;
 
@@ -54,7 +54,7 @@ public final class UpgradeCommand implements Callable<Integer> {
         try (var node = nodes.toLeader(ReplicationReport::newestFeatureLevel)
                 .orElseThrow(() -> new Failure(
                         ExitCode.TRY_AGAIN, "no responding node has the new version", "upgrade the nodes first"))) {
-            node.post("/v1/upgrade/finish", Map.of(), PATIENCE);
+            node.post("/v1/upgrade/finish", Map.of(), TIMEOUT);
         }
     }
 

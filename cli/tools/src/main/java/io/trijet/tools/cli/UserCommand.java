@@ -82,10 +82,10 @@ public final class UserCommand {
         int give(CommandContext context, String user, Change change) throws Failure, InterruptedException {
             var value = value();
             if (save.isEmpty()) {
-                change.make(value);
+                change.apply(value);
                 return report(context, user, value);
             }
-            CredentialsFile.write(save.get(), new Credentials(user, value)).keepAfter(() -> change.make(value));
+            CredentialsFile.write(save.get(), new Credentials(user, value)).keepAfter(() -> change.apply(value));
             return context.done(
                     Map.of("accessKey", user, "file", save.get().toString()),
                     "the secret of user " + user + " is in " + save.get());
@@ -123,10 +123,10 @@ public final class UserCommand {
     /// The request that sets a user's secret.
     @FunctionalInterface
     interface Change {
-        void make(String secret) throws Failure, InterruptedException;
+        void apply(String secret) throws Failure, InterruptedException;
     }
 
-    static int isNow(CommandContext context, String user, String what) {
+    static int printUserState(CommandContext context, String user, String what) {
         return context.done(Map.of("user", user, "now", what), "user " + user + " is " + what);
     }
 
@@ -201,7 +201,7 @@ public final class UserCommand {
                         "specify the node's configuration file with -c FILE"))
                 .data();
         return secret.give(context, user, value -> {
-            if (!new SuperUserRequest(data).make(new Credentials(user, value)))
+            if (!new SuperUserRequest(data).submit(new Credentials(user, value)))
                 context.output.report("the node has not applied the request yet: it will as soon as it"
                         + " is running and its cluster has a leader; until then, deleting "
                         + data.resolve(SuperUserFile.NAME) + " cancels it");
@@ -225,20 +225,20 @@ public final class UserCommand {
         if (wanted.isEmpty() != isNone)
             throw new Failure(
                     ExitCode.USAGE, "specify the user's roles, or --none", "trijet user list shows its current roles");
-        context.users().giveRoles(user, wanted);
-        return isNow(context, user, wanted.isEmpty() ? "without roles" : "in " + String.join(", ", wanted));
+        context.users().setRoles(user, wanted);
+        return printUserState(context, user, wanted.isEmpty() ? "without roles" : "in " + String.join(", ", wanted));
     }
 
     @Command(description = "Enables a disabled user.")
     int enable(@Mixin CommandContext context, @Parameters(paramLabel = USER) String user) throws Failure {
         context.users().update(new UserInfo(user, Optional.empty(), Optional.empty(), Optional.of(true)));
-        return isNow(context, user, "enabled");
+        return printUserState(context, user, "enabled");
     }
 
     @Command(description = "Disables a user: its requests are rejected from now on.")
     int disable(@Mixin CommandContext context, @Parameters(paramLabel = USER) String user) throws Failure {
         context.users().update(new UserInfo(user, Optional.empty(), Optional.empty(), Optional.of(false)));
-        return isNow(context, user, "disabled");
+        return printUserState(context, user, "disabled");
     }
 
     @Command(description = "Deletes a user and its policies.")
@@ -250,6 +250,6 @@ public final class UserCommand {
         if (!mayLack && KnownNames.lacksUser(context.users(), user))
             throw new Failure(ExitCode.NO, "user " + user + " does not exist", "trijet user list");
         context.users().delete(user);
-        return isNow(context, user, "deleted");
+        return printUserState(context, user, "deleted");
     }
 }

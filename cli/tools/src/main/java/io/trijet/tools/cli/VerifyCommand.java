@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
         description = "Compares every acknowledged message with every live replica."
                 + " Exit code 0: all are present, 1: some are lost or replicas differ.")
 public final class VerifyCommand implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
     @Mixin
     private CommandContext context = new CommandContext();
@@ -27,7 +27,7 @@ public final class VerifyCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException {
         context.output.report("reading every message back from every live replica ...");
         try (var lab = context.cluster().lab()) {
-            var verdict = lab.post("/v1/verify", Map.of(), Verification.class, PATIENCE);
+            var verdict = lab.post("/v1/verify", Map.of(), Verification.class, TIMEOUT);
             context.output.print(verdict, () -> toText(verdict));
             return verdict.ok() ? ExitCode.DONE : ExitCode.NO;
         }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         description = "For clusters with ack-zones = 2. Each node stores this setting"
                 + " separately, so repeat the command for nodes that were down.")
 public final class ZoneCommand {
-    private static final Duration PATIENCE = Duration.ofSeconds(35);
+    private static final Duration TIMEOUT = Duration.ofSeconds(35);
 
     /// The result of `relax` or `enforce`. `missed` maps each unchanged node to the reason.
     record Outcome(boolean relaxed, List<String> changed, Map<String, String> missed) {
@@ -87,7 +87,7 @@ public final class ZoneCommand {
                 continue;
             }
             try (var api = new HttpApi(node.http())) {
-                api.post(isRelaxed ? "/v1/zones/relax" : "/v1/zones/enforce", Map.of(), PATIENCE);
+                api.post(isRelaxed ? "/v1/zones/relax" : "/v1/zones/enforce", Map.of(), TIMEOUT);
                 outcome.changed.add(node.node());
             } catch (Failure e) {
                 rejection = Optional.of(e);

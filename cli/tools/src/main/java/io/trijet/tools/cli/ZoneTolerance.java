@@ -24,9 +24,9 @@ record ZoneTolerance(
         List<String> inOneZone) {
     /// Computes the tolerance from the shards and the zone reports, which are keyed by node. `isKnown` is whether
     /// every shard's leader responded.
-    static ZoneTolerance of(List<Shard> shards, Map<String, ZoneReport> accounts, boolean isKnown) {
+    static ZoneTolerance of(List<Shard> shards, Map<String, ZoneReport> reports, boolean isKnown) {
         var ofNodes = new TreeMap<String, String>();
-        accounts.values().forEach(account -> ofNodes.putAll(account.ofNodes()));
+        reports.values().forEach(report -> ofNodes.putAll(report.ofNodes()));
         var inOneZone = shards.stream()
                 .filter(shard -> zoneCount(inSync(shard), ofNodes) < 2)
                 .map(Shard::brokerName)
@@ -34,17 +34,17 @@ record ZoneTolerance(
         var all = new ZoneTolerance(ofNodes, new ArrayList<>(), new TreeMap<>(), new TreeMap<>(), inOneZone);
         boolean arePlaced =
                 shards.stream().flatMap(shard -> inSync(shard).stream()).allMatch(ofNodes::containsKey);
-        var strict = accounts.entrySet().stream()
+        var strict = reports.entrySet().stream()
                 .filter(own -> own.getValue().ackZones() > 1 && !own.getValue().relaxed())
                 .map(Map.Entry::getKey)
                 .toList();
         if (isKnown && arePlaced)
             for (var zone : new TreeSet<>(ofNodes.values()))
-                all.judge(zone, shards, strict.stream().anyMatch(node -> !zone.equals(ofNodes.get(node))));
+                all.assess(zone, shards, strict.stream().anyMatch(node -> !zone.equals(ofNodes.get(node))));
         return all;
     }
 
-    private void judge(String zone, List<Shard> shards, boolean needsTwo) {
+    private void assess(String zone, List<Shard> shards, boolean needsTwo) {
         for (var shard : shards) {
             var left = inSync(shard).stream()
                     .filter(node -> !zone.equals(ofNodes.get(node)))

@@ -45,7 +45,7 @@ public record RollingRestart<E extends Exception>(
         void start(String node) throws E, InterruptedException;
 
         /// Creates the exception that reports a timeout.
-        E tooLate(String what);
+        E timeoutException(String what);
     }
 
     /// Restarts all nodes, one at a time, in the order in which they are listed.
@@ -70,18 +70,18 @@ public record RollingRestart<E extends Exception>(
         long deadline = System.nanoTime() + SETTLES_WITHIN.toNanos();
         while (!isSettled()) {
             if (System.nanoTime() - deadline > 0)
-                throw nodes.tooLate("not all nodes were in sync within " + SETTLES_WITHIN.toSeconds() + " s " + when);
+                throw nodes.timeoutException("not all nodes were in sync within " + SETTLES_WITHIN.toSeconds() + " s " + when);
             Thread.sleep(POLL_MILLIS);
         }
     }
 
     private boolean isSettled() throws InterruptedException {
-        var accounts = new ArrayList<ReplicationReport>();
+        var reports = new ArrayList<ReplicationReport>();
         for (var node : nodes.names()) {
-            var account = nodes.replication(node);
-            if (account.isEmpty()) return false;
-            accounts.add(account.get());
+            var report = nodes.replication(node);
+            if (report.isEmpty()) return false;
+            reports.add(report.get());
         }
-        return SettledRule.isSettled(accounts);
+        return SettledRule.isSettled(reports);
     }
 }

@@ -24,9 +24,9 @@ public class Failure extends Exception {
 
     /// Runs a parser of command-line input and returns its result. Converts an `IllegalArgumentException` to a
     /// usage error.
-    public static <T> T checked(Supplier<T> typed, String hint) throws Failure {
+    public static <T> T checked(Supplier<T> parser, String hint) throws Failure {
         try {
-            return typed.get();
+            return parser.get();
         } catch (IllegalArgumentException e) {
             throw new Failure(ExitCode.USAGE, String.valueOf(e.getMessage()), hint, e);
         }

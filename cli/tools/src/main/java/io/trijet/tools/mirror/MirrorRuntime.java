@@ -57,7 +57,7 @@ public final class MirrorRuntime implements MirrorTimer, AutoCloseable {
                         + Duration.ofNanos(call.timeoutNanos()).toSeconds() + " s")),
                 call.timeoutNanos(),
                 TimeUnit.NANOSECONDS);
-        return client.ask(call.code(), call.fields(), call.body())
+        return client.call(call.code(), call.fields(), call.body())
                 .handleAsync(
                         (answer, failure) -> {
                             timeout.cancel(false);
@@ -87,7 +87,7 @@ public final class MirrorRuntime implements MirrorTimer, AutoCloseable {
                 case BUSY -> ExitCode.TRY_AGAIN;
                 case FORBIDDEN, NOT_FOUND, REFUSED -> ExitCode.REJECTED;
             };
-            throw new Failure(code, cause.why(), hint.apply(cause.kind()), cause);
+            throw new Failure(code, cause.reason(), hint.apply(cause.kind()), cause);
         }
     }
 

@@ -24,7 +24,7 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
     private static final String BROKER = "brokerName";
     /// The interval at which a RocketMQ broker registers with its name servers: the default, and the bounds to
     /// which it clamps the configured value.
-    private static final int USUAL_PERIOD_MILLIS = 30_000,
+    private static final int DEFAULT_PERIOD_MILLIS = 30_000,
             SHORTEST_PERIOD_MILLIS = 10_000,
             LONGEST_PERIOD_MILLIS = 60_000;
 
@@ -49,7 +49,7 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
     /// servers.
     Duration mayOpenWithin(InventoryReader reader) throws Failure {
         var period = cluster.settings(address(reader)).getOrDefault("registerNameServerPeriod", "");
-        long millis = period.matches("[0-9]{1,9}") ? Long.parseLong(period) : USUAL_PERIOD_MILLIS;
+        long millis = period.matches("[0-9]{1,9}") ? Long.parseLong(period) : DEFAULT_PERIOD_MILLIS;
         return Duration.ofMillis(2L * Math.clamp(millis, SHORTEST_PERIOD_MILLIS, LONGEST_PERIOD_MILLIS));
     }
 

@@ -15,16 +15,16 @@ public record BrokerWatch(
         BrokerGate gate, InventoryReader reader, boolean isOwn, Set<String> ignored, Duration routesLast) {
     /// The maximum number of topics whose routes are sampled per check. A sample suffices: when a broker becomes
     /// writable again, it does so either for all topics or for a long time.
-    private static final int MAX = 200;
+    private static final int MAX_SAMPLED_TOPICS = 200;
 
-    private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     public BrokerWatch {
         ignored = Set.copyOf(ignored);
     }
 
     public static BrokerWatch of(
-            InventoryReader old, RemoteCluster own, String broker, Set<String> ignored, Duration routesLast)
+            InventoryReader old, RemoteCluster own, String broker, Set<String> ignored, Duration routeTtl)
             throws Failure {
         boolean isOwn = old.ours().contains(broker);
         return new BrokerWatch(
@@ -32,15 +32,15 @@ public record BrokerWatch(
                 isOwn ? InventoryReader.ofOwn(own, broker) : old,
                 isOwn,
                 ignored,
-                routesLast);
+                routeTtl);
     }
 
     /// Returns the work that is currently pending on the broker. Changes nothing.
-    public Remainder look() throws Failure {
+    public Remainder poll() throws Failure {
         var topics = gate.topics(reader);
         Collections.shuffle(topics);
         // Check all topics of a Trijet broker name, because they are opened and closed individually.
-        int max = isOwn ? topics.size() : MAX;
+        int max = isOwn ? topics.size() : MAX_SAMPLED_TOPICS;
         return Remainder.of(
                 reader.read(), gate.broker(), ignored, gate.open(topics.subList(0, Math.min(max, topics.size()))));
     }
@@ -50,9 +50,9 @@ public record BrokerWatch(
     ///
     /// Throws if the broker is writable at the start, unless it is an old broker that an operator closed
     /// (`wasClosed`): only `BrokerGate.close` checks that closing is safe.
-    public Remainder untilEmpty(boolean wasClosed, Consumer<Remainder> progress, Consumer<Failure> trouble)
+    public Remainder untilEmpty(boolean wasClosed, Consumer<Remainder> progress, Consumer<Failure> onFailure)
             throws Failure, InterruptedException {
-        var open = look().openTopics();
+        var open = poll().openTopics();
         if (!open.isEmpty() && (isOwn || !wasClosed))
             throw new Failure(
                     ExitCode.REJECTED,
@@ -62,23 +62,23 @@ public record BrokerWatch(
                             : "trijet takeover close " + gate.broker());
         long emptySince = System.nanoTime();
         long settledAt =
-                emptySince + (isOwn ? 0 : gate.mayOpenWithin(reader).plus(LOOK).toNanos());
+                emptySince + (isOwn ? 0 : gate.mayOpenWithin(reader).plus(POLL_INTERVAL).toNanos());
         while (true) {
             boolean isSettled = System.nanoTime() - settledAt >= 0;
             var empty = Optional.<Remainder>empty();
             try {
-                var left = look();
+                var left = poll();
                 if (!isOwn && !left.openTopics().isEmpty()) gate.wipe();
                 progress.accept(left);
                 empty = Optional.of(left).filter(Remainder::isEmpty);
             } catch (Failure e) {
-                if (!InventoryReader.isPassing(e)) throw e;
-                trouble.accept(e);
+                if (!InventoryReader.isTransient(e)) throw e;
+                onFailure.accept(e);
             }
             long now = System.nanoTime();
             if (empty.isEmpty()) emptySince = now;
             else if (isSettled && now - emptySince >= routesLast.toNanos()) return empty.get();
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 }

@@ -23,7 +23,7 @@ public record ClosedMarks(RemoteCluster own) {
     }
 
     private Frame ask(int code, String broker) throws Failure {
-        return own.answer(
+        return own.send(
                 own.present().nameServers().getFirst(),
                 code,
                 Fields.of("namespace", NAMESPACE, "key", broker, "value", "closed"));

@@ -126,7 +126,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                 .add("queueId", queue.queueId())
                 .add("setZeroIfNotFound", false)
                 .build();
-        return whereKnown(() -> cluster.answer(address, RequestCode.QUERY_CONSUMER_OFFSET, fields))
+        return ifSupported(() -> cluster.send(address, RequestCode.QUERY_CONSUMER_OFFSET, fields))
                 .map(answer -> answer.fields().get("offset"))
                 .map(Long::parseLong)
                 .orElse(0L);
@@ -203,7 +203,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         var pages = new CatalogPages(table);
         while (!pages.isComplete())
             eachBody.accept(pages.add(
-                    cluster.answer(address, table.code(), pages.nextRequest().build())));
+                    cluster.send(address, table.code(), pages.nextRequest().build())));
         return pages.entries(entry -> JsonObject.asObject("an entry", entry));
     }
 
@@ -256,7 +256,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                 .add("clientId", client.clientId())
                 .add("jstackEnable", false)
                 .build();
-        return whereKnown(() -> cluster.ask(address, RequestCode.GET_CONSUMER_RUNNING_INFO, fields))
+        return ifSupported(() -> cluster.ask(address, RequestCode.GET_CONSUMER_RUNNING_INFO, fields))
                 .map(info -> JsonObject.asObject("running info", info).table("properties"))
                 .map(properties -> Boolean.parseBoolean(properties.getOrDefault("PROP_CONSUMEORDERLY", "false")))
                 .orElse(false);
@@ -284,7 +284,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
     private SortedMap<String, List<ClientConnection>> producers(SortedMap<String, Address> leaders) throws Failure {
         var producers = new TreeMap<String, List<ClientConnection>>();
         for (var address : leaders.values()) {
-            var reported = whereKnown(() -> cluster.ask(address, RequestCode.GET_ALL_PRODUCER_INFO, Fields.NONE));
+            var reported = ifSupported(() -> cluster.ask(address, RequestCode.GET_ALL_PRODUCER_INFO, Fields.NONE));
             if (reported.isEmpty()) continue;
             var groups = JsonObject.asObject("producers", reported.get())
                     .object("data")
@@ -308,28 +308,28 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
 
     /// Runs a query that not every broker or client supports. Returns empty after an error response, unless the broker
     /// is busy or denies permission: RocketMQ reports a missing feature with a general error code.
-    static <T> Optional<T> whereKnown(Query<T> query) throws Failure {
+    static <T> Optional<T> ifSupported(Query<T> query) throws Failure {
         try {
             return Optional.of(query.ask());
         } catch (ErrorResponse e) {
-            if (isPassing(e) || e.responseCode() == ResponseCode.NO_PERMISSION) throw e;
+            if (isTransient(e) || e.responseCode() == ResponseCode.NO_PERMISSION) throw e;
             return Optional.empty();
         }
     }
 
-    /// Runs a query, and returns empty if the response code is `none`. Any other error is thrown, because it does
+    /// Runs a query, and returns empty if the response code is `notFoundCode`. Any other error is thrown, because it does
     /// not prove that the resource is absent.
-    static <T> Optional<T> ifPresent(int none, Query<T> query) throws Failure {
+    static <T> Optional<T> ifPresent(int notFoundCode, Query<T> query) throws Failure {
         try {
             return Optional.of(query.ask());
         } catch (ErrorResponse e) {
-            if (e.responseCode() != none) throw e;
+            if (e.responseCode() != notFoundCode) throw e;
             return Optional.empty();
         }
     }
 
     /// Returns whether the failure is transient, so that a retry may succeed.
-    static boolean isPassing(Failure failure) {
+    static boolean isTransient(Failure failure) {
         return failure.code() == ExitCode.UNREACHABLE || failure.code() == ExitCode.TRY_AGAIN;
     }
 }

@@ -37,21 +37,21 @@ import java.util.stream.Collectors;
 /// queue that is new to it, so it must discover the queues before producers do.
 public final class MetadataCopy {
     /// The client's rebalance interval. A consumer picks up new queues at its next rebalance.
-    private static final Duration REBALANCES_EVERY = Duration.ofSeconds(20);
+    private static final Duration REBALANCE_INTERVAL = Duration.ofSeconds(20);
 
     private final RemoteCluster own;
     private final ClusterAdmin here;
     private final UserAdmin users;
 
     private final boolean replaces;
-    private final Duration routesLast;
+    private final Duration routeTtl;
     private final Consumer<String> progress;
     private final List<CopiedItem> items = new ArrayList<>();
 
-    /// Prepares a copy into the Trijet cluster, `own`. `routesLast` is how long clients may use an old route.
-    public MetadataCopy(RemoteCluster own, boolean replaces, Duration routesLast, Consumer<String> progress) {
+    /// Prepares a copy into the Trijet cluster, `own`. `routeTtl` is how long clients may use an old route.
+    public MetadataCopy(RemoteCluster own, boolean replaces, Duration routeTtl, Consumer<String> progress) {
         this.own = own;
-        this.routesLast = routesLast;
+        this.routeTtl = routeTtl;
         this.progress = progress;
         here = new ClusterAdmin(own.nameServers());
         users = new UserAdmin(own.nameServers());
@@ -79,7 +79,7 @@ public final class MetadataCopy {
 
     private void copyUsers(Inventory old) throws Failure {
         if (old.users().isEmpty()) return;
-        var here = InventoryReader.whereKnown(users::users);
+        var here = InventoryReader.ifSupported(users::users);
         if (here.isEmpty()) {
             add(Outcome.REFUSED, "users", "all", "this cluster has no users: set authentication (docs/security.md)");
             return;
@@ -161,7 +161,7 @@ public final class MetadataCopy {
                     MemorySegment.ofArray(text));
             add(Outcome.MADE, "setting", difference.name(), difference.there());
         } catch (Failure e) {
-            if (InventoryReader.isPassing(e)) throw e;
+            if (InventoryReader.isTransient(e)) throw e;
             add(
                     Outcome.DIFFERS,
                     "setting",
@@ -209,7 +209,7 @@ public final class MetadataCopy {
                         .toList());
         var later = topics.stream().filter(isReadFirst).toList();
         if (later.isEmpty()) return;
-        var wait = routesLast.plus(REBALANCES_EVERY);
+        var wait = routeTtl.plus(REBALANCE_INTERVAL);
         progress.accept("waiting " + wait.toSeconds()
                 + " s for broadcasting consumers to discover the new queues before producers do ...");
         Thread.sleep(wait);
@@ -237,13 +237,13 @@ public final class MetadataCopy {
                 add(Outcome.DIFFERS, what, name, Differences.between(config, here) + ": --replace changes that");
             else {
                 missing.add(config);
-                add(Outcome.MADE, what, name, config instanceof TopicConfig topic ? words(topic) : "");
+                add(Outcome.MADE, what, name, config instanceof TopicConfig topic ? describe(topic) : "");
             }
         });
         return missing;
     }
 
-    private static String words(TopicConfig topic) {
+    private static String describe(TopicConfig topic) {
         return topic.permission() == 0
                 ? "ordered: closed until trijet takeover move " + topic.name() + " --pause"
                 : topic.writeQueues() + " queues on each broker name";

@@ -44,7 +44,7 @@ record OldUsers(RemoteCluster cluster, Collection<Address> brokers) {
         var accounts = new ArrayList<PlainAccount>();
         for (var broker : brokers) {
             if (!Boolean.parseBoolean(cluster.settings(broker).get("aclEnable"))) continue;
-            InventoryReader.whereKnown(
+            InventoryReader.ifSupported(
                             () -> cluster.ask(broker, RequestCode.GET_BROKER_CLUSTER_ACL_CONFIG, Fields.NONE))
                     .map(reported -> JsonObject.asObject("accounts", reported)
                             .list("plainAccessConfigs", PlainAccount::fromJson))
@@ -56,7 +56,7 @@ record OldUsers(RemoteCluster cluster, Collection<Address> brokers) {
     private List<JsonObject> all(int code) throws Failure {
         var all = new ArrayList<JsonObject>();
         for (var broker : brokers) {
-            var list = InventoryReader.whereKnown(() -> cluster.ask(broker, code, Fields.NONE));
+            var list = InventoryReader.ifSupported(() -> cluster.ask(broker, code, Fields.NONE));
             if (list.isPresent() && list.get() instanceof JsonValue.Array array)
                 for (var entry : array.values()) all.add(JsonObject.asObject("a user", entry));
         }

@@ -24,13 +24,13 @@ import java.util.stream.Collectors;
 /// this cluster waits until consumers have read everything on the old brokers; only then may they read here. The
 /// topic's permission in this cluster records the progress (0, 2, 6), so an interrupted move resumes where it stopped.
 public final class OrderedMove {
-    private static final Duration LOOK = Duration.ofSeconds(1);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final InventoryReader old;
     private final RemoteCluster own;
     private final String topic;
-    private final Duration routesLast;
+    private final Duration routeTtl;
     private final Consumer<String> progress;
     /// The topic's config and the broker's address, for each old broker that has the topic.
     private final SortedMap<String, OldTopic> there = new TreeMap<>();
@@ -41,14 +41,14 @@ public final class OrderedMove {
         boolean test(Address nameServer) throws Failure;
     }
 
-    /// Prepares the move of one topic. `routesLast` is how long producers may use an old route; `progress` receives
+    /// Prepares the move of one topic. `routeTtl` is how long producers may use an old route; `progress` receives
     /// a message for each step.
     public OrderedMove(
-            InventoryReader old, RemoteCluster own, String topic, Duration routesLast, Consumer<String> progress) {
+            InventoryReader old, RemoteCluster own, String topic, Duration routeTtl, Consumer<String> progress) {
         this.old = old;
         this.own = own;
         this.topic = topic;
-        this.routesLast = routesLast;
+        this.routeTtl = routeTtl;
         this.progress = progress;
     }
 
@@ -100,7 +100,7 @@ public final class OrderedMove {
 
     private void pause(TopicConfig here) throws Failure, InterruptedException {
         for (var nameServer : present()) awaitBrokers(nameServer, this::isKnownHere);
-        progress.accept("sends to " + topic + " will fail for up to " + routesLast.toSeconds()
+        progress.accept("sends to " + topic + " will fail for up to " + routeTtl.toSeconds()
                 + " s. If this command is interrupted, they fail until it is run again");
         changeOver(here);
         awaitProducers(here);
@@ -116,7 +116,7 @@ public final class OrderedMove {
     private void changeOver(TopicConfig here) throws Failure {
         for (var nameServer : present()) configuration(nameServer).put(topic, queues(here));
         progress.accept(
-                "producers of " + topic + " will switch to this cluster within " + routesLast.toSeconds() + " s");
+                "producers of " + topic + " will switch to this cluster within " + routeTtl.toSeconds() + " s");
     }
 
     private List<Address> present() throws Failure {
@@ -151,8 +151,8 @@ public final class OrderedMove {
     /// outage, updates it and restarts the wait.
     private void awaitProducers(TopicConfig here) throws Failure, InterruptedException {
         long since = System.nanoTime();
-        while (System.nanoTime() - since < routesLast.toNanos()) {
-            Thread.sleep(LOOK);
+        while (System.nanoTime() - since < routeTtl.toNanos()) {
+            Thread.sleep(POLL_INTERVAL);
             if (isChangedOver(here)) continue;
             progress.accept(
                     "a name server directed producers of " + topic + " to the old brokers again: it is being corrected,"
@@ -192,12 +192,12 @@ public final class OrderedMove {
     private void awaitBrokers(Address nameServer, RouteCheck isRight) throws Failure, InterruptedException {
         long began = System.nanoTime();
         while (!isRight.test(nameServer)) {
-            if (System.nanoTime() - began > PATIENCE.toNanos())
+            if (System.nanoTime() - began > TIMEOUT.toNanos())
                 throw new Failure(
                         ExitCode.TRY_AGAIN,
                         "name server " + nameServer + " does not know yet that " + topic + " exists in this cluster",
                         "check that this cluster is registered there, and run this again");
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
@@ -229,7 +229,7 @@ public final class OrderedMove {
                 if (e.code() != ExitCode.TRY_AGAIN) throw e;
                 progress.accept("the remaining backlog is not known yet: " + e.getMessage());
             }
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 }

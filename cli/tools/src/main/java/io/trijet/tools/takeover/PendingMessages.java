@@ -39,7 +39,7 @@ record PendingMessages(RemoteCluster cluster, Address broker) {
     }
 
     private long offset(int code, Fields queue) throws Failure {
-        var offset = cluster.answer(broker, code, queue).fields().get("offset");
+        var offset = cluster.send(broker, code, queue).fields().get("offset");
         if (offset == null || !offset.matches("-?[0-9]{1,18}"))
             throw new Failure(
                     ExitCode.REJECTED,

@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 /// request has the fields `always`.
 public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fields always) {
     /// The request timeout. It exceeds the 10 s that a broker waits when it relays a request to a client.
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     public RemoteCluster {
         nameServers = List.copyOf(nameServers);
@@ -186,7 +186,7 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
     }
 
     /// Sends a request and returns the whole response. Throws on an error response.
-    Frame answer(Address node, int code, Fields fields) throws Failure {
+    Frame send(Address node, int code, Fields fields) throws Failure {
         return requests()
                 .success(
                         List.of(node),
@@ -202,6 +202,6 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
     /// Returns a sender that retries once after a timeout, which is safe because all requests sent through this
     /// class are idempotent.
     private Requests requests() {
-        return new Requests(caller, PATIENCE, 2);
+        return new Requests(caller, TIMEOUT, 2);
     }
 }

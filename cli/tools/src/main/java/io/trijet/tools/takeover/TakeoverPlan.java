@@ -37,7 +37,7 @@ public record TakeoverPlan(List<Broker> brokers, List<Finding> findings) {
                 .map(one -> new Finding(Finding.Verdict.DIFFERS, "setting", one.name(), one.why()));
         return new TakeoverPlan(
                 brokers,
-                Stream.concat(TakeoverRules.judge(old).stream(), settings)
+                Stream.concat(TakeoverRules.assess(old).stream(), settings)
                         .sorted(Comparator.comparing(Finding::verdict))
                         .toList());
     }

@@ -24,15 +24,15 @@ final class TakeoverRules {
     private TakeoverRules() {}
 
     /// Returns the findings for all items of the old cluster, unsupported items first and working ones last.
-    static List<Finding> judge(Inventory old) {
+    static List<Finding> assess(Inventory old) {
         var findings = new ArrayList<Finding>();
         var ordered = old.orderedTopics();
-        old.topics().values().forEach(topic -> findings.add(judge(topic, ordered, statics(old))));
+        old.topics().values().forEach(topic -> findings.add(assess(topic, ordered, statics(old))));
         for (var broker : old.brokers()) findings.addAll(pending(broker));
         for (var broker : old.brokers()) findings.addAll(deadLetters(broker));
-        for (var consumer : old.consumers()) findings.addAll(judge(consumer, old));
+        for (var consumer : old.consumers()) findings.addAll(assess(consumer, old));
         old.producers().forEach((group, clients) -> {
-            if (!clients.isEmpty()) findings.add(new Finding(Verdict.WORKS, "producers", group, words(clients)));
+            if (!clients.isEmpty()) findings.add(new Finding(Verdict.WORKS, "producers", group, describe(clients)));
         });
         for (var user : old.users())
             findings.add(
@@ -55,7 +55,7 @@ final class TakeoverRules {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private static Finding judge(TopicConfig topic, Set<String> ordered, Set<String> statics) {
+    private static Finding assess(TopicConfig topic, Set<String> ordered, Set<String> statics) {
         var fault = fault(topic);
         if (topic.name().equals(SystemNames.PROXY_TOPIC))
             return new Finding(
@@ -80,8 +80,8 @@ final class TakeoverRules {
 
     /// Returns the reason why the topic cannot be created in Trijet, or empty if it can.
     static Optional<String> fault(TopicConfig topic) {
-        return NameRules.topicFault(topic.name(), Limits.DEFAULT)
-                .or(() -> Attributes.OF_TOPIC.fault(
+        return NameRules.validateTopic(topic.name(), Limits.DEFAULT)
+                .or(() -> Attributes.OF_TOPIC.validate(
                         "topic " + topic.name(), Collections.emptySortedMap(), topic.attributes()));
     }
 
@@ -89,15 +89,15 @@ final class TakeoverRules {
     static Optional<String> fault(String name, JsonObject group) {
         try {
             var config = GroupConfig.fromJson(group);
-            return NameRules.groupFault(name, Limits.DEFAULT)
-                    .or(() -> Attributes.OF_GROUP.fault(
+            return NameRules.validateGroup(name, Limits.DEFAULT)
+                    .or(() -> Attributes.OF_GROUP.validate(
                             "group " + name, Collections.emptySortedMap(), config.attributes()));
         } catch (MalformedJsonException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
-    private static List<Finding> judge(ConsumerInventory consumer, Inventory old) {
+    private static List<Finding> assess(ConsumerInventory consumer, Inventory old) {
         var name = consumer.group();
         var findings = new ArrayList<Finding>();
         var fault = old.brokers().stream()
@@ -113,7 +113,7 @@ final class TakeoverRules {
                                 name,
                                 consumer.clients().isEmpty()
                                         ? "not currently connected"
-                                        : words(consumer.clients()) + "; read "
+                                        : describe(consumer.clients()) + "; read "
                                                 + String.join(", ", consumer.topics())));
         if (consumer.broadcasts()) findings.add(broadcasting(consumer));
         if (consumer.totalLag() > 0)
@@ -181,7 +181,7 @@ final class TakeoverRules {
     }
 
     /// Describes the clients by their number, languages and versions.
-    private static String words(List<ClientConnection> clients) {
+    private static String describe(List<ClientConnection> clients) {
         var kinds = clients.stream()
                 .map(client -> client.language() + " " + MQVersion.getVersionDesc(client.version()))
                 .distinct()

@@ -52,7 +52,7 @@ public record AccountAdmin(ClusterAdmin cluster, SortedMap<String, Address> lead
     }
 
     private static Optional<Accounts> accounts(RemotingClient client, Fields fields) throws IOException, Failure {
-        var answer = client.ask(RequestCode.GET_ACCOUNTS, fields);
+        var answer = client.call(RequestCode.GET_ACCOUNTS, fields);
         if (answer.code() == ResponseCode.NO_PERMISSION) return Optional.empty();
         if (answer.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED)
             throw new Failure(ExitCode.REJECTED, client.address() + " does not keep them", "upgrade that node");
@@ -62,7 +62,7 @@ public record AccountAdmin(ClusterAdmin cluster, SortedMap<String, Address> lead
     }
 
     private static boolean broadcasts(RemotingClient client, Fields fields) throws IOException, Failure {
-        var answer = client.ask(RequestCode.GET_CONSUMER_CONNECTION_LIST, fields);
+        var answer = client.call(RequestCode.GET_CONSUMER_CONNECTION_LIST, fields);
         if (answer.code() == ResponseCode.CONSUMER_NOT_ONLINE) return false;
         var body = Requests.checked(client.address(), RequestCode.GET_CONSUMER_CONNECTION_LIST, answer)
                 .body();

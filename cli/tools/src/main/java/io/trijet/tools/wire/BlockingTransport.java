@@ -54,7 +54,7 @@ record BlockingTransport(
             var known = leaders.get(brokerName);
             var leader = known == null ? cluster.leaderOf(brokerName) : known;
             return completedFuture(Response.of(
-                    new Requests(cluster.caller(), TIMEOUT, 1).answer(List.of(leader), code, fields, body)));
+                    new Requests(cluster.caller(), TIMEOUT, 1).send(List.of(leader), code, fields, body)));
         } catch (Failure e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -63,7 +63,7 @@ record BlockingTransport(
     @Override
     public CompletableFuture<Response> sendToAnyNode(int code, Fields fields, MemorySegment body) {
         try {
-            return completedFuture(Response.of(cluster.requests().answer(cluster.nameServers(), code, fields, body)));
+            return completedFuture(Response.of(cluster.requests().send(cluster.nameServers(), code, fields, body)));
         } catch (Failure e) {
             return CompletableFuture.failedFuture(e);
         }

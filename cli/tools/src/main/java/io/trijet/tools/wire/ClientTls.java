@@ -43,12 +43,12 @@ public final class ClientTls {
         System.setProperty("tls.config.file", "");
         System.setProperty("tls.client.authServer", "true");
         System.setProperty("tls.client.trustCertPath", tls.trust().toString());
-        if (tls.identity().isPresent()) show(tls.identity().get());
+        if (tls.identity().isPresent()) setClientIdentity(tls.identity().get());
     }
 
     /// Sets the official client's certificate and key. The key is converted to PKCS#8, the only format that the
     /// client reads.
-    private static void show(ApiTls.Identity own) throws IOException {
+    private static void setClientIdentity(ApiTls.Identity own) throws IOException {
         var key = PrivateKeyFile.read(own.key(), Optional.empty()).getEncoded();
         var pem = "-----BEGIN PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(key)
                 + "\n-----END PRIVATE KEY-----\n";

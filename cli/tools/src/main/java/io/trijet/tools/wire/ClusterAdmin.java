@@ -47,9 +47,9 @@ import java.util.function.Predicate;
 public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
 
     /// The maximum time to wait for a leader election, long enough for an overloaded machine.
-    private static final Duration ELECTION = Duration.ofSeconds(10);
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     public ClusterAdmin {
         nameServers = List.copyOf(nameServers);
@@ -110,9 +110,9 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
                     .toList();
             boolean areLed =
                     brokers.stream().allMatch(broker -> broker.addresses().containsKey(0L));
-            boolean isOver = System.nanoTime() - began > ELECTION.toNanos();
+            boolean isOver = System.nanoTime() - began > ELECTION_TIMEOUT.toNanos();
             if (areLed || isOver || Thread.currentThread().isInterrupted()) return brokers;
-            LockSupport.parkNanos(LOOK.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 

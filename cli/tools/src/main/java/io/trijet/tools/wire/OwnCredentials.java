@@ -33,19 +33,19 @@ public final class OwnCredentials {
 
     private final Optional<Credentials> known;
     private final CallerIdentity identity;
-    private final String trouble;
+    private final String loadError;
 
     private OwnCredentials() {
         Optional<Credentials> found = Optional.empty();
-        var wrong = "";
+        var error = "";
         try {
             found = Credentials.of(environment(), path -> Files.readString(Path.of(path)));
         } catch (IOException | IllegalArgumentException e) {
-            wrong = String.valueOf(e.getMessage());
+            error = String.valueOf(e.getMessage());
         }
         known = found;
         identity = identityOf(found);
-        trouble = wrong;
+        loadError = error;
     }
 
     private static CallerIdentity identityOf(Optional<Credentials> user) {
@@ -79,10 +79,10 @@ public final class OwnCredentials {
 
     /// Throws if the environment names credentials that cannot be read.
     public static void check() throws Failure {
-        if (!Holder.OWN.trouble.isEmpty())
+        if (!Holder.OWN.loadError.isEmpty())
             throw new Failure(
                     ExitCode.USAGE,
-                    "the credentials in the environment cannot be used: " + Holder.OWN.trouble,
+                    "the credentials in the environment cannot be used: " + Holder.OWN.loadError,
                     "TRIJET_CREDENTIALS must name a file with the lines 'accessKey: name' and 'secretKey: secret'");
     }
 
@@ -92,7 +92,7 @@ public final class OwnCredentials {
     }
 
     /// Returns whether the given credentials equal this process's, using a constant-time comparison.
-    public static boolean are(Credentials given) {
+    public static boolean matches(Credentials given) {
         return known().filter(own -> MessageDigest.isEqual(
                         own.basic().getBytes(StandardCharsets.UTF_8),
                         given.basic().getBytes(StandardCharsets.UTF_8)))
@@ -105,8 +105,8 @@ public final class OwnCredentials {
     }
 
     /// Opens a connection with this process's identity. The timeout applies to connecting, and to each response.
-    public static RemotingClient connect(Address address, Duration patience) throws IOException {
-        return RemotingClient.connect(address, patience, identity());
+    public static RemotingClient connect(Address address, Duration timeout) throws IOException {
+        return RemotingClient.connect(address, timeout, identity());
     }
 
     /// Returns the official client's authentication hook, or null, which that client accepts, if this process is

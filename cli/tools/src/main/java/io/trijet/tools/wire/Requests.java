@@ -26,14 +26,14 @@ import java.util.List;
 ///
 /// `tries` is the number of attempts for an address that times out; more than one only if all requests are idempotent.
 public record Requests(CallerIdentity caller, Duration patience, int tries) {
-    private static final Duration USUAL_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     static final String USERS_HINT = "trijet user list shows the users";
     static final String CREDENTIALS_HINT =
             "specify an authorized user: TRIJET_CREDENTIALS=FILE with the lines 'accessKey: ...' and 'secretKey: ...'";
 
     public static Requests as(CallerIdentity caller) {
-        return new Requests(caller, USUAL_PATIENCE, 1);
+        return new Requests(caller, DEFAULT_TIMEOUT, 1);
     }
 
     /// Returns a sender that uses this process's credentials.
@@ -49,25 +49,25 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
     }
 
     public Frame success(List<Address> addresses, int code, Fields fields, MemorySegment body) throws Failure {
-        return checked(addresses.getFirst(), code, answer(addresses, code, fields, body));
+        return checked(addresses.getFirst(), code, send(addresses, code, fields, body));
     }
 
     /// Tries the addresses in order and returns the first response, even if it is an error.
-    Frame answer(List<Address> addresses, int code, Fields fields, MemorySegment body) throws Failure {
-        var troubles = new ArrayList<String>();
+    Frame send(List<Address> addresses, int code, Fields fields, MemorySegment body) throws Failure {
+        var errors = new ArrayList<String>();
         boolean wasSent = false;
         for (var address : addresses) {
             for (int i = 0; i < tries; i++) {
                 try (var client = RemotingClient.connect(address, patience, caller)) {
                     wasSent = true;
-                    return client.ask(code, fields, body);
+                    return client.call(code, fields, body);
                 } catch (IOException e) {
-                    troubles.add(address + ": " + e.getMessage());
+                    errors.add(address + ": " + e.getMessage());
                     if (!(e instanceof SocketTimeoutException)) break;
                 }
             }
         }
-        throw new NoResponse(troubles, wasSent);
+        throw new NoResponse(errors, wasSent);
     }
 
     /// Returns the response if it is successful, and throws an `ErrorResponse` otherwise.

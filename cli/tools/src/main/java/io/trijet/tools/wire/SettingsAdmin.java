@@ -29,7 +29,7 @@ public record SettingsAdmin(List<Address> nodes) {
 
     /// Returns the settings of all scopes; empty for an earlier version that has no replicated settings.
     public ScopedSettings all() throws Failure {
-        var answer = Requests.own().answer(nodes, RequestCode.GET_SETTINGS, Fields.NONE, Response.NO_BODY);
+        var answer = Requests.own().send(nodes, RequestCode.GET_SETTINGS, Fields.NONE, Response.NO_BODY);
         if (answer.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED)
             return new ScopedSettings(0, Collections.emptySortedMap());
         return ScopedSettings.fromJson(Json.read(Requests.checked(nodes.getFirst(), RequestCode.GET_SETTINGS, answer)
@@ -41,13 +41,13 @@ public record SettingsAdmin(List<Address> nodes) {
     public SortedMap<String, SortedMap<String, String>> checked(SortedMap<String, SortedMap<String, String>> wanted)
             throws Failure {
         var body = new ScopedSettings(0, wanted).encode();
-        return ScopedSettings.fromJson(Json.read(report(RequestCode.CHECK_SETTINGS, Fields.NONE, body)))
+        return ScopedSettings.fromJson(Json.read(send(RequestCode.CHECK_SETTINGS, Fields.NONE, body)))
                 .scopes();
     }
 
     /// Returns the limits on creating topics, groups and users, as reported by the first node that responds.
     public CatalogLimits limits() throws Failure {
-        var body = report(RequestCode.GET_BROKER_CONFIG, Fields.NONE, Response.NO_BODY);
+        var body = send(RequestCode.GET_BROKER_CONFIG, Fields.NONE, Response.NO_BODY);
         return CatalogLimits.of(
                 ConfigText.of(body.toArray(ValueLayout.JAVA_BYTE)).values(new ArrayList<>()));
     }
@@ -57,7 +57,7 @@ public record SettingsAdmin(List<Address> nodes) {
         new ClusterAdmin(nodes).editor().apply(new Edit.AlterSettings(scope, change));
     }
 
-    private MemorySegment report(int code, Fields fields, MemorySegment body) throws Failure {
+    private MemorySegment send(int code, Fields fields, MemorySegment body) throws Failure {
         return Requests.own().success(nodes, code, fields, body).body();
     }
 }

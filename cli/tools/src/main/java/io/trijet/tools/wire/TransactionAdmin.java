@@ -78,7 +78,7 @@ public final class TransactionAdmin {
     private Frame ask(int code, Fields fields) throws Failure, InterruptedException {
         var named = Fields.builder().add("bname", broker).addAll(fields).build();
         for (int attempt = 1; ; attempt++) {
-            var answer = requests.answer(leader, code, named, Response.NO_BODY);
+            var answer = requests.send(leader, code, named, Response.NO_BODY);
             if (answer.code() != ResponseCode.SYSTEM_BUSY || attempt == MAX_ATTEMPTS)
                 return Requests.checked(leader.getFirst(), code, answer);
             Thread.sleep(PAUSE);

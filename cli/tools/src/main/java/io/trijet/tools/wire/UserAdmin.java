@@ -54,7 +54,7 @@ public record UserAdmin(List<Address> nodes) {
 
     /// Sets a new secret for the user. The previous secret stays valid for `overlap`.
     public void rotate(String user, String secret, Duration overlap) throws Failure {
-        report(
+        send(
                 RequestCode.AUTH_ROTATE_SECRET,
                 Fields.builder()
                         .add(USER, user)
@@ -64,7 +64,7 @@ public record UserAdmin(List<Address> nodes) {
     }
 
     public void finishRotation(String user) throws Failure {
-        report(RequestCode.AUTH_FINISH_ROTATION, Fields.of(USER, user), Response.NO_BODY);
+        send(RequestCode.AUTH_FINISH_ROTATION, Fields.of(USER, user), Response.NO_BODY);
     }
 
     public void delete(String user) throws Failure {
@@ -72,7 +72,7 @@ public record UserAdmin(List<Address> nodes) {
     }
 
     /// Replaces the user's roles with the given ones.
-    public void giveRoles(String user, List<String> roles) throws Failure {
+    public void setRoles(String user, List<String> roles) throws Failure {
         // An argument may itself be a comma-separated list.
         var names = roles.stream()
                 .flatMap(list -> Stream.of(list.split(",", -1)))
@@ -116,15 +116,15 @@ public record UserAdmin(List<Address> nodes) {
     }
 
     private List<JsonValue> list(int code, Fields fields) throws Failure {
-        var body = report(code, fields, Response.NO_BODY);
+        var body = send(code, fields, Response.NO_BODY);
         return body.byteSize() > 0 && Json.read(body) instanceof JsonValue.Array array ? array.values() : List.of();
     }
 
-    private void report(int code, Fields fields, JsonBody body) throws Failure {
-        report(code, fields, body.encode());
+    private void send(int code, Fields fields, JsonBody body) throws Failure {
+        send(code, fields, body.encode());
     }
 
-    private MemorySegment report(int code, Fields fields, MemorySegment body) throws Failure {
+    private MemorySegment send(int code, Fields fields, MemorySegment body) throws Failure {
         return Requests.own().success(nodes, code, fields, body).body();
     }
 }

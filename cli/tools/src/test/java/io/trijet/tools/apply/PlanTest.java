@@ -354,7 +354,7 @@ final class PlanTest {
         assertThat(changes("groups: { g: { retry-delays: '1000ms, 1.5m', priority-factor: 30 } }", EMPTY, false))
                 .containsExactly("+ group g: retry-delays 1s,90s, priority-factor 30");
         assertThat(group.retryPolicy()).contains(new GroupRetryPolicy.Customized(List.of(1_000L, 90_000L)));
-        assertThat(Settings.OF_GROUP.unusual(group))
+        assertThat(Settings.OF_GROUP.nonDefault(group))
                 .extracting(Change.Detail::after)
                 .containsExactly("1s,90s", "30");
         assertThat(Settings.OF_GROUP

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 class NodesTest {
     @Test
     void the_other_nodes_are_asked_as_the_one_that_was_named() {
-        assertThat(Nodes.besideIt("https://10.0.0.1:8071", "10.0.0.2")).isEqualTo("https://10.0.0.2:8071");
-        assertThat(Nodes.besideIt("http://n0:8071/", "n1")).isEqualTo("http://n1:8071");
+        assertThat(Nodes.withHost("https://10.0.0.1:8071", "10.0.0.2")).isEqualTo("https://10.0.0.2:8071");
+        assertThat(Nodes.withHost("http://n0:8071/", "n1")).isEqualTo("http://n1:8071");
     }
 
     /// Else a command for one cluster would change that of a lab which happens to run on this machine.

@@ -11,6 +11,6 @@ final class RoutePollOptionTest {
     void the_default_wait_covers_an_official_clients_route_refresh_and_its_last_sends() throws Exception {
         var option = CommandLine.populateCommand(new RoutePollOption());
 
-        assertThat(option.known()).hasSeconds(35);
+        assertThat(option.routeTtl()).hasSeconds(35);
     }
 }

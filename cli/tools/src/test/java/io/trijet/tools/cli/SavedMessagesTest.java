@@ -32,7 +32,7 @@ final class SavedMessagesTest {
         for (var over : new String[] {"DELAY", "TIMER_DELAY_SEC", "TIMER_DELAY_MS", "TIMER_DELIVER_MS", "TRAN_MSG"})
             MessageAccessor.putProperty(saved, over, "1");
 
-        var again = SavedMessages.again(saved);
+        var again = SavedMessages.copyForResend(saved);
 
         assertThat(again.getProperties()).containsOnlyKeys("TAGS", "KEYS", "WAIT");
         assertThat(again.getBody()).containsExactly(1, 2);

@@ -140,7 +140,7 @@ final class InventoryReaderTest {
             assertThat(left.findings())
                     .singleElement()
                     .satisfies(finding -> assertThat(finding.why()).startsWith("71 are only on broker-a"));
-            assertThat(TakeoverRules.judge(old)).containsAll(left.findings());
+            assertThat(TakeoverRules.assess(old)).containsAll(left.findings());
         }
     }
 

@@ -57,7 +57,7 @@ final class TakeoverRulesTest {
     }
 
     private static Map<String, Verdict> verdicts(Inventory old, String what) {
-        return TakeoverRules.judge(old).stream()
+        return TakeoverRules.assess(old).stream()
                 .filter(finding -> finding.what().equals(what))
                 .collect(Collectors.toMap(Finding::name, Finding::verdict, (first, _) -> first));
     }

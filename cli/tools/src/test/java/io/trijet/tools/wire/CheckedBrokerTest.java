@@ -86,7 +86,7 @@ final class CheckedBrokerTest {
         factory.init(keys, PASSWORD.toCharArray());
         var issuers = PemFile.read(directory.resolve("own.pem")).certificates();
         var context = SSLContext.getInstance("TLS");
-        context.init(factory.getKeyManagers(), ApiTls.trusting(issuers).getTrustManagers(), null);
+        context.init(factory.getKeyManagers(), ApiTls.trustManagers(issuers).getTrustManagers(), null);
         var door = (SSLServerSocket)
                 context.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         door.setNeedClientAuth(!isOpen);

@@ -27,7 +27,7 @@ final class TlsCalls {
             var first = outcome(() -> official.invokeSync(broker, request, PATIENCE.toMillis()));
             var second = outcome(() -> {
                 try (var client = OwnCredentials.connect(Address.parse(broker), PATIENCE)) {
-                    return client.ask(RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE);
+                    return client.call(RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE);
                 }
             });
             System.out.println(first + " " + second);

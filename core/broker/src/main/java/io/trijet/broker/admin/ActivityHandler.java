@@ -82,7 +82,7 @@ public final class ActivityHandler implements Feature {
                 startedMillis,
                 replica.traffic.in().total(),
                 replica.traffic.out().total(),
-                replica.appender.safeTimes().counts(),
+                replica.appender.commitLatency().counts(),
                 backlog.lag(),
                 backlog.longest(),
                 !replica.traffic.statistics().groupsWithFailures(1).isEmpty());

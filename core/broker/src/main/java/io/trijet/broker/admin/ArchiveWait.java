@@ -23,13 +23,13 @@ final class ArchiveWait {
     void hold(ArchivedRecordException archived, Exchange exchange, Runnable again, Runnable whenOver) {
         long waitedNanos = context.clock().nanos() - exchange.request().arrivedNanos();
         boolean isInTime = waitedNanos < context.config().limits().get(Limit.REQUEST_BUDGET);
-        if (archived.isOnItsWay() && isInTime) {
+        if (archived.isBeingFetched() && isInTime) {
             context.after(PAUSE_NANOS, () -> exchange.guard(again));
             return;
         }
         whenOver.run();
         exchange.reject(
-                archived.isOnItsWay() ? ResponseCode.SYSTEM_BUSY : ResponseCode.SYSTEM_ERROR,
+                archived.isBeingFetched() ? ResponseCode.SYSTEM_BUSY : ResponseCode.SYSTEM_ERROR,
                 archived.getMessage() + "; retry shortly");
     }
 }

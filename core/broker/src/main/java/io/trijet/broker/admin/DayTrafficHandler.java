@@ -26,7 +26,7 @@ public final class DayTrafficHandler implements Feature {
     }
 
     private void search(DayTrafficSearch search, Exchange exchange) {
-        if (search.goOn()) lane.yieldThen(() -> exchange.guard(() -> search(search, exchange)));
-        else exchange.answer(Response.ok(search.found().encode()));
+        if (search.step()) lane.yieldThen(() -> exchange.guard(() -> search(search, exchange)));
+        else exchange.answer(Response.ok(search.result().encode()));
     }
 }

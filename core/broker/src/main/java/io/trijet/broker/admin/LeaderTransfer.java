@@ -70,7 +70,7 @@ public final class LeaderTransfer implements Feature {
             return;
         }
         var fields = Fields.of("to", to.name());
-        router.askOwnShard(
+        router.sendToOwnShard(
                 context, RequestCode.TRANSFER_LEADER, fields, answer -> outcome.accept(reported(to, answer)));
     }
 

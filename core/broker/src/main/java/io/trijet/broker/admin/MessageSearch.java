@@ -40,10 +40,10 @@ import java.util.stream.IntStream;
 /// Finds messages by key, or by tag (12: `queryMsgByKey`, the Dashboard). Owned by the shard's lane.
 public final class MessageSearch implements Feature {
     /// The maximum size of a response, well below the largest frame that a client accepts.
-    public static final int MAX_ANSWER_BYTES = 8 << 20;
+    public static final int MAX_RESPONSE_BYTES = 8 << 20;
     public static final int MAX_HITS = 64;
     /// The largest response that is sent regardless of the memory budget.
-    private static final int SMALL_ANSWER_BYTES = 1 << 20;
+    private static final int SMALL_RESPONSE_BYTES = 1 << 20;
     /// The number of copies of a response that are in memory at once: the messages, the body and the frame.
     private static final int COPIES = 3;
     /// The maximum number of concurrent key searches that extend to messages retained beyond the commit log.
@@ -97,7 +97,7 @@ public final class MessageSearch implements Feature {
                         request.endTimestamp(),
                         indexes.queues().servedFrom(request.topic()));
         try {
-            if (!search.goOn()) {
+            if (!search.step()) {
                 answer(request, search, exchange);
             } else if (longSearches == MAX_LONG_SEARCHES) {
                 exchange.reject(
@@ -105,26 +105,26 @@ public final class MessageSearch implements Feature {
                         longSearches + " other searches by key are running on this node: try again");
             } else {
                 longSearches++;
-                goOnSoon(request, search, exchange);
+                scheduleNextStep(request, search, exchange);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("query of key " + request.key(), e);
         }
     }
 
-    private void goOnSoon(AdminRequest.QueryMessage request, KeySearch search, Exchange exchange) {
-        lane.yieldThen(() -> exchange.guard(() -> goOn(request, search, exchange)));
+    private void scheduleNextStep(AdminRequest.QueryMessage request, KeySearch search, Exchange exchange) {
+        lane.yieldThen(() -> exchange.guard(() -> continueSearch(request, search, exchange)));
     }
 
-    private void goOn(AdminRequest.QueryMessage request, KeySearch search, Exchange exchange) {
+    private void continueSearch(AdminRequest.QueryMessage request, KeySearch search, Exchange exchange) {
         boolean isOver = true;
         try {
-            isOver = !search.goOn();
+            isOver = !search.step();
             if (isOver) answer(request, search, exchange);
-            else goOnSoon(request, search, exchange);
+            else scheduleNextStep(request, search, exchange);
         } catch (ArchivedRecordException e) {
             isOver = false;
-            wait.hold(e, exchange, () -> goOnSoon(request, search, exchange), () -> longSearches--);
+            wait.hold(e, exchange, () -> scheduleNextStep(request, search, exchange), () -> longSearches--);
         } catch (IOException e) {
             exchange.reject(ResponseCode.SYSTEM_ERROR, "the search by key failed: " + e.getMessage());
         } finally {
@@ -187,7 +187,7 @@ public final class MessageSearch implements Feature {
         for (var place : places) {
             var message = indexes.finder().bytesAt(place.record(), place.position());
             if (message.isEmpty() || !matches(message.get(), request)) continue;
-            if (bytes + message.get().byteSize() > MAX_ANSWER_BYTES) break;
+            if (bytes + message.get().byteSize() > MAX_RESPONSE_BYTES) break;
             found.add(message.get());
             bytes += message.get().byteSize();
         }
@@ -195,7 +195,7 @@ public final class MessageSearch implements Feature {
             exchange.reject(
                     ResponseCode.QUERY_NOT_FOUND,
                     "no message of topic " + request.topic() + " with key or tag " + request.key());
-        } else if (bytes > SMALL_ANSWER_BYTES && !memory.hasRoom(MemoryShare.REQUESTS, COPIES * bytes)) {
+        } else if (bytes > SMALL_RESPONSE_BYTES && !memory.hasRoom(MemoryShare.REQUESTS, COPIES * bytes)) {
             exchange.reject(ResponseCode.SYSTEM_BUSY, memory.reject(MemoryShare.REQUESTS));
         } else {
             exchange.answer(found(found));

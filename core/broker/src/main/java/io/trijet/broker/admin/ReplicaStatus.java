@@ -63,7 +63,7 @@ public final class ReplicaStatus implements Feature {
 
     private long bytesPerSecond(NodeId member) {
         var total = grown.get(member);
-        return total == null ? 0 : Math.round(total.lately());
+        return total == null ? 0 : Math.round(total.recentRate());
     }
 
     private void answer(Exchange exchange) {

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 /// Builds the runtime information of one shard on this node, with the keys that RocketMQ's tools and exporter parse.
 /// Every key is always present; its value is 0 if Trijet has no equivalent.
 public final class RuntimeInfo {
-    private static final List<String> SAFE_TIMES = List.of(
+    private static final List<String> LATENCY_BUCKETS = List.of(
             "[<=0ms]",
             "[0~10ms]",
             "[10~50ms]",
@@ -53,7 +53,7 @@ public final class RuntimeInfo {
     /// of a system group.
     private static final String UNDECIDED = "undecidedTransactions";
 
-    private static final int LOOKED_AT_BYTES = 64 << 10;
+    private static final int SCAN_BYTES = 64 << 10;
 
     /// Parts of the shard that the figures are read from.
     public record Sources(
@@ -129,8 +129,8 @@ public final class RuntimeInfo {
         table.put("timerReadBehind", "0");
         table.put("timerOffsetBehind", "0");
         table.put("timerCongestNum", Long.toString(sources.timers.index().pendingCount()));
-        table.put("timerEnqueueTps", Double.toString(sources.traffic.delayed().lately()));
-        table.put("timerDequeueTps", Double.toString(sources.traffic.delivered().lately()));
+        table.put("timerEnqueueTps", Double.toString(sources.traffic.delayed().recentRate()));
+        table.put("timerDequeueTps", Double.toString(sources.traffic.delivered().recentRate()));
         delayLevels.addTo(table);
     }
 
@@ -154,7 +154,7 @@ public final class RuntimeInfo {
     /// current time, because tools display the value as an age in hours.
     private long earliestMillis() {
         long start = sources.log.startPosition();
-        try (var view = sources.log.glance(start, LOOKED_AT_BYTES)) {
+        try (var view = sources.log.transientView(start, SCAN_BYTES)) {
             var records = RecordReader.trusting(view.bytes(), start);
             while (records.next())
                 if (records.kind() == RecordKind.MESSAGES) return MessageCodec.storeTimestamp(records.payload(), 0);
@@ -173,7 +173,7 @@ public final class RuntimeInfo {
         table.put("getMessageEntireTimeMax", Long.toString(traffic.longestPullMillis()));
         rates(table, traffic);
         days(table, traffic.days());
-        safeTimes(table);
+        commitLatencies(table);
     }
 
     private static void rates(Map<String, String> table, TrafficCounters traffic) {
@@ -199,12 +199,12 @@ public final class RuntimeInfo {
         table.put(key + "TodayNow", Long.toString(count.applyAsLong(days.now())));
     }
 
-    private void safeTimes(Map<String, String> table) {
-        var times = sources.appender.safeTimes();
+    private void commitLatencies(Map<String, String> table) {
+        var times = sources.appender.commitLatency();
         table.put("putMessageEntireTimeMax", Long.toString(times.longestMillis()));
         var counts = times.lastMinute(context.clock().nanos());
         var text = new StringJoiner(" ");
-        for (int i = 0; i < counts.length; i++) text.add(SAFE_TIMES.get(i) + ":" + counts[i]);
+        for (int i = 0; i < counts.length; i++) text.add(LATENCY_BUCKETS.get(i) + ":" + counts[i]);
         table.put("putMessageDistributeTime", text.toString());
     }
 

@@ -31,7 +31,7 @@ final class TagScan {
 
     private final ConsumeQueues queues;
     private final StoreTimes times;
-    private final Executor later;
+    private final Executor stepExecutor;
     private final AdminRequest.QueryMessage request;
     private final int max;
     private final ArrayDeque<QueueKey> left;
@@ -42,10 +42,10 @@ final class TagScan {
     private long end = -1;
     private int foundHere;
 
-    /// Creates a scan. `later` runs each step after the lane's other work.
+    /// Creates a scan. `stepExecutor` runs each step after the lane's other work.
     TagScan(
             MessageSearch.Indexes indexes,
-            Executor later,
+            Executor stepExecutor,
             AdminRequest.QueryMessage request,
             List<QueueKey> topic,
             int max,
@@ -53,14 +53,14 @@ final class TagScan {
         entriesAtOnce = tuning.get(ENTRIES_AT_ONCE);
         queues = indexes.queues();
         times = indexes.times();
-        this.later = later;
+        this.stepExecutor = stepExecutor;
         this.request = request;
         this.max = max;
         left = new ArrayDeque<>(topic);
     }
 
     void start(Searcher searcher) {
-        later.execute(() -> run(searcher));
+        stepExecutor.execute(() -> run(searcher));
     }
 
     private void run(Searcher searcher) {
@@ -72,7 +72,7 @@ final class TagScan {
         }
         try {
             if (end < 0) enter(queue);
-            look(queue);
+            scanBatch(queue);
         } catch (IOException e) {
             searcher.failed(e);
             return;
@@ -81,7 +81,7 @@ final class TagScan {
             left.poll();
             end = -1;
         }
-        later.execute(() -> run(searcher));
+        stepExecutor.execute(() -> run(searcher));
     }
 
     /// Starts scanning a queue, limited to the offsets that were stored in the requested time range.
@@ -92,7 +92,7 @@ final class TagScan {
         foundHere = 0;
     }
 
-    private void look(QueueKey queue) throws IOException {
+    private void scanBatch(QueueKey queue) throws IOException {
         int tagHash = (int) TagHash.of(request.key());
         long from = Math.max(begin, end - entriesAtOnce);
         for (var entry : queues.get(queue, from, (int) Math.max(0, end - from)).reversed()) {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// Decides after each round of the failure detector whether this node accepts clients (`AdmissionRule`), and notifies
 /// its listener. In modes without elections a master may serve alone, so clients are always accepted.
 ///
-/// Owned by the failure detector's lane, except `shutBecause`. Time during which this node was paused does not count
+/// Owned by the failure detector's lane, except `rejectionReason`. Time during which this node was paused does not count
 /// against the other nodes.
 public final class AdmissionControl {
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionControl.class);
@@ -38,9 +38,9 @@ public final class AdmissionControl {
     private final long longestStepNanos;
     private final List<Consumer<Optional<String>>> listeners = new ArrayList<>();
     private AdmissionRule.State state = AdmissionRule.State.AT_START;
-    private long lookedNanos;
+    private long evaluatedNanos;
     private long changedNanos;
-    private volatile Optional<String> shutBecause = Optional.empty();
+    private volatile Optional<String> rejectionReason = Optional.empty();
 
     /// Creates the admission control. `voters` supplies each shard's voters; a majority must be alive in at least
     /// one shard. An empty list means that all members count.
@@ -58,15 +58,15 @@ public final class AdmissionControl {
     public void start() {
         if (!config.electsLeaders()) return;
         lane.post(() -> {
-            lookedNanos = clock().nanos();
-            changedNanos = lookedNanos;
+            evaluatedNanos = clock().nanos();
+            changedNanos = evaluatedNanos;
         });
-        detector.afterLook(this::look);
+        detector.afterCheck(this::evaluate);
     }
 
     /// Returns the reason why clients are rejected, or empty while they are accepted. Thread-safe.
-    public Optional<String> shutBecause() {
-        return shutBecause;
+    public Optional<String> rejectionReason() {
+        return rejectionReason;
     }
 
     /// Registers a listener, which runs on the lane. It receives the reason when clients must be rejected
@@ -74,17 +74,17 @@ public final class AdmissionControl {
     public void onChange(Consumer<Optional<String>> listener) {
         lane.post(() -> {
             listeners.add(listener);
-            if (!state.areAdmitted()) listener.accept(shutBecause);
+            if (!state.areAdmitted()) listener.accept(rejectionReason);
         });
     }
 
-    private void look() {
+    private void evaluate() {
         long now = clock().nanos();
-        long awake = Math.min(now - lookedNanos, longestStepNanos);
-        lookedNanos = now;
+        long awake = Math.min(now - evaluatedNanos, longestStepNanos);
+        evaluatedNanos = now;
         var before = state;
         state = AdmissionRule.next(before, facts(), awake, config.settings().admission());
-        shutBecause = Optional.of(state.shutBecause()).filter(reason -> !reason.isEmpty());
+        rejectionReason = Optional.of(state.rejectionReason()).filter(reason -> !reason.isEmpty());
         if (state.areAdmitted() != before.areAdmitted()) changed(now);
     }
 
@@ -95,9 +95,9 @@ public final class AdmissionControl {
             LOG.info("clients=admitted shutMillis={} node={}", millis, config.self());
         } else {
             environment.meter().add(BrokerMetric.DOORS_SHUT, 1);
-            LOG.warn("clients=refused reason=\"{}\" openMillis={} node={}", state.shutBecause(), millis, config.self());
+            LOG.warn("clients=refused reason=\"{}\" openMillis={} node={}", state.rejectionReason(), millis, config.self());
         }
-        listeners.forEach(listener -> listener.accept(shutBecause));
+        listeners.forEach(listener -> listener.accept(rejectionReason));
     }
 
     /// Collects the inputs of `AdmissionRule`. A suspected member, which is silent or reports that it cannot keep

@@ -15,41 +15,41 @@ public final class AdmissionRule {
 
     /// The current state: how many members are healthy, this node included; a description of the others'
     /// problems; and the reason why this node itself does not keep up, if any.
-    record Facts(int members, int alive, String others, String trouble) {
+    record Facts(int members, int alive, String others, String localProblem) {
         boolean hasMajority() {
             return alive > members / 2;
         }
 
         /// Returns the reason for rejecting clients, or an empty string if there is none.
-        String objection() {
-            if (!trouble.isEmpty()) return trouble;
+        String rejectionReason() {
+            if (!localProblem.isEmpty()) return localProblem;
             return hasMajority() ? "" : "no majority: " + alive + " of " + members + " nodes are alive, " + others;
         }
     }
 
-    /// Whether the node accepts clients, which it does while `shutBecause` is empty. `hasMet` is true once a
+    /// Whether the node accepts clients, which it does while `rejectionReason` is empty. `hasSeenMajority` is true once a
     /// majority has been reachable. `contraryNanos` is how long the health checks have called for the opposite
     /// decision.
-    record State(boolean hasMet, String shutBecause, long contraryNanos) {
+    record State(boolean hasSeenMajority, String rejectionReason, long contraryNanos) {
         static final State AT_START = new State(false, "", 0);
 
         boolean areAdmitted() {
-            return shutBecause.isEmpty();
+            return rejectionReason.isEmpty();
         }
     }
 
     /// Returns the next state, given that the node has run for `awakeNanos` since the previous check.
     static State next(State before, Facts facts, long awakeNanos, AdmissionDelays delays) {
-        boolean hasMet = before.hasMet || facts.hasMajority();
-        var objection = facts.objection();
-        if (objection.isEmpty() == before.areAdmitted()) return new State(hasMet, objection, 0);
+        boolean hasSeenMajority = before.hasSeenMajority || facts.hasMajority();
+        var reason = facts.rejectionReason();
+        if (reason.isEmpty() == before.areAdmitted()) return new State(hasSeenMajority, reason, 0);
         long contrary = before.contraryNanos + awakeNanos;
         boolean isLongEnough = contrary >= limit(before, delays).toNanos();
-        return isLongEnough ? new State(hasMet, objection, 0) : new State(hasMet, before.shutBecause, contrary);
+        return isLongEnough ? new State(hasSeenMajority, reason, 0) : new State(hasSeenMajority, before.rejectionReason, contrary);
     }
 
     private static Duration limit(State before, AdmissionDelays delays) {
         if (!before.areAdmitted()) return delays.open();
-        return before.hasMet ? delays.shut() : delays.meet();
+        return before.hasSeenMajority ? delays.shut() : delays.meet();
     }
 }

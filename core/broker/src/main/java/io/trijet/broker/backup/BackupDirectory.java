@@ -33,7 +33,7 @@ final class BackupDirectory {
     private static final String STATE = "state-";
 
     /// The advice appended to an error when the directory cannot take further backups.
-    static final String ELSEWHERE = ": back up to an empty directory, and keep this one until that backup is complete";
+    static final String NEW_DIRECTORY_ADVICE = ": back up to an empty directory, and keep this one until that backup is complete";
 
     private final Disk root;
     private final Cluster cluster;
@@ -45,7 +45,7 @@ final class BackupDirectory {
 
     /// Claims the directory for a backup of `cluster`. A directory that holds anything else is rejected and left
     /// unchanged.
-    static BackupDirectory take(Disk root, Cluster cluster) throws BackupRejectedException, IOException {
+    static BackupDirectory claim(Disk root, Cluster cluster) throws BackupRejectedException, IOException {
         var expected = new Identity(cluster.id(), NODE, 0, "backup", cluster.segmentBytes(), cluster.shards());
         var found = identity(root);
         if (found.isEmpty()) {
@@ -94,7 +94,7 @@ final class BackupDirectory {
         try {
             return DataDirectory.identity(root);
         } catch (IOException e) {
-            throw new BackupRejectedException("this backup cannot be read (" + e.getMessage() + ")" + ELSEWHERE, e);
+            throw new BackupRejectedException("this backup cannot be read (" + e.getMessage() + ")" + NEW_DIRECTORY_ADVICE, e);
         }
     }
 
@@ -121,7 +121,7 @@ final class BackupDirectory {
         } catch (IOException e) {
             if (!(e.getCause() instanceof DamagedLogException damage)) throw e;
             throw new BackupRejectedException(
-                    "this backup of " + shard + " is corrupt from position " + damage.position() + " on" + ELSEWHERE,
+                    "this backup of " + shard + " is corrupt from position " + damage.position() + " on" + NEW_DIRECTORY_ADVICE,
                     e);
         }
     }
@@ -135,7 +135,7 @@ final class BackupDirectory {
             return KeptBackup.open(DataDirectory.shard(root, number), named.orElse(List.of()));
         } catch (KeptBackup.DamagedFileException e) {
             throw new BackupRejectedException(
-                    "this backup of " + shardName(number) + " is corrupt (" + e.getMessage() + ")" + ELSEWHERE, e);
+                    "this backup of " + shardName(number) + " is corrupt (" + e.getMessage() + ")" + NEW_DIRECTORY_ADVICE, e);
         }
     }
 

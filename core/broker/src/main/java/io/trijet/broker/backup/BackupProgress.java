@@ -6,7 +6,7 @@ public interface BackupProgress {
     BackupProgress NONE = new BackupProgress() {};
 
     /// Called before the range `[position, end)` of the shard's log is copied.
-    default void begins(String shard, long position, long end) {}
+    default void copyStarted(String shard, long position, long end) {}
 
     default void at(long position) {}
 

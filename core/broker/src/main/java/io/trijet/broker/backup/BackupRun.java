@@ -28,7 +28,7 @@ public final class BackupRun {
     /// stopped.
     public BackupManifest run(Instant now) throws BackupRejectedException, IOException {
         var cluster = source.cluster();
-        var directory = BackupDirectory.take(root, cluster);
+        var directory = BackupDirectory.claim(root, cluster);
         var copied = new ArrayList<BackupManifest.Shard>();
         for (int number = cluster.shards().size() - 1; number >= 0; number--) {
             try (var log = directory.log(thread, number)) {

@@ -57,7 +57,7 @@ final class BlockingLog implements AutoCloseable {
     }
 
     /// Empties the log, so that its first record will follow `previous`.
-    void beginAt(LogPoint previous) throws IOException {
+    void resetTo(LogPoint previous) throws IOException {
         thread.call(() -> {
             log.resetTo(previous);
             return previous;

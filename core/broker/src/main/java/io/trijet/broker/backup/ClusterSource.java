@@ -48,7 +48,7 @@ public interface ClusterSource {
 
     /// Fetches the next chunk of the messages that the shard retains beyond its commit log, waiting for a node that
     /// can serve the request.
-    KeptFetchResponse kept(String shard, KeptFetchRequest ask) throws IOException;
+    KeptFetchResponse kept(String shard, KeptFetchRequest request) throws IOException;
 
     /// Returns the latest checkpoint, waiting for a node that has one.
     State state(String shard) throws IOException;

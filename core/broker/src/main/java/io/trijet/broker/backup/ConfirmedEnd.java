@@ -24,7 +24,7 @@ public sealed interface ConfirmedEnd {
 
     /// Requests the confirmed end from the leader through `node`. The callback runs within the request's time
     /// budget. Thread-safe.
-    static void ask(BrokerNode node, String shard, Consumer<ConfirmedEnd> whenKnown) {
+    static void request(BrokerNode node, String shard, Consumer<ConfirmedEnd> whenKnown) {
         if (node.view().featureLevel() < FeatureLevel.OWNERSHIP) {
             boolean isLed = node.view(shard)
                     .filter(view -> hasLeader(view.replication().leadership()))
@@ -33,7 +33,7 @@ public sealed interface ConfirmedEnd {
             return;
         }
         node.requests()
-                .ask(
+                .send(
                         shard,
                         RequestCode.READ_INDEX,
                         Fields.NONE,

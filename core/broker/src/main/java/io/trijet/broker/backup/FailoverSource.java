@@ -21,7 +21,7 @@ public final class FailoverSource implements ClusterSource {
     private static final Duration PAUSE = Duration.ofMillis(300);
 
     private final List<SourceNode> nodes;
-    private final Patience patience;
+    private final WaitPolicy waitPolicy;
     private final boolean needsLeader;
 
     /// The index of the node that responded last, which is tried first.
@@ -34,7 +34,7 @@ public final class FailoverSource implements ClusterSource {
     private Optional<String> clusterId = Optional.empty();
 
     /// The timeout and the means of waiting for a usable node. `whenWaiting` receives the reason once per wait.
-    public record Patience(Duration limit, Clock clock, Pause pause, Consumer<String> whenWaiting) {}
+    public record WaitPolicy(Duration limit, Clock clock, Pause pause, Consumer<String> whenWaiting) {}
 
     /// Blocks the caller for a while.
     public interface Pause {
@@ -48,21 +48,21 @@ public final class FailoverSource implements ClusterSource {
     }
 
     /// Creates a source. If `needsLeader` is false, it returns whatever data the nodes have, however stale.
-    public FailoverSource(List<? extends SourceNode> nodes, Patience patience, boolean needsLeader) {
+    public FailoverSource(List<? extends SourceNode> nodes, WaitPolicy waitPolicy, boolean needsLeader) {
         this.nodes = List.copyOf(nodes);
-        this.patience = patience;
+        this.waitPolicy = waitPolicy;
         this.needsLeader = needsLeader;
     }
 
     @Override
     public Cluster cluster() throws IOException {
-        return ask(SourceNode::cluster);
+        return callWithFailover(SourceNode::cluster);
     }
 
     @Override
     public OptionalLong confirmedEnd(String shard) throws IOException {
         if (!needsLeader) return OptionalLong.empty();
-        return ask(node -> switch (node.confirmedEnd(shard)) {
+        return callWithFailover(node -> switch (node.confirmedEnd(shard)) {
             case ConfirmedEnd.At(long position) -> OptionalLong.of(position);
             case ConfirmedEnd.Unsupported() -> OptionalLong.empty();
             case ConfirmedEnd.NoLeader() ->
@@ -74,7 +74,7 @@ public final class FailoverSource implements ClusterSource {
 
     @Override
     public Extent extent(String shard, long end) throws IOException {
-        return ask(node -> {
+        return callWithFailover(node -> {
             var extent = node.extent(shard, end);
             if (extent.safeEnd() < end)
                 throw new IOException(node.address() + " has " + shard + " up to position " + extent.safeEnd()
@@ -86,7 +86,7 @@ public final class FailoverSource implements ClusterSource {
 
     @Override
     public Optional<MemorySegment> records(String shard, long from) throws IOException {
-        return ask(node -> {
+        return callWithFailover(node -> {
             var records = node.records(shard, from);
             if (records.isPresent() && records.get().byteSize() == 0)
                 throw new IOException(
@@ -96,13 +96,13 @@ public final class FailoverSource implements ClusterSource {
     }
 
     @Override
-    public KeptFetchResponse kept(String shard, KeptFetchRequest ask) throws IOException {
-        return ask(node -> node.kept(shard, ask));
+    public KeptFetchResponse kept(String shard, KeptFetchRequest fetch) throws IOException {
+        return callWithFailover(node -> node.kept(shard, fetch));
     }
 
     @Override
     public State state(String shard) throws IOException {
-        return ask(node -> node.state(shard)
+        return callWithFailover(node -> node.state(shard)
                 .orElseThrow(() -> new IOException(node.address() + " has no checkpoint of " + shard + " yet")));
     }
 
@@ -113,31 +113,31 @@ public final class FailoverSource implements ClusterSource {
         return true;
     }
 
-    private <T> T ask(Request<T> request) throws IOException {
-        long deadline = patience.clock.nanos() + patience.limit.toNanos();
+    private <T> T callWithFailover(Request<T> request) throws IOException {
+        long deadline = waitPolicy.clock.nanos() + waitPolicy.limit.toNanos();
         var reasons = new TreeSet<String>();
         for (boolean isFirst = true; ; isFirst = false) {
             reasons.clear();
             for (int tried = 0; tried < nodes.size(); tried++) {
                 try {
-                    return request.to(ofCluster(nodes.get(current)));
+                    return request.to(checkCluster(nodes.get(current)));
                 } catch (IOException e) {
                     reasons.add(String.valueOf(e.getMessage()));
                 }
                 current = (current + 1) % nodes.size();
             }
             var why = String.join("\n", reasons);
-            if (patience.clock.nanos() - deadline >= 0) throw new IOException(why);
+            if (waitPolicy.clock.nanos() - deadline >= 0) throw new IOException(why);
             if (isFirst)
-                patience.whenWaiting.accept("waiting up to " + patience.limit.toSeconds()
+                waitPolicy.whenWaiting.accept("waiting up to " + waitPolicy.limit.toSeconds()
                         + " s for a node that can continue the backup:\n" + why);
-            patience.pause.of(PAUSE);
+            waitPolicy.pause.of(PAUSE);
         }
     }
 
     /// Checks that the node belongs to the expected cluster, and returns it. Nodes of other clusters may run on the
     /// same machine.
-    private SourceNode ofCluster(SourceNode node) throws IOException {
+    private SourceNode checkCluster(SourceNode node) throws IOException {
         var id = clusterIds.get(node);
         if (id == null) id = node.cluster().id();
         clusterIds.put(node, id);

@@ -19,7 +19,7 @@ public final class LogThread implements AutoCloseable {
     private final Clock clock;
     private final Meter meter;
     private final Waiting waiting;
-    private final Runnable ending;
+    private final Runnable stopThread;
     private final Tuning tuning;
 
     /// Work that may fail.
@@ -29,18 +29,18 @@ public final class LogThread implements AutoCloseable {
 
     /// The strategy with which a caller waits for the log thread.
     public interface Waiting {
-        /// Blocks until `answer` is complete. Throws a `CompletionException` if the thread has failed.
-        void until(CompletableFuture<?> answer);
+        /// Blocks until `result` is complete. Throws a `CompletionException` if the thread has failed.
+        void until(CompletableFuture<?> result);
     }
 
-    /// Creates an instance. `ending` stops the thread that runs `lane`.
-    public LogThread(Lane lane, Clock clock, Meter meter, Waiting waiting, Runnable ending, Tuning tuning) {
+    /// Creates an instance. `stopThread` stops the thread that runs `lane`.
+    public LogThread(Lane lane, Clock clock, Meter meter, Waiting waiting, Runnable stopThread, Tuning tuning) {
         this.tuning = tuning;
         this.lane = lane;
         this.clock = clock;
         this.meter = meter;
         this.waiting = waiting;
-        this.ending = ending;
+        this.stopThread = stopThread;
     }
 
     Tuning tuning() {
@@ -71,22 +71,22 @@ public final class LogThread implements AutoCloseable {
 
     /// Runs `work` on the log thread and returns its result. Any exception is rethrown as an `IOException`.
     <T> T call(Work<T> work) throws IOException {
-        var answer = new CompletableFuture<T>();
+        var result = new CompletableFuture<T>();
         lane.post(() -> {
             try {
-                answer.complete(work.run());
+                result.complete(work.run());
             } catch (IOException | RuntimeException e) {
-                answer.completeExceptionally(e);
+                result.completeExceptionally(e);
             }
         });
-        return await(answer);
+        return await(result);
     }
 
     /// Waits for a future that the log thread completes, and returns its result.
-    <T> T await(CompletableFuture<T> answer) throws IOException {
+    <T> T await(CompletableFuture<T> result) throws IOException {
         try {
-            waiting.until(answer);
-            return answer.join();
+            waiting.until(result);
+            return result.join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof IOException known) throw new IOException(known.getMessage(), known);
             throw new IOException("writing the log failed: " + e.getCause(), e);
@@ -95,6 +95,6 @@ public final class LogThread implements AutoCloseable {
 
     @Override
     public void close() {
-        ending.run();
+        stopThread.run();
     }
 }

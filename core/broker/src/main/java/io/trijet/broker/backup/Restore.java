@@ -87,10 +87,10 @@ public final class Restore implements NodeDirectory.Contents {
         var identity = new LogIdentity(config.clusterId(), shard.name());
         try (var log =
                 BlockingLog.open(thread, disk, identity, config.settings().storage())) {
-            var filling = new Filling(shard, identity, log);
-            var report = LogInspection.walk(DataDirectory.shard(backup, number), segmentBytes, filling);
-            if (!filling.hasBegun) filling.begin(report.start());
-            filling.flush();
+            var copier = new LogCopier(shard, identity, log);
+            var report = LogInspection.walk(DataDirectory.shard(backup, number), segmentBytes, copier);
+            if (!copier.hasBegun) copier.begin(report.start());
+            copier.flush();
             log.fsync();
             if (log.last().position() < shard.end())
                 throw new IOException("the backup of " + shard.name() + " is corrupt at position "
@@ -140,7 +140,7 @@ public final class Restore implements NodeDirectory.Contents {
     }
 
     /// Appends the backup's records to the new log, up to the end that the manifest lists.
-    private final class Filling implements LogInspection.Visitor {
+    private final class LogCopier implements LogInspection.Visitor {
         private final BackupManifest.Shard shard;
         private final LogIdentity identity;
         private final BlockingLog log;
@@ -149,7 +149,7 @@ public final class Restore implements NodeDirectory.Contents {
         private long waitingEnd;
         private boolean hasBegun;
 
-        Filling(BackupManifest.Shard shard, LogIdentity identity, BlockingLog log) {
+        LogCopier(BackupManifest.Shard shard, LogIdentity identity, BlockingLog log) {
             this.shard = shard;
             this.identity = identity;
             this.log = log;
@@ -159,11 +159,11 @@ public final class Restore implements NodeDirectory.Contents {
         void begin(LogPoint start) throws IOException {
             hasBegun = true;
             waitingEnd = start.position();
-            log.beginAt(
+            log.resetTo(
                     start.position() == 0
                             ? identity.origin()
                             : new LogPoint(start.term(), start.position(), identity.chainSeed()));
-            progress.begins(shard.name(), start.position(), shard.end());
+            progress.copyStarted(shard.name(), start.position(), shard.end());
         }
 
         @Override

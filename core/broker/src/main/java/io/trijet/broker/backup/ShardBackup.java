@@ -62,7 +62,7 @@ final class ShardBackup {
         int nodesTried = 0;
         for (int round = 0; round < MAX_ROUNDS + nodesTried; round++) {
             var before = log.startPoint();
-            kept.copy(ask -> source.kept(shard, ask), start, bytes -> progress.kept(shard, bytes));
+            kept.copy(request -> source.kept(shard, request), start, bytes -> progress.kept(shard, bytes));
             var state = source.state(shard);
             long next = continueLog(Math.max(kept.end(), state.position()));
             if (log.startPoint().equals(before) && state.position() >= before.position()) {
@@ -134,7 +134,7 @@ final class ShardBackup {
         isConfirmed = confirmed.isPresent();
         var extent = extent(confirmed);
         if (!extent.isContinuing(log.last())) {
-            beginAnew(extent, gaveUpMessages());
+            restartCopy(extent, discardedMessagesError());
             kept.clear();
         }
         copyLog(extent, Math.max(min, Math.max(extent.safeEnd(), confirmed.orElse(0))));
@@ -155,7 +155,7 @@ final class ShardBackup {
     private void copyLog(Extent extent, long end) throws BackupRejectedException, IOException {
         var known = extent;
         long position = log.last().position();
-        progress.begins(shard, position, end);
+        progress.copyStarted(shard, position, end);
         while (position < end) {
             var records = position < known.start().position()
                     ? Optional.<MemorySegment>empty()
@@ -164,9 +164,9 @@ final class ShardBackup {
                 position = append(records.get());
             } else {
                 known = source.extent(shard, position);
-                position = beginAnew(
+                position = restartCopy(
                         known, "retention has deleted what follows this backup of " + shard + " in the cluster");
-                progress.begins(shard, position, end);
+                progress.copyStarted(shard, position, end);
             }
             progress.at(position);
         }
@@ -177,20 +177,20 @@ final class ShardBackup {
             return log.appendCopy(records);
         } catch (IOException e) {
             if (!(e.getCause() instanceof CorruptRecordException)) throw e;
-            throw new BackupRejectedException(gaveUpMessages() + BackupDirectory.ELSEWHERE, e);
+            throw new BackupRejectedException(discardedMessagesError() + BackupDirectory.NEW_DIRECTORY_ADVICE, e);
         }
     }
 
-    private String gaveUpMessages() {
+    private String discardedMessagesError() {
         return "the cluster discarded messages of " + shard
                 + " that this backup has, in a promotion or a forced recovery";
     }
 
     /// Restarts the copy at the start of the cluster's log, and returns that position. If this would destroy a
     /// complete backup, throws instead with `why`, the reason that the copy cannot continue.
-    private long beginAnew(Extent extent, String why) throws BackupRejectedException, IOException {
-        if (directory.hasComplete(number)) throw new BackupRejectedException(why + BackupDirectory.ELSEWHERE);
-        log.beginAt(extent.start());
+    private long restartCopy(Extent extent, String why) throws BackupRejectedException, IOException {
+        if (directory.hasComplete(number)) throw new BackupRejectedException(why + BackupDirectory.NEW_DIRECTORY_ADVICE);
+        log.resetTo(extent.start());
         return extent.start().position();
     }
 }

@@ -28,7 +28,7 @@ public interface SourceNode {
 
     /// Fetches the next chunk of the messages retained beyond the commit log. Returns `Whole`, meaning that the
     /// copy is complete, only if none remain below the requested position.
-    KeptFetchResponse kept(String shard, KeptFetchRequest ask) throws IOException;
+    KeptFetchResponse kept(String shard, KeptFetchRequest request) throws IOException;
 
     /// Returns the latest checkpoint, or empty if there is none yet.
     Optional<State> state(String shard) throws IOException;

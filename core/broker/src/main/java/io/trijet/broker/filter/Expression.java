@@ -72,8 +72,8 @@ sealed interface Expression {
 
     /// A chain of `AND`s or `OR`s. `decisive` is the short-circuit value: false for `AND`, true for `OR`. If no
     /// operand has that value, a null operand makes the result null.
-    record Row(List<Expression> conditions, Truth decisive) implements Condition {
-        public Row {
+    record Junction(List<Expression> conditions, Truth decisive) implements Condition {
+        public Junction {
             conditions = List.copyOf(conditions);
         }
 
@@ -100,13 +100,13 @@ sealed interface Expression {
         }
     }
 
-    record Sized(Expression left, Expression right, IntPredicate holds) implements Condition {
+    record Relational(Expression left, Expression right, IntPredicate holds) implements Condition {
         @Override
         public Value evaluate(Map<String, String> properties) {
             var one = left.evaluate(properties);
             if (one instanceof None) return one;
             var other = right.evaluate(properties);
-            return other instanceof None ? other : Value.compareSize(one, other, holds);
+            return other instanceof None ? other : Value.compareRelational(one, other, holds);
         }
     }
 

@@ -11,8 +11,8 @@ import io.trijet.broker.filter.Expression.Not;
 import io.trijet.broker.filter.Expression.OneOf;
 import io.trijet.broker.filter.Expression.Part;
 import io.trijet.broker.filter.Expression.Property;
-import io.trijet.broker.filter.Expression.Row;
-import io.trijet.broker.filter.Expression.Sized;
+import io.trijet.broker.filter.Expression.Junction;
+import io.trijet.broker.filter.Expression.Relational;
 import io.trijet.broker.filter.Tokens.Kind;
 import io.trijet.broker.filter.Tokens.Token;
 import io.trijet.broker.filter.Value.Truth;
@@ -35,7 +35,7 @@ import java.util.function.IntPredicate;
 /// signed     = { + | - | NOT } ( text | number | TRUE | FALSE | NULL | name | ( either ) )
 /// ```
 final class Parser {
-    private static final Map<Kind, IntPredicate> SIZES = Map.of(
+    private static final Map<Kind, IntPredicate> RELATIONS = Map.of(
             Kind.LESS, order -> order < 0,
             Kind.AT_MOST, order -> order <= 0,
             Kind.GREATER, order -> order > 0,
@@ -76,7 +76,7 @@ final class Parser {
         if (next.kind() != Kind.OR) return left;
         var conditions = new ArrayList<>(List.of(condition(at, left)));
         while (skip(Kind.OR)) conditions.add(condition(next.at(), all()));
-        return new Row(conditions, Truth.TRUE);
+        return new Junction(conditions, Truth.TRUE);
     }
 
     private Expression all() throws BadExpressionException {
@@ -85,7 +85,7 @@ final class Parser {
         if (next.kind() != Kind.AND) return left;
         var conditions = new ArrayList<>(List.of(condition(at, left)));
         while (skip(Kind.AND)) conditions.add(condition(next.at(), equality()));
-        return new Row(conditions, Truth.FALSE);
+        return new Junction(conditions, Truth.FALSE);
     }
 
     private Expression equality() throws BadExpressionException {
@@ -110,7 +110,7 @@ final class Parser {
     }
 
     private static boolean isComparing(Kind kind) {
-        return SIZES.containsKey(kind)
+        return RELATIONS.containsKey(kind)
                 || PARTS.containsKey(kind)
                 || kind == Kind.NOT
                 || kind == Kind.BETWEEN
@@ -118,8 +118,8 @@ final class Parser {
     }
 
     private Expression compared(Expression left, Token operator) throws BadExpressionException {
-        var holds = SIZES.get(operator.kind());
-        if (holds != null) return new Sized(sizable(operator, left), sizable(operator, signed()), holds);
+        var holds = RELATIONS.get(operator.kind());
+        if (holds != null) return new Relational(relationalOperand(operator, left), relationalOperand(operator, signed()), holds);
         boolean wanted = operator.kind() != Kind.NOT;
         var test = wanted ? operator : take();
         var part = PARTS.get(test.kind());
@@ -131,28 +131,28 @@ final class Parser {
     }
 
     private Expression between(Token operator, Expression value, boolean wanted) throws BadExpressionException {
-        var low = sizable(operator, signed());
+        var low = relationalOperand(operator, signed());
         expect(Kind.AND, "AND and the upper bound");
-        var high = sizable(operator, signed());
-        sizable(operator, value);
+        var high = relationalOperand(operator, signed());
+        relationalOperand(operator, value);
         boolean isEmpty = low instanceof Constant(var min)
                 && high instanceof Constant(var max)
-                && Value.compareSize(max, min, order -> order < 0) == Truth.TRUE;
+                && Value.compareRelational(max, min, order -> order < 0) == Truth.TRUE;
         if (wanted && isEmpty)
             throw new BadExpressionException(operator.at(), "BETWEEN needs the smaller number first");
         return wanted
-                ? row(
+                ? junction(
                         Truth.FALSE,
-                        new Sized(value, low, order -> order >= 0),
-                        new Sized(value, high, order -> order <= 0))
-                : row(
+                        new Relational(value, low, order -> order >= 0),
+                        new Relational(value, high, order -> order <= 0))
+                : junction(
                         Truth.TRUE,
-                        new Sized(value, low, order -> order < 0),
-                        new Sized(value, high, order -> order > 0));
+                        new Relational(value, low, order -> order < 0),
+                        new Relational(value, high, order -> order > 0));
     }
 
-    private static Row row(Truth decisive, Expression one, Expression other) {
-        return new Row(List.of(one, other), decisive);
+    private static Junction junction(Truth decisive, Expression one, Expression other) {
+        return new Junction(List.of(one, other), decisive);
     }
 
     private Expression oneOf(Token operator, Expression value, boolean wanted) throws BadExpressionException {
@@ -238,7 +238,7 @@ final class Parser {
         return expression;
     }
 
-    private static Expression sizable(Token operator, Expression expression) throws BadExpressionException {
+    private static Expression relationalOperand(Token operator, Expression expression) throws BadExpressionException {
         boolean fits =
                 expression instanceof Constant constant ? constant.isNumber() : !(expression instanceof Condition);
         if (!fits) throw new BadExpressionException(operator.at(), operator + " compares numbers and properties only");

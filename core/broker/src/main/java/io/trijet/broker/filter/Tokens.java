@@ -96,7 +96,7 @@ final class Tokens {
 
     Token next() throws BadExpressionException {
         count++;
-        skipBlanks();
+        skipWhitespace();
         int from = at;
         if (from == source.length()) return new Token(Kind.END, "", from);
         char first = source.charAt(from);
@@ -107,7 +107,7 @@ final class Tokens {
         return sign(from);
     }
 
-    private void skipBlanks() {
+    private void skipWhitespace() {
         while (at < source.length()) {
             char next = source.charAt(at);
             int end = at;

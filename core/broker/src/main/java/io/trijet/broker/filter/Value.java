@@ -46,7 +46,7 @@ sealed interface Value {
     }
 
     /// Compares two values for a relational operator. Two strings are both parsed as numbers.
-    static Value compareSize(Value left, Value right, IntPredicate holds) {
+    static Value compareRelational(Value left, Value right, IntPredicate holds) {
         if (left instanceof Text(var one) && right instanceof Text(var other)) {
             return compare(fraction(one), fraction(other), holds);
         }

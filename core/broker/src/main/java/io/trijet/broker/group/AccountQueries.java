@@ -87,7 +87,7 @@ public final class AccountQueries implements Feature {
         Consumer<BrokerState> answer =
                 state -> new Query(request, parts.accounts.apply(state), exchange).start(reservation);
         if (parts.replication.leadership() instanceof Leadership.Leading)
-            offsets.whenLasting(
+            offsets.readCommitted(
                     exchange, parts.machine::state, state -> whenIndexed(exchange, () -> answer.accept(state)));
         else answer.accept(parts.machine.state());
     }

@@ -103,14 +103,14 @@ public final class ClientPushes {
     }
 
     /// Sends a one-way request.
-    void report(Recipient recipient, Push push) {
+    void sendOneWay(Recipient recipient, Push push) {
         assert push.isOneWay() : "push " + push.code() + " expects a response";
         recipient.connection.push(FrameCodec.encodePush(push, ++lastOpaque));
     }
 
     /// Sends a request. The response's bytes are valid only during `whenKnown`. Returns false without sending if
     /// too many requests are pending.
-    boolean ask(Recipient recipient, Push push, long timeoutNanos, Consumer<Optional<Response>> whenKnown) {
+    boolean request(Recipient recipient, Push push, long timeoutNanos, Consumer<Optional<Response>> whenKnown) {
         var connection = recipient.connection;
         if (waiting.size() >= maxWaiting) return false;
         int opaque = ++lastOpaque;
@@ -129,7 +129,7 @@ public final class ClientPushes {
     }
 
     /// Handles a response. Ignores it unless it arrives on the connection on which the request was sent.
-    void answered(Frame answer, Connection connection) {
+    void handleResponse(Frame answer, Connection connection) {
         var query = waiting.get(answer.opaque());
         if (query == null || !query.connection.equals(connection)) return;
         waiting.remove(answer.opaque());

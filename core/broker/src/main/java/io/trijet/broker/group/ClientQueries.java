@@ -109,9 +109,9 @@ public final class ClientQueries implements Feature {
             var members = new ArrayList<ProducerTable.Producer>();
             for (var connection : registry.producersOf(group)) {
                 var known = connectionOf(connection);
-                long heard = wallMillis - registry.silentNanos(connection, now) / 1_000_000;
+                long lastHeartbeatMillis = wallMillis - registry.silentNanos(connection, now) / 1_000_000;
                 members.add(new ProducerTable.Producer(
-                        known.clientId(), connection.remote().host(), known.language(), known.version(), heard));
+                        known.clientId(), connection.remote().host(), known.language(), known.version(), lastHeartbeatMillis));
             }
             table.put(group, members);
         }

@@ -60,7 +60,7 @@ public final class ClientRelay implements Feature {
 
     @Override
     public void install(RequestHandlers handlers) {
-        handlers.onResponse(pushes::answered);
+        handlers.onResponse(pushes::handleResponse);
         handlers.on(
                 PushToClient.class,
                 (call, exchange) -> send(call, Via.LOCAL, answer -> exchange.guard(() -> exchange.answer(answer))));
@@ -128,9 +128,9 @@ public final class ClientRelay implements Feature {
 
     private void push(ClientPushes.Recipient recipient, Push push, Consumer<Response> then) {
         if (push.isOneWay()) {
-            pushes.report(recipient, push);
+            pushes.sendOneWay(recipient, push);
             then.accept(Response.ok());
-        } else if (!pushes.ask(
+        } else if (!pushes.request(
                 recipient, push, timeoutNanos(push), answer -> then.accept(answer.orElse(ClientPushes.LATE)))) {
             then.accept(ClientPushes.BUSY);
         }

@@ -104,20 +104,20 @@ public final class ConsumerOffsets {
         return fresh == null ? machine.offset(group, queue) : OptionalLong.of(fresh);
     }
 
-    /// Reads offsets with `look`, and passes the result to `report` once a failover cannot revert it: this node has
+    /// Reads offsets with `read`, and passes the result to `report` once a failover cannot revert it: this node has
     /// confirmed that it was the leader at the time of the request, and the offsets' log records are committed. If
     /// no replica is available to commit records, reports the current state without waiting.
-    public <T> void whenLasting(Exchange exchange, Supplier<T> look, Consumer<T> report) {
-        replication.confirmLead(() -> exchange.guard(() -> whenSafe(exchange, look, report)), whenDeposed(exchange));
+    public <T> void readCommitted(Exchange exchange, Supplier<T> read, Consumer<T> report) {
+        replication.confirmLead(() -> exchange.guard(() -> whenSafe(exchange, read, report)), whenDeposed(exchange));
     }
 
     static Runnable whenDeposed(Exchange exchange) {
         return () -> exchange.abandon("this node is no longer the leader, and its offsets may be stale");
     }
 
-    private <T> void whenSafe(Exchange exchange, Supplier<T> look, Consumer<T> report) {
+    private <T> void whenSafe(Exchange exchange, Supplier<T> read, Consumer<T> report) {
         if (!appender.isOpen()) {
-            if (exchange.request().command().needsLeader()) exchange.askAgain();
+            if (exchange.request().command().needsLeader()) exchange.reroute();
             else exchange.reject(ResponseCode.SYSTEM_ERROR, "leadership is changing on this node: retry shortly");
             return;
         }
@@ -128,7 +128,7 @@ public final class ConsumerOffsets {
             return;
         }
         machine.flushOffsets();
-        var found = look.get();
+        var found = read.get();
         appender.whenSafe(outcome -> exchange.endStored(
                 outcome, "leadership was lost before the progress was safe", () -> report.accept(found)));
     }

@@ -45,7 +45,7 @@ public record GroupCreator(
                 RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST,
                 Fields.of("trijetIfMissing", "true"),
                 Json.writeBytes(body));
-        router.askOwnShard(context, request, _ -> whenDone.run());
+        router.sendToOwnShard(context, request, _ -> whenDone.run());
     }
 
     /// Returns the settings for a RocketMQ 5 client's groups. Skips a new group without subscriptions, because they

@@ -114,10 +114,10 @@ public final class GroupProgress implements Feature {
         respondWhenSafe(exchange, () -> read(exchange, request.group(), () -> reader.progress(request.group(), asked)));
     }
 
-    /// Runs the task that `look` returns. A leader first waits until the offsets that were read cannot be reverted.
-    private void respondWhenSafe(Exchange exchange, Supplier<Runnable> look) {
-        if (isLeading()) offsets.whenLasting(exchange, look, Runnable::run);
-        else look.get().run();
+    /// Runs the task that `prepare` returns. A leader first waits until the offsets that were read cannot be reverted.
+    private void respondWhenSafe(Exchange exchange, Supplier<Runnable> prepare) {
+        if (isLeading()) offsets.readCommitted(exchange, prepare, Runnable::run);
+        else prepare.get().run();
     }
 
     private void allStats(AdminRequest.DescribeAllConsumeStats request, Exchange exchange) {

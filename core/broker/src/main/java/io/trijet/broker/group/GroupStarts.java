@@ -101,13 +101,13 @@ public final class GroupStarts {
             if (servesTopic && shard != context.number()) others.add(shard);
         }
         int known = queueCountAtStart(group, topic, context.number()).orElse(NONE_ADDED);
-        askNext(new Inquiry(group, topic, lowestId, others, whenKnown), known);
+        queryNext(new Inquiry(group, topic, lowestId, others, whenKnown), known);
     }
 
     private record Inquiry(
             String group, String topic, int lowestId, Queue<Integer> shards, Consumer<OptionalInt> whenKnown) {}
 
-    private void askNext(Inquiry inquiry, int firstAdded) {
+    private void queryNext(Inquiry inquiry, int firstAdded) {
         var shard = inquiry.shards.poll();
         if (shard == null || firstAdded <= inquiry.lowestId) {
             inquiry.whenKnown.accept(OptionalInt.of(firstAdded));
@@ -120,9 +120,9 @@ public final class GroupStarts {
                 .add(QUEUES_OF_SHARD, context.number())
                 .build();
         var self = context.config().own().broker();
-        router.ask(shard, RequestCode.QUERY_CONSUMER_OFFSET, fields, self, context.lane(), answer -> {
+        router.send(shard, RequestCode.QUERY_CONSUMER_OFFSET, fields, self, context.lane(), answer -> {
             var count = countIn(answer);
-            if (count.isPresent()) askNext(inquiry, Math.min(firstAdded, count.getAsInt()));
+            if (count.isPresent()) queryNext(inquiry, Math.min(firstAdded, count.getAsInt()));
             else inquiry.whenKnown.accept(OptionalInt.empty());
         });
     }
@@ -132,9 +132,9 @@ public final class GroupStarts {
         return number(answer.get().fields().get("queueCount"));
     }
 
-    /// Builds the response to a queue count query from the shard whose number is `askedBy`.
-    Response answer(String group, String topic, String askedBy) {
-        var shard = number(askedBy);
+    /// Builds the response to a queue count query from the shard whose number is `requester`.
+    Response answer(String group, String topic, String requester) {
+        var shard = number(requester);
         if (shard.isEmpty())
             return Response.reject(ResponseCode.INVALID_PARAMETER, QUEUES_OF_SHARD + " is not a number");
         int count = queueCountAtStart(group, topic, shard.getAsInt()).orElse(NONE_ADDED);

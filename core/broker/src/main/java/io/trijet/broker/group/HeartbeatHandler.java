@@ -104,7 +104,7 @@ public final class HeartbeatHandler implements Feature {
                 client.version(),
                 List.copyOf(client.producerGroups()),
                 List.copyOf(client.memberships().keySet()),
-                (nowNanos - entry.lastHeardNanos()) / 1_000_000);
+                (nowNanos - entry.lastHeartbeatNanos()) / 1_000_000);
     }
 
     private void heartbeat(ConsumerRequest.SendHeartbeat request, Exchange exchange) {
@@ -117,13 +117,13 @@ public final class HeartbeatHandler implements Feature {
                         .principal()
                         .map(sender -> ClientVersion.number(sender.release()))
                         .orElse(exchange.request().format().version()));
-        var badName = NameRules.clientIdFault(client.id()).or(() -> firstBadName(client));
+        var badName = NameRules.validateClientId(client.id()).or(() -> firstBadName(client));
         if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, badName)) return;
         register(heartbeat, pushes.permissions().identified(client, exchange.request()), exchange);
     }
 
-    private void register(Heartbeat heartbeat, Client said, Exchange exchange) {
-        var client = context.config().settings().creation().groups() ? said : withoutUnknownGroups(said);
+    private void register(Heartbeat heartbeat, Client declared, Exchange exchange) {
+        var client = context.config().settings().creation().groups() ? declared : withoutUnknownGroups(declared);
         var before = registry.client(exchange.connection());
         long now = context.clock().nanos();
         switch (registry.heartbeat(exchange.connection(), client, heartbeat.withoutSubscriptions(), now)) {
@@ -142,7 +142,7 @@ public final class HeartbeatHandler implements Feature {
                 creator.createMissing(
                         client,
                         exchange.connection() instanceof SessionConnection,
-                        () -> exchange.answer(heartbeatAnswer(asksAgain)));
+                        () -> exchange.answer(heartbeatResponse(asksAgain)));
             }
         }
     }
@@ -157,7 +157,7 @@ public final class HeartbeatHandler implements Feature {
         if (renewal instanceof Registration.Registered registered) report(registered.changed());
     }
 
-    private static Response heartbeatAnswer(boolean subscriptionsChanged) {
+    private static Response heartbeatResponse(boolean subscriptionsChanged) {
         return Response.ok(
                 Fields.of("IS_SUPPORT_HEART_BEAT_V2", "true", "IS_SUB_CHANGE", Boolean.toString(subscriptionsChanged)));
     }
@@ -165,7 +165,7 @@ public final class HeartbeatHandler implements Feature {
     private Optional<String> firstBadName(Client client) {
         var protocol = context.config().settings().protocol();
         return Stream.concat(client.memberships().keySet().stream(), client.producerGroups().stream())
-                .map(group -> NameRules.groupFault(group, protocol))
+                .map(group -> NameRules.validateGroup(group, protocol))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
@@ -240,13 +240,13 @@ public final class HeartbeatHandler implements Feature {
         var joined = Set.copyOf(newcomers);
         newcomers.clear();
         for (var group : toReport) {
-            boolean isNews = memberships.show(group, known);
+            boolean hasChanged = memberships.publish(group, known);
             if (!groups.config(group).notifiesChanges()) continue;
             var recipients = registry.consumersOf(group).stream()
-                    .filter(connection -> isNews || joined.contains(connection))
+                    .filter(connection -> hasChanged || joined.contains(connection))
                     .toList();
             for (var member : pushes.permitted(recipients, PushPermissions.toJoin(group))) {
-                if (sharesQueues(member.connection(), group)) pushes.report(member, Push.consumerIdsChanged(group));
+                if (sharesQueues(member.connection(), group)) pushes.sendOneWay(member, Push.consumerIdsChanged(group));
             }
         }
     }

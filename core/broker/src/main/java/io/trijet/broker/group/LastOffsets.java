@@ -24,7 +24,7 @@ final class LastOffsets {
 
     /// Records the offset returned to a reader, and evicts the least recently served entry if there are more than
     /// `maxCount`.
-    void gave(StaleOffsets.Reader reader, long queueOffset, int maxCount) {
+    void recordReturned(StaleOffsets.Reader reader, long queueOffset, int maxCount) {
         byHost.putLast(withoutPort(reader), new Last(queueOffset, clock.nanos()));
         if (byHost.size() > maxCount) byHost.pollFirstEntry();
     }

@@ -31,7 +31,7 @@ final class LockRenewals {
     }
 
     /// Called when leadership changes; treats all existing locks as renewed at `nowNanos`.
-    void beginAt(long nowNanos) {
+    void renewAll(long nowNanos) {
         renewedNanos.clear();
         leadingSinceNanos = nowNanos;
     }

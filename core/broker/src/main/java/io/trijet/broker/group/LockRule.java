@@ -23,7 +23,7 @@ final class LockRule {
 
     private LockRule() {}
 
-    static Verdict judge(@Nullable String owner, String client, long sinceRenewalNanos) {
+    static Verdict decide(@Nullable String owner, String client, long sinceRenewalNanos) {
         if (owner == null) return Verdict.TAKE;
         if (owner.equals(client)) return Verdict.RENEW;
         return sinceRenewalNanos >= EXPIRY_NANOS ? Verdict.TAKE : Verdict.REFUSE;

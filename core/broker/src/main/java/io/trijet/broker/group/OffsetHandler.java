@@ -81,19 +81,19 @@ public final class OffsetHandler implements Feature {
     }
 
     private void query(ConsumerRequest.QueryConsumerOffset request, Exchange exchange) {
-        var askedBy = exchange.request().fields().get(GroupStarts.QUEUES_OF_SHARD);
-        if (askedBy != null) {
-            if (requests.knowsEnds(exchange)) exchange.answer(starts.answer(request.group(), request.topic(), askedBy));
+        var requester = exchange.request().fields().get(GroupStarts.QUEUES_OF_SHARD);
+        if (requester != null) {
+            if (requests.knowsEnds(exchange)) exchange.answer(starts.answer(request.group(), request.topic(), requester));
             return;
         }
         if (!requests.exists(request.topic(), request.queueId(), exchange) || isForTheLeader(exchange)) return;
         var queue = new QueueKey(request.topic(), request.queueId());
         parts.stale.queried(new StaleOffsets.Reader(exchange.connection().remote(), request.group(), queue));
         parts.resets.queried(exchange.connection().remote(), request.group(), queue);
-        Supplier<OptionalLong> look = () -> offsets.committed(request.group(), queue);
+        Supplier<OptionalLong> read = () -> offsets.committed(request.group(), queue);
         Consumer<OptionalLong> report = committed -> report(committed, request, queue, exchange);
-        if (replication.leadership() instanceof Leadership.Leading) offsets.whenLasting(exchange, look, report);
-        else report.accept(look.get());
+        if (replication.leadership() instanceof Leadership.Leading) offsets.readCommitted(exchange, read, report);
+        else report.accept(read.get());
     }
 
     private void report(
@@ -109,7 +109,7 @@ public final class OffsetHandler implements Feature {
         boolean mayStart = request.zeroIfNotFound() && !offsets.answersWithoutLeader();
         if (mayStart && groups.find(request.group()) != null) starts.record(request.group(), request.topic());
         var members = parts.memberships.of(request.group());
-        var start = StartOffsetRule.judge(
+        var start = StartOffsetRule.decide(
                 new StartOffsetRule.Range(queues.minOffset(queue), queues.maxOffset(queue), queues.isWhole(queue)),
                 !request.zeroIfNotFound(),
                 !offsets.answersWithoutLeader(),
@@ -187,7 +187,7 @@ public final class OffsetHandler implements Feature {
                 && parts.leadership.isHere()
                 && request.queueOffset() > parts.writer.nextOffset(queue);
         var fields = exchange.request().fields();
-        if (!(isBeyondEnd || parts.stale.areSought()) || StaleOffsets.isVerified(fields)) return false;
+        if (!(isBeyondEnd || parts.stale.isValidating()) || StaleOffsets.isVerified(fields)) return false;
         var reader = new StaleOffsets.Reader(exchange.connection().remote(), request.group(), queue);
         if (isFromTool(reader, exchange)) return false;
         boolean mayBeOld = exchange.request().isOneWay() && parts.stale.isSettling(reader, request.queueOffset());

@@ -54,11 +54,11 @@ public record PeerPushes(ShardContext context, Forwarder forwarder, FeatureLevel
                 new InternalConnection(config.own().broker(), config.settings().protocol(), answer -> {
                     if (!isOneWay)
                         context.lane()
-                                .post(() -> then.accept(answer.map(Response::of).orElseGet(() -> silenceOf(node))));
+                                .post(() -> then.accept(answer.map(Response::of).orElseGet(() -> timeoutResponse(node))));
                 });
         new RequestFrames(context.environment())
                 .read(frameOf(request), catcher)
-                .ifPresent(arrived -> forwarder.ask(arrived, context.number(), node));
+                .ifPresent(arrived -> forwarder.sendToMember(arrived, context.number(), node));
         if (isOneWay) then.accept(Response.ok());
     }
 
@@ -75,7 +75,7 @@ public record PeerPushes(ShardContext context, Forwarder forwarder, FeatureLevel
                 request.body());
     }
 
-    private static Response silenceOf(NodeId node) {
+    private static Response timeoutResponse(NodeId node) {
         return Response.reject(
                 ResponseCode.CONSUME_MSG_TIMEOUT,
                 "the client, or its node " + node + ", did not respond in time; the request may still be carried out");

@@ -24,22 +24,22 @@ final class ProgressCollector {
 
     private final ProgressReader reader;
     private final ProgressMemory.Reservation memory;
-    private final Executor later;
+    private final Executor stepExecutor;
     private final Predicate<String> isWanted;
     private final ArrayDeque<String> left;
     private final SortedMap<String, List<ConsumeStats>> found = new TreeMap<>();
     private int queues;
 
-    /// Creates a collector. `later` runs each step after the lane's other work, and `isWanted` selects the topics.
+    /// Creates a collector. `stepExecutor` runs each step after the lane's other work, and `isWanted` selects the topics.
     ProgressCollector(
             ProgressReader reader,
             ProgressMemory.Reservation memory,
-            Executor later,
+            Executor stepExecutor,
             Collection<String> groups,
             Predicate<String> isWanted) {
         this.reader = reader;
         this.memory = memory;
-        this.later = later;
+        this.stepExecutor = stepExecutor;
         this.isWanted = isWanted;
         left = new ArrayDeque<>(groups);
     }
@@ -61,7 +61,7 @@ final class ProgressCollector {
                     ResponseCode.SYSTEM_ERROR, "progress of group " + group + " cannot be read: " + e.getMessage()));
             return;
         }
-        if (queues <= MAX_QUEUES) later.execute(() -> gather(brokerAddress, whenDone, whenFailed));
+        if (queues <= MAX_QUEUES) stepExecutor.execute(() -> gather(brokerAddress, whenDone, whenFailed));
         else
             whenFailed.accept(Response.reject(
                     ResponseCode.SYSTEM_ERROR,

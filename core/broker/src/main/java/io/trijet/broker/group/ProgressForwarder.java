@@ -27,7 +27,7 @@ final class ProgressForwarder {
     /// its own.
     static final String IF_FURTHER = "trijetIfFurther";
 
-    private static final long AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
     private static final Tunable MAX_AT_ONCE = new Tunable("ProgressForwarder.MAX_AT_ONCE", 32, 1);
 
     /// Identifies a consumer group's offset in a queue.
@@ -44,7 +44,7 @@ final class ProgressForwarder {
     private final Log log;
     private final RequestRouter router;
     private final SequencedMap<OffsetKey, Long> waiting = new LinkedHashMap<>();
-    private final Map<OffsetKey, Long> asked = new LinkedHashMap<>();
+    private final Map<OffsetKey, Long> inFlight = new LinkedHashMap<>();
     /// A counter of leader changes. Callbacks from an earlier round are ignored.
     private int round;
 
@@ -71,34 +71,34 @@ final class ProgressForwarder {
 
     private void stop() {
         round++;
-        waiting.putAll(asked);
-        asked.clear();
+        waiting.putAll(inFlight);
+        inFlight.clear();
     }
 
-    private void later(int mine, Runnable then) {
-        context.after(AGAIN_NANOS, () -> {
-            if (mine == round) then.run();
+    private void later(int startRound, Runnable then) {
+        context.after(RETRY_NANOS, () -> {
+            if (startRound == round) then.run();
         });
     }
 
     /// Waits until the local log has a record of `term`, and then starts forwarding. Every leader appends a record
     /// at the start of its term.
-    private void awaitLeadersLog(int mine, long term) {
-        if (log.lastPoint().term() == term) askNext();
-        else later(mine, () -> awaitLeadersLog(mine, term));
+    private void awaitLeadersLog(int startRound, long term) {
+        if (log.lastPoint().term() == term) forwardNext();
+        else later(startRound, () -> awaitLeadersLog(startRound, term));
     }
 
-    private void askNext() {
-        while (asked.size() < context.tuned(MAX_AT_ONCE) && !waiting.isEmpty()) {
+    private void forwardNext() {
+        while (inFlight.size() < context.tuned(MAX_AT_ONCE) && !waiting.isEmpty()) {
             var next = waiting.pollFirstEntry();
-            asked.put(next.getKey(), next.getValue());
+            inFlight.put(next.getKey(), next.getValue());
             query(next.getKey(), next.getValue());
         }
     }
 
     private void query(OffsetKey key, long offset) {
         var fields = key.fields().add("setZeroIfNotFound", false).build();
-        ask(RequestCode.QUERY_CONSUMER_OFFSET, key, fields, answer -> {
+        send(RequestCode.QUERY_CONSUMER_OFFSET, key, fields, answer -> {
             boolean isKnown = answer.code() == ResponseCode.SUCCESS;
             if (isKnown && isFurther(answer, offset)) done(key);
             else if (isKnown || answer.code() == ResponseCode.QUERY_NOT_FOUND) commit(key, offset);
@@ -114,17 +114,17 @@ final class ProgressForwarder {
     private void commit(OffsetKey key, long offset) {
         var fields =
                 key.fields().add("commitOffset", offset).add(IF_FURTHER, true).build();
-        ask(RequestCode.UPDATE_CONSUMER_OFFSET, key, fields, answer -> {
+        send(RequestCode.UPDATE_CONSUMER_OFFSET, key, fields, answer -> {
             if (answer.code() == ResponseCode.SUCCESS) done(key);
             else rejected(key, answer.code());
         });
     }
 
-    private void ask(int code, OffsetKey key, Fields fields, Consumer<Frame> then) {
-        int mine = round;
-        router.askOwnShard(context, code, fields, answer -> {
-            if (mine != round) return;
-            answer.ifPresentOrElse(then, () -> again(key));
+    private void send(int code, OffsetKey key, Fields fields, Consumer<Frame> then) {
+        int startRound = round;
+        router.sendToOwnShard(context, code, fields, answer -> {
+            if (startRound != round) return;
+            answer.ifPresentOrElse(then, () -> retry(key));
         });
     }
 
@@ -133,19 +133,19 @@ final class ProgressForwarder {
             case ResponseCode.TOPIC_NOT_EXIST,
                     ResponseCode.INVALID_PARAMETER,
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST -> done(key);
-            default -> again(key);
+            default -> retry(key);
         }
     }
 
     private void done(OffsetKey key) {
-        asked.remove(key);
-        askNext();
+        inFlight.remove(key);
+        forwardNext();
     }
 
     /// Retries an offset after a delay, during which it still counts as in flight.
-    private void again(OffsetKey key) {
+    private void retry(OffsetKey key) {
         later(round, () -> {
-            var offset = asked.get(key);
+            var offset = inFlight.get(key);
             if (offset != null) query(key, offset);
         });
     }

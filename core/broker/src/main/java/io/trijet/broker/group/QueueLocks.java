@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueueLocks implements Feature {
     /// How long to wait for new locks to commit before responding with only those that the client already holds. A
     /// client closes its connection if it gets no response within a second.
-    static final long PATIENCE_NANOS = 700_000_000L;
+    static final long COMMIT_TIMEOUT_NANOS = 700_000_000L;
 
     /// The maximum number of queues in one request.
     static final int MAX_AT_ONCE = 1024;
@@ -68,8 +68,8 @@ public final class QueueLocks implements Feature {
     private final Clock clock;
     private final LockRenewals renewals;
     /// The locks whose records are not committed yet, each with the number of its proposal.
-    private final Map<LockKey, Long> unsafe = new HashMap<>();
-    private long foundEnd;
+    private final Map<LockKey, Long> uncommitted = new HashMap<>();
+    private long inheritedEnd;
     private long proposals;
 
     public QueueLocks(ShardContext context, Parts parts) {
@@ -93,65 +93,65 @@ public final class QueueLocks implements Feature {
 
     @Override
     public void leadership(Leadership leadership) {
-        renewals.beginAt(clock.nanos());
-        unsafe.clear();
-        foundEnd = parts.log.end();
+        renewals.renewAll(clock.nanos());
+        uncommitted.clear();
+        inheritedEnd = parts.log.end();
     }
 
     @Override
     public void rebuilt() {
-        unsafe.clear();
+        uncommitted.clear();
     }
 
     private void lock(ConsumerRequest.LockQueues request, Exchange exchange) {
-        var asked = request.queues();
-        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(asked))) return;
+        var requested = request.queues();
+        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(requested))) return;
         if (!leadership.isHere()) {
             // Only the leader knows when a lock was last renewed.
             exchange.answer(leadership.notLeader());
             return;
         }
         parts.replication.confirmLead(
-                () -> exchange.guard(() -> lockHere(asked, exchange)),
+                () -> exchange.guard(() -> lockHere(requested, exchange)),
                 () -> exchange.abandon("leadership was lost before queues were locked"));
     }
 
-    private static Optional<String> fault(QueueLockRequest asked) {
-        if (asked.queues().size() > MAX_AT_ONCE)
-            return Optional.of(asked.queues().size() + " queues in one request; at most " + MAX_AT_ONCE
+    private static Optional<String> fault(QueueLockRequest requested) {
+        if (requested.queues().size() > MAX_AT_ONCE)
+            return Optional.of(requested.queues().size() + " queues in one request; at most " + MAX_AT_ONCE
                     + " can be locked at once: request the others separately");
-        return NameRules.clientIdFault(asked.clientId());
+        return NameRules.validateClientId(requested.clientId());
     }
 
     /// Locks the queues. Called once leadership is confirmed, so no other node can have granted them.
-    private void lockHere(QueueLockRequest asked, Exchange exchange) {
+    private void lockHere(QueueLockRequest requested, Exchange exchange) {
         if (!leadership.isHere()) {
             exchange.abandon("leadership is being transferred");
             return;
         }
-        if (parts.catalog.get().group(asked.group()) == null) {
-            exchange.reject(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "group does not exist: " + asked.group());
+        if (parts.catalog.get().group(requested.group()) == null) {
+            exchange.reject(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "group does not exist: " + requested.group());
             return;
         }
         var held = new ArrayList<MessageQueue>();
         var wanted = new ArrayList<MessageQueue>();
-        for (var queue : new LinkedHashSet<>(asked.queues())) {
+        for (var queue : new LinkedHashSet<>(requested.queues())) {
             if (!exists(queue)) continue;
-            var key = new LockKey(asked.group(), key(queue));
-            switch (LockRule.judge(owner(key), asked.clientId(), sinceRenewalNanos(key))) {
+            var key = new LockKey(requested.group(), key(queue));
+            switch (LockRule.decide(owner(key), requested.clientId(), sinceRenewalNanos(key))) {
                 case RENEW -> (isSafe(key) ? held : wanted).add(queue);
                 case TAKE -> wanted.add(queue);
                 case REFUSE -> {}
             }
         }
-        renew(asked.group(), held);
+        renew(requested.group(), held);
         if (parts.appender.isStalled()) {
             // Propose nothing: proposals outlive their responses, so a retrying client would pile them up.
             exchange.answer(locked(held));
             return;
         }
-        var taken = whatFits(asked, wanted);
-        if (!taken.isEmpty()) take(asked, held, taken, exchange);
+        var taken = withinLimits(requested, wanted);
+        if (!taken.isEmpty()) take(requested, held, taken, exchange);
         else if (wanted.isEmpty() || !held.isEmpty()) exchange.answer(locked(held));
         else exchange.reject(ResponseCode.SYSTEM_BUSY, reject());
     }
@@ -163,13 +163,13 @@ public final class QueueLocks implements Feature {
 
     /// Returns the wanted queues that fit within the lock count and memory limits. Only a queue without an owner
     /// needs room.
-    private List<MessageQueue> whatFits(QueueLockRequest asked, List<MessageQueue> wanted) {
+    private List<MessageQueue> withinLimits(QueueLockRequest requested, List<MessageQueue> wanted) {
         int room = maxLocks() - machine.state().lockCount();
         long freeBytes = machine.admission().freeBytes();
         var fitting = new ArrayList<MessageQueue>();
         for (var queue : wanted) {
-            if (owner(new LockKey(asked.group(), key(queue))) == null) {
-                freeBytes -= StateSizes.lock(queue.topic(), asked.clientId());
+            if (owner(new LockKey(requested.group(), key(queue))) == null) {
+                freeBytes -= StateSizes.lock(queue.topic(), requested.clientId());
                 if (room-- <= 0 || freeBytes < 0) continue;
             }
             fitting.add(queue);
@@ -177,23 +177,23 @@ public final class QueueLocks implements Feature {
         return fitting;
     }
 
-    private void take(QueueLockRequest asked, List<MessageQueue> held, List<MessageQueue> wanted, Exchange exchange) {
+    private void take(QueueLockRequest requested, List<MessageQueue> held, List<MessageQueue> wanted, Exchange exchange) {
         var change = new StateChange.QueuesLocked(
-                asked.group(),
-                asked.clientId(),
+                requested.group(),
+                requested.clientId(),
                 wanted.stream().map(QueueLocks::key).toList());
         long proposal = ++proposals;
         boolean proposed =
-                machine.propose(change, outcome -> known(outcome, asked.group(), held, wanted, proposal, exchange));
+                machine.propose(change, outcome -> onLockOutcome(outcome, requested.group(), held, wanted, proposal, exchange));
         assert proposed : "a leader proposes";
-        renew(asked.group(), wanted);
-        for (var queue : wanted) unsafe.put(new LockKey(asked.group(), key(queue)), proposal);
-        context.after(PATIENCE_NANOS, () -> {
+        renew(requested.group(), wanted);
+        for (var queue : wanted) uncommitted.put(new LockKey(requested.group(), key(queue)), proposal);
+        context.after(COMMIT_TIMEOUT_NANOS, () -> {
             if (!exchange.isAnswered()) exchange.answer(locked(held));
         });
     }
 
-    private void known(
+    private void onLockOutcome(
             AppendOutcome outcome,
             String group,
             List<MessageQueue> held,
@@ -202,7 +202,7 @@ public final class QueueLocks implements Feature {
             Exchange exchange) {
         switch (outcome) {
             case SAFE -> {
-                for (var queue : wanted) unsafe.remove(new LockKey(group, key(queue)), proposal);
+                for (var queue : wanted) uncommitted.remove(new LockKey(group, key(queue)), proposal);
                 var all = new ArrayList<>(held);
                 all.addAll(wanted);
                 if (!exchange.isAnswered()) exchange.answer(locked(all));
@@ -219,23 +219,23 @@ public final class QueueLocks implements Feature {
 
     /// Releases locks without waiting for the commit: a lost unlock only makes the next owner wait for the expiry.
     private void unlock(ConsumerRequest.UnlockQueues request, Exchange exchange) {
-        var asked = request.queues();
-        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(asked))) return;
-        var owned = asked.queues().stream()
+        var requested = request.queues();
+        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(requested))) return;
+        var owned = requested.queues().stream()
                 .distinct()
                 .filter(queue -> queue.brokerName().equals(context.name()))
                 .map(QueueLocks::key)
-                .filter(queue -> asked.clientId().equals(owner(new LockKey(asked.group(), queue))))
+                .filter(queue -> requested.clientId().equals(owner(new LockKey(requested.group(), queue))))
                 .toList();
         boolean rejected = !owned.isEmpty()
-                && !machine.propose(new StateChange.QueuesUnlocked(asked.group(), owned), AppendListener.NOBODY);
+                && !machine.propose(new StateChange.QueuesUnlocked(requested.group(), owned), AppendListener.NOBODY);
         if (rejected) {
             exchange.answer(leadership.notLeader());
             return;
         }
         for (var queue : owned) {
-            renewals.forget(new LockKey(asked.group(), queue));
-            unsafe.remove(new LockKey(asked.group(), queue));
+            renewals.forget(new LockKey(requested.group(), queue));
+            uncommitted.remove(new LockKey(requested.group(), queue));
         }
         exchange.answer(Response.ok());
     }
@@ -264,7 +264,7 @@ public final class QueueLocks implements Feature {
     }
 
     private boolean isSafe(LockKey key) {
-        return parts.replication.safeEnd() >= foundEnd && !unsafe.containsKey(key);
+        return parts.replication.safeEnd() >= inheritedEnd && !uncommitted.containsKey(key);
     }
 
     private long sinceRenewalNanos(LockKey key) {

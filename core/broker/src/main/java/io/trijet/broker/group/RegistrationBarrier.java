@@ -15,18 +15,18 @@ import java.time.Duration;
 /// Owned by the lane of the shard that created it. Bounded by the node's capacity for parked requests and by a timeout,
 /// after which the response uses what is known.
 public final class RegistrationBarrier {
-    private static final long LOOK_NANOS = Duration.ofMillis(50).toNanos();
+    private static final long POLL_NANOS = Duration.ofMillis(50).toNanos();
 
     private final ShardContext context;
     private final SharedMemberships memberships;
     private final PendingRequestLimit parked;
-    private final long patienceNanos;
+    private final long timeoutNanos;
 
     public RegistrationBarrier(ShardContext context, SharedMemberships memberships, PendingRequestLimit parked) {
         this.context = context;
         this.memberships = memberships;
         this.parked = parked;
-        patienceNanos = context.config().limits().get(Limit.SEND_PARKING);
+        timeoutNanos = context.config().limits().get(Limit.SEND_PARKING);
     }
 
     /// Returns true while the registrations of another live node may be missing.
@@ -36,16 +36,16 @@ public final class RegistrationBarrier {
 
     /// Runs `answer` now, or once the other nodes have reported. Runs it now if no more requests can be parked.
     public void whenKnown(Exchange exchange, Runnable answer) {
-        if (!areMissing() || !parked.take(0)) answer.run();
-        else look(exchange, answer, context.clock().nanos() + patienceNanos);
+        if (!areMissing() || !parked.tryAcquire(0)) answer.run();
+        else poll(exchange, answer, context.clock().nanos() + timeoutNanos);
     }
 
-    private void look(Exchange exchange, Runnable answer, long deadlineNanos) {
+    private void poll(Exchange exchange, Runnable answer, long deadlineNanos) {
         if (areMissing() && context.clock().nanos() - deadlineNanos < 0) {
-            context.after(LOOK_NANOS, () -> look(exchange, answer, deadlineNanos));
+            context.after(POLL_NANOS, () -> poll(exchange, answer, deadlineNanos));
             return;
         }
-        parked.give(0);
+        parked.release(0);
         if (!exchange.isAnswered()) exchange.guard(answer);
     }
 }

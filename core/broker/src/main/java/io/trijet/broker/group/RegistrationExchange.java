@@ -31,15 +31,15 @@ import java.util.function.Consumer;
 /// another or is DOWN.
 public final class RegistrationExchange implements Feature {
     private static final long BEAT_NANOS = 1_000_000_000L;
-    private static final long ASK_PAUSE_NANOS = 200_000_000L;
+    private static final long REQUEST_BACKOFF_NANOS = 200_000_000L;
     /// How long a node that has just started waits for nodes from which it has received nothing.
-    private static final long PATIENCE_NANOS = 2_000_000_000L;
+    private static final long STARTUP_WAIT_NANOS = 2_000_000_000L;
 
     /// The state of the reports received from another node.
     private static final class Peer {
         long boot;
         long sequence;
-        boolean isWhole;
+        boolean hasFullState;
         long askedNanos;
         boolean hasAsked;
         long comingSequence = -1;
@@ -51,7 +51,7 @@ public final class RegistrationExchange implements Feature {
     }
 
     private final FailureDetector detector;
-    private final RemoteClients far;
+    private final RemoteClients remoteClients;
     private final SharedMemberships memberships;
     private final ShardContext context;
     private final RegistrationMemory memory;
@@ -67,15 +67,15 @@ public final class RegistrationExchange implements Feature {
             FailureDetector detector,
             SharedMemberships memberships,
             ClientRegistry registry,
-            RemoteClients far,
+            RemoteClients remoteClients,
             RegistrationMemory memory) {
         this.context = context;
         this.detector = detector;
         this.memory = memory;
-        this.far = far;
+        this.remoteClients = remoteClients;
         this.memberships = memberships;
         sender = new RegistrationSender(context, registry, peers.keySet());
-        meet();
+        updatePeers();
         if (mayHavePeers()) registry.onChange(sender::changed);
     }
 
@@ -84,14 +84,14 @@ public final class RegistrationExchange implements Feature {
     }
 
     /// Updates `peers` to match the cluster's current members.
-    private void meet() {
+    private void updatePeers() {
         var others = new TreeSet<NodeId>();
         for (var member : context.config().members())
             if (!member.node().equals(context.config().self())) others.add(member.node());
         for (var known : List.copyOf(peers.keySet())) {
             if (others.contains(known)) continue;
             dropParts(Objects.requireNonNull(peers.remove(known)));
-            whenChanged.accept(far.replace(known, Map.of()));
+            whenChanged.accept(remoteClients.replace(known, Map.of()));
         }
         for (var node : others) peers.computeIfAbsent(node, _ -> new Peer());
     }
@@ -113,82 +113,82 @@ public final class RegistrationExchange implements Feature {
     }
 
     private void beat() {
-        meet();
+        updatePeers();
         for (var peer : peers.keySet()) sender.send(peer, RegistrationMessage.Kind.HEAD);
         peers.forEach((node, peer) -> {
             boolean isDown = detector.health(node).state() == MemberHealth.State.DOWN;
             if (isDown) dropParts(peer);
-            else if (peer.isTruncated && memory.isWellBelowCeiling()) ask(node, peer);
-            if (isDown && peer.isWhole) {
-                peer.isWhole = false;
-                whenChanged.accept(far.replace(node, Map.of()));
+            else if (peer.isTruncated && memory.isWellBelowCeiling()) requestFullState(node, peer);
+            if (isDown && peer.hasFullState) {
+                peer.hasFullState = false;
+                whenChanged.accept(remoteClients.replace(node, Map.of()));
             }
         });
-        judge();
+        publishCompleteness();
         context.after(BEAT_NANOS, this::beat);
     }
 
     /// Publishes whether the registrations of all live nodes have been received.
-    private void judge() {
-        boolean isYoung = context.clock().nanos() - startedNanos < PATIENCE_NANOS;
+    private void publishCompleteness() {
+        boolean isYoung = context.clock().nanos() - startedNanos < STARTUP_WAIT_NANOS;
         boolean complete = peers.entrySet().stream().noneMatch(entry -> {
             var state = detector.health(entry.getKey()).state();
             boolean isMissed = state == MemberHealth.State.ALIVE || (isYoung && state != MemberHealth.State.DOWN);
-            return isMissed && !entry.getValue().isWhole;
+            return isMissed && !entry.getValue().hasFullState;
         });
         // Deferred, because new members are published at the end of this pass and other lanes must see them first.
         context.lane().defer(() -> memberships.complete(complete));
     }
 
-    private void receive(NodeId from, Peer peer, RegistrationMessage news) {
-        switch (news.kind()) {
+    private void receive(NodeId from, Peer peer, RegistrationMessage update) {
+        switch (update.kind()) {
             case ASK -> sender.sendAll(from);
             case HEAD -> {
-                boolean isKnown = peer.isWhole && peer.boot == news.boot() && peer.sequence == news.sequence();
-                if (!isKnown) ask(from, peer);
+                boolean isKnown = peer.hasFullState && peer.boot == update.boot() && peer.sequence == update.sequence();
+                if (!isKnown) requestFullState(from, peer);
             }
             case CHANGE -> {
-                boolean isOld = peer.boot == news.boot() && news.sequence() <= peer.sequence;
-                boolean isNext = peer.boot == news.boot() && news.sequence() == peer.sequence + 1;
-                if (peer.isWhole && isNext) apply(from, peer, news);
-                else if (!peer.isWhole || !isOld) ask(from, peer);
+                boolean isOld = peer.boot == update.boot() && update.sequence() <= peer.sequence;
+                boolean isNext = peer.boot == update.boot() && update.sequence() == peer.sequence + 1;
+                if (peer.hasFullState && isNext) apply(from, peer, update);
+                else if (!peer.hasFullState || !isOld) requestFullState(from, peer);
             }
-            case WHOLE -> gather(from, peer, news);
+            case WHOLE -> gather(from, peer, update);
         }
     }
 
-    private void apply(NodeId from, Peer peer, RegistrationMessage news) {
-        peer.sequence = news.sequence();
-        for (var entry : news.entries()) {
+    private void apply(NodeId from, Peer peer, RegistrationMessage update) {
+        peer.sequence = update.sequence();
+        for (var entry : update.entries()) {
             if (entry.client().isPresent() && !fits(peer)) continue;
-            whenChanged.accept(far.put(from, entry.connection(), entry.client().orElse(null)));
+            whenChanged.accept(remoteClients.put(from, entry.connection(), entry.client().orElse(null)));
         }
     }
 
-    private void gather(NodeId from, Peer peer, RegistrationMessage news) {
-        boolean isOlder = peer.isWhole && peer.boot == news.boot() && news.sequence() < peer.sequence;
+    private void gather(NodeId from, Peer peer, RegistrationMessage update) {
+        boolean isOlder = peer.hasFullState && peer.boot == update.boot() && update.sequence() < peer.sequence;
         if (isOlder) return;
-        if (news.part() == 0) {
+        if (update.part() == 0) {
             dropParts(peer);
             peer.isTruncated = false;
-            peer.comingSequence = news.sequence();
+            peer.comingSequence = update.sequence();
             peer.nextPart = 0;
         }
-        if (news.part() != peer.nextPart || news.sequence() != peer.comingSequence) return;
+        if (update.part() != peer.nextPart || update.sequence() != peer.comingSequence) return;
         peer.nextPart++;
         // More parts are in flight; another request would fetch everything twice.
-        if (peer.nextPart < news.parts()) peer.askedNanos = context.clock().nanos();
-        for (var entry : news.entries())
+        if (peer.nextPart < update.parts()) peer.askedNanos = context.clock().nanos();
+        for (var entry : update.entries())
             if (entry.client().isPresent() && fits(peer))
                 memory.release(peer.coming.put(
                         entry.connection(), memory.retain(entry.client().get())));
-        if (peer.nextPart < news.parts()) return;
-        peer.boot = news.boot();
-        peer.sequence = news.sequence();
-        peer.isWhole = true;
-        whenChanged.accept(far.replace(from, peer.coming));
+        if (peer.nextPart < update.parts()) return;
+        peer.boot = update.boot();
+        peer.sequence = update.sequence();
+        peer.hasFullState = true;
+        whenChanged.accept(remoteClients.replace(from, peer.coming));
         dropParts(peer);
-        judge();
+        publishCompleteness();
     }
 
     private boolean fits(Peer peer) {
@@ -204,9 +204,9 @@ public final class RegistrationExchange implements Feature {
         peer.comingSequence = -1;
     }
 
-    private void ask(NodeId from, Peer peer) {
+    private void requestFullState(NodeId from, Peer peer) {
         long now = context.clock().nanos();
-        if (peer.hasAsked && now - peer.askedNanos < ASK_PAUSE_NANOS) return;
+        if (peer.hasAsked && now - peer.askedNanos < REQUEST_BACKOFF_NANOS) return;
         peer.hasAsked = true;
         peer.askedNanos = now;
         sender.send(from, RegistrationMessage.Kind.ASK);
@@ -215,10 +215,10 @@ public final class RegistrationExchange implements Feature {
     private final class Incoming implements Network.Receiver {
         @Override
         public void received(NodeId from, MemorySegment message) {
-            var news = RegistrationMessage.decode(message);
+            var update = RegistrationMessage.decode(message);
             var peer = peers.get(from);
-            if (news.isEmpty() || peer == null) context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
-            else receive(from, peer, news.get());
+            if (update.isEmpty() || peer == null) context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
+            else receive(from, peer, update.get());
         }
 
         @Override
@@ -226,7 +226,7 @@ public final class RegistrationExchange implements Feature {
             var peer = peers.get(member);
             if (peer == null) return;
             sender.send(member, RegistrationMessage.Kind.HEAD);
-            if (!peer.isWhole) ask(member, peer);
+            if (!peer.hasFullState) requestFullState(member, peer);
         }
     }
 }

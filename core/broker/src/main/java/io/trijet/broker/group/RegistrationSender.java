@@ -45,7 +45,7 @@ final class RegistrationSender {
     private final SequencedMap<String, Optional<Client>> changes = new LinkedHashMap<>();
     /// The nodes that have requested the full state. It is being sent to the first of them while `unsent` is not
     /// empty.
-    private final SequencedSet<NodeId> askers = new LinkedHashSet<>();
+    private final SequencedSet<NodeId> requesters = new LinkedHashSet<>();
 
     private final SequencedMap<String, Optional<Client>> unsent = new LinkedHashMap<>();
     private int nextPart;
@@ -73,7 +73,7 @@ final class RegistrationSender {
     }
 
     void sendAll(NodeId to) {
-        askers.add(to);
+        requesters.add(to);
         stepAtEndOfPass();
     }
 
@@ -90,9 +90,9 @@ final class RegistrationSender {
         if (!unsent.isEmpty()) sendPart();
         else {
             if (!changes.isEmpty()) sendChanges();
-            if (!askers.isEmpty()) beginFullState();
+            if (!requesters.isEmpty()) beginFullState();
         }
-        isStepDue = !changes.isEmpty() || !askers.isEmpty();
+        isStepDue = !changes.isEmpty() || !requesters.isEmpty();
         if (isStepDue) context.lane().yieldThen(this::step);
     }
 
@@ -115,8 +115,8 @@ final class RegistrationSender {
         var entries = takePart(unsent);
         int part = nextPart++;
         int partCount = unsent.isEmpty() ? nextPart : nextPart + 1;
-        send(askers.getFirst(), new RegistrationMessage(Kind.WHOLE, boot, sequence, part, partCount, entries).encode());
-        if (unsent.isEmpty()) askers.removeFirst();
+        send(requesters.getFirst(), new RegistrationMessage(Kind.WHOLE, boot, sequence, part, partCount, entries).encode());
+        if (unsent.isEmpty()) requesters.removeFirst();
     }
 
     private List<Entry> takePart(SequencedMap<String, Optional<Client>> from) {

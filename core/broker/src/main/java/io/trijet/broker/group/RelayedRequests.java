@@ -100,7 +100,7 @@ public final class RelayedRequests implements Feature {
     private void status(AdminRequest.ConsumerStatusOf request, Exchange exchange) {
         var ids = relay.consumersOf(request.group()).stream()
                 .map(ClientLocation::client)
-                .filter(client -> request.clientAddress().stream().allMatch(name -> isCalled(client, name)))
+                .filter(client -> request.clientAddress().stream().allMatch(name -> hasIdOrAddress(client, name)))
                 .map(Client::id)
                 .distinct()
                 .toList();
@@ -113,12 +113,12 @@ public final class RelayedRequests implements Feature {
         var gathering = new Gathering(ids.size(), exchange);
         var push = Push.askConsumerStatus(request.topic(), request.group());
         for (var id : ids)
-            send(new PushToClient(id, request.group(), push), exchange, answer -> gathering.heard(id, answer));
+            send(new PushToClient(id, request.group(), push), exchange, answer -> gathering.received(id, answer));
     }
 
     /// Returns true if the client has this id or address. RocketMQ's tools put the client id into the address
     /// field.
-    private static boolean isCalled(Client client, String idOrAddress) {
+    private static boolean hasIdOrAddress(Client client, String idOrAddress) {
         return client.id().equals(idOrAddress) || client.address().toString().equals(idOrAddress);
     }
 
@@ -133,7 +133,7 @@ public final class RelayedRequests implements Feature {
             this.exchange = exchange;
         }
 
-        void heard(String client, Response answer) {
+        void received(String client, Response answer) {
             try {
                 if (answer.code() == ResponseCode.SUCCESS) {
                     known.put(client, ConsumerStatus.readOne(Json.read(answer.body())));

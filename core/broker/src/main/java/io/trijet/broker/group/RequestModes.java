@@ -42,13 +42,13 @@ public final class RequestModes {
     void set(RequestModeSetting setting, Exchange exchange) {
         var key = key(setting.group(), setting.topic());
         var tooEarly = level.rejection(FeatureLevel.POP, "POP consumers");
-        var fault = NameRules.groupFault(setting.group(), limits);
+        var fault = NameRules.validateGroup(setting.group(), limits);
         if (setting.mode() == RequestMode.PULL)
-            changes.make(new StateChange.KeyValueDeleted(NAMESPACE, key), exchange, Response.ok());
+            changes.propose(new StateChange.KeyValueDeleted(NAMESPACE, key), exchange, Response.ok());
         else if (tooEarly.isPresent()) exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
         else if (fault.isPresent()) exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
         else
-            changes.make(
+            changes.propose(
                     new StateChange.KeyValuePut(NAMESPACE, key, setting.mode().name()), exchange, Response.ok());
     }
 

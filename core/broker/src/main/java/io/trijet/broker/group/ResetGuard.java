@@ -53,7 +53,7 @@ public final class ResetGuard {
         }
 
         /// Records the next offset that a pull response returned to this reader.
-        public void gave(long nextOffset) {
+        public void recordReturned(long nextOffset) {
             to = Math.max(to, nextOffset);
             givenTo = Math.max(givenTo, nextOffset);
         }

@@ -87,7 +87,7 @@ public final class ResetHandler implements Feature {
                                 targets.stream().map(GroupOffset::queue).toList());
                         if (exchange.rejectIfPresent(ResponseCode.SYSTEM_BUSY, fault)) return;
                         LOG.info("node={} offsets reset: {}", context.config().self(), targets);
-                        changes.free(
+                        changes.proposeIgnoringBudget(
                                 List.of(new StateChange.OffsetsReset(targets)),
                                 exchange,
                                 Response.ok(table(targets).encode()));

@@ -102,13 +102,13 @@ public final class StaleOffsets implements Feature {
 
     @Override
     public void everySecond() {
-        if (!areSought()) forgetAll();
+        if (!isValidating()) forgetAll();
         validated.everySecond();
     }
 
     /// Returns true while consumers' offsets are validated, which is for a limited time after a lossy recovery or
     /// restore.
-    public boolean areSought() {
+    public boolean isValidating() {
         return forks.lowest().isPresent();
     }
 
@@ -210,19 +210,19 @@ public final class StaleOffsets implements Feature {
     }
 
     /// Records that `nextOffset` was returned to a reader whose offset was trusted.
-    public void gave(Reader reader, long nextOffset) {
+    public void recordReturned(Reader reader, long nextOffset) {
         validated.pulled(reader);
-        lastOffsets.gave(reader, nextOffset, maxReaders());
+        lastOffsets.recordReturned(reader, nextOffset, maxReaders());
         remember(reader, Math.max(nextOffset, given.getOrDefault(reader, 0L)));
     }
 
     /// Records that the client has looked up this offset on this node, so that it may start exactly there.
     public void lookedUp(Address client, QueueKey queue, long queueOffset) {
-        if (areSought()) remember(new Reader(client, LOOKED_UP, queue), queueOffset);
+        if (isValidating()) remember(new Reader(client, LOOKED_UP, queue), queueOffset);
     }
 
     void reportedMinimum(Address client, QueueKey queue) {
-        if (areSought()) remember(new Reader(client, MINIMUM, queue), 0);
+        if (isValidating()) remember(new Reader(client, MINIMUM, queue), 0);
     }
 
     /// Records that the client looked up the queue's maximum offset, so that it may start there. Does not apply if

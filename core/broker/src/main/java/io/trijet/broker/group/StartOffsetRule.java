@@ -24,7 +24,7 @@ sealed interface StartOffsetRule {
     /// because a message that arrived while the client was choosing would be skipped. Without a leader the group is
     /// never sent to the queue's end: it may have an offset that this replica lacks, and no new messages can arrive
     /// anyway.
-    static StartOffsetRule judge(Range queue, boolean isStrict, boolean hasLeader, ConsumeFrom from) {
+    static StartOffsetRule decide(Range queue, boolean isStrict, boolean hasLeader, ConsumeFrom from) {
         if (!isStrict && (queue.isWhole || queue.min == queue.max)) return new At(queue.min);
         if (hasLeader) return new ClientDecides();
         return switch (from) {

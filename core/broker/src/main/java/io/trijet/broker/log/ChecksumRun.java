@@ -43,12 +43,12 @@ final class ChecksumRun {
 
     /// Adds `caller` and returns true if this run covers the same range and has not ended.
     boolean join(long otherFrom, long otherTo, ChecksumCaller caller) {
-        boolean isSame = isUnderWay() && from == otherFrom && to == otherTo;
+        boolean isSame = isRunning() && from == otherFrom && to == otherTo;
         if (isSame) callers.add(caller);
         return isSame;
     }
 
-    boolean isUnderWay() {
+    boolean isRunning() {
         callers.removeIf(ChecksumCaller::isGone);
         return !callers.isEmpty();
     }
@@ -60,7 +60,7 @@ final class ChecksumRun {
     }
 
     private void read() {
-        if (!isUnderWay()) return;
+        if (!isRunning()) return;
         boolean isGone = !log.isOpen() || next < log.startPosition() || next >= log.writtenEnd();
         if (next >= to || isGone) {
             end();

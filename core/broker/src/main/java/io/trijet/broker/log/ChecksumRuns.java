@@ -25,12 +25,12 @@ public final class ChecksumRuns {
 
     /// Requests the checksum of `[from, to)`. Both ends must be record boundaries, and are clamped to the committed
     /// part of the local log.
-    public void ask(long from, long to, ChecksumCaller caller) {
+    public void request(long from, long to, ChecksumCaller caller) {
         long first = Math.max(from, log.startPosition());
         long end = Math.max(first, Math.min(to, safeEnd.getAsLong()));
         var running = latest;
         if (running != null && running.join(first, end, caller)) return;
-        if (running != null && running.isUnderWay()) {
+        if (running != null && running.isRunning()) {
             caller.rejected("a checksum of " + running + ", is being computed");
             return;
         }

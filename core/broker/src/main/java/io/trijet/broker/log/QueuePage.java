@@ -46,7 +46,7 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
 
     /// The range to read: at most `count` messages after `start`, or with `isBackwards` those before it, newest
     /// first.
-    public record Wanted(QueueKey queue, Start start, boolean isBackwards, int count) {}
+    public record Range(QueueKey queue, Start start, boolean isBackwards, int count) {}
 
     /// The indexes and the finder with which messages are read.
     public record Source(ConsumeQueues queues, StoreTimes times, MessageFinder finder) {}
@@ -55,14 +55,14 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
     /// the read is retried through `guard` until the request's time budget expires; the message is then omitted
     /// like a corrupt one.
     public static void read(
-            ShardContext context, Source source, Wanted wanted, Executor guard, Consumer<QueuePage> whenRead) {
+            ShardContext context, Source source, Range wanted, Executor guard, Consumer<QueuePage> whenRead) {
         long deadline = context.clock().nanos() + context.config().limits().get(Limit.REQUEST_BUDGET) - PAUSE_NANOS;
         Executor later = attempt -> context.after(PAUSE_NANOS, () -> guard.execute(attempt));
         read(source, wanted, () -> context.clock().nanos() - deadline >= 0, later, whenRead);
     }
 
     private static void read(
-            Source source, Wanted wanted, BooleanSupplier isOver, Executor later, Consumer<QueuePage> whenRead) {
+            Source source, Range wanted, BooleanSupplier isOver, Executor later, Consumer<QueuePage> whenRead) {
         var reading = new Reading(source, wanted.count, !isOver.getAsBoolean());
         var page = read(source, wanted, reading);
         if (reading.isAwaited && page.messages.isEmpty())
@@ -70,7 +70,7 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
         else whenRead.accept(page);
     }
 
-    private static QueuePage read(Source source, Wanted wanted, Reading reading) {
+    private static QueuePage read(Source source, Range wanted, Reading reading) {
         try {
             return wanted.isBackwards ? before(source, wanted, reading) : after(source, wanted, reading);
         } catch (IOException e) {
@@ -78,21 +78,21 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
         }
     }
 
-    private static QueuePage after(Source source, Wanted wanted, Reading reading) throws IOException {
+    private static QueuePage after(Source source, Range wanted, Reading reading) throws IOException {
         long end = source.queues.maxOffset(wanted.queue);
         long next = offset(source, wanted);
         while (next < end && reading.add(source.queues.get(wanted.queue, next))) next++;
         return new QueuePage(reading.found, next, next >= end);
     }
 
-    private static QueuePage before(Source source, Wanted wanted, Reading reading) throws IOException {
+    private static QueuePage before(Source source, Range wanted, Reading reading) throws IOException {
         long begin = source.queues.minOffset(wanted.queue);
         long next = offset(source, wanted);
         while (next > begin && reading.add(source.queues.get(wanted.queue, next - 1))) next--;
         return new QueuePage(reading.found, next, next <= begin);
     }
 
-    private static long offset(Source source, Wanted wanted) throws IOException {
+    private static long offset(Source source, Range wanted) throws IOException {
         long from = switch (wanted.start) {
             case Start.Offset(long queueOffset) -> queueOffset;
             case Start.Time(long millis) -> firstFrom(source, wanted, millis);
@@ -102,7 +102,7 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
 
     /// Returns the first offset stored at or after `millis`. If the search hits a corrupt message, whose time is
     /// unknown, returns an offset that includes the whole queue.
-    private static long firstFrom(Source source, Wanted wanted, long millis) throws IOException {
+    private static long firstFrom(Source source, Range wanted, long millis) throws IOException {
         try {
             return source.times.firstFrom(wanted.queue, millis);
         } catch (CorruptRecordException _) {

@@ -3,7 +3,7 @@ package io.trijet.broker.log;
 
 import io.trijet.broker.log.QueuePage.Source;
 import io.trijet.broker.log.QueuePage.Start;
-import io.trijet.broker.log.QueuePage.Wanted;
+import io.trijet.broker.log.QueuePage.Range;
 import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.ConsoleRequest.ReadQueue;
 import io.trijet.protocol.Response;
@@ -15,7 +15,7 @@ import io.trijet.storage.index.QueueKey;
 /// Reads queue pages for operators connected to nodes that have no replica of the shard. Owned by the shard's lane.
 public final class QueuePageHandler implements Feature {
     /// The maximum number of messages in one response.
-    private static final int MAX = 100;
+    private static final int MAX_MESSAGES = 100;
 
     private final ShardContext context;
     private final Source source;
@@ -33,16 +33,16 @@ public final class QueuePageHandler implements Feature {
                         context, source, wanted(request), exchange::guard, page -> exchange.answer(written(page))));
     }
 
-    private static Wanted wanted(ReadQueue request) {
-        return new Wanted(
+    private static Range wanted(ReadQueue request) {
+        return new Range(
                 new QueueKey(request.topic(), request.queueId()),
                 request.isTime() ? new Start.Time(request.start()) : new Start.Offset(request.start()),
                 request.isBackwards(),
-                Math.clamp(request.maxMessages(), 1, MAX));
+                Math.clamp(request.maxMessages(), 1, MAX_MESSAGES));
     }
 
     /// Returns the request that reads this page on another node.
-    public static ReadQueue request(Wanted wanted) {
+    public static ReadQueue request(Range wanted) {
         long start = switch (wanted.start()) {
             case Start.Offset(long queueOffset) -> queueOffset;
             case Start.Time(long millis) -> millis;

@@ -121,9 +121,9 @@ final class ConsumerFeatures {
         var memberships = node.clients().memberships();
         var memory = new RegistrationMemory(context.memory());
         var registry = new ClientRegistry(() -> ClientRegistry.Limits.of(config.limits()), memory);
-        var far = new RemoteClients(memory);
-        var known = new ClusterClients(registry, far);
-        var others = new RegistrationExchange(context, node.detector(), memberships, registry, far, memory);
+        var remoteClients = new RemoteClients(memory);
+        var known = new ClusterClients(registry, remoteClients);
+        var others = new RegistrationExchange(context, node.detector(), memberships, registry, remoteClients, memory);
         var pushes = new ClientPushes(
                 context.clock(),
                 context.lane(),

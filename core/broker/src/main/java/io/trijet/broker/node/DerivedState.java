@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// The state that a shard derives from its log: the broker state, the indexes and the checkpoints. Truncates, rewinds
 /// and rebuilds it when the log is truncated or replaced.
 ///
-/// Owned by the shard's lane. Every method except `cut` leaves the state consistent at one position, from which the
+/// Owned by the shard's lane. Every method except `truncate` leaves the state consistent at one position, from which the
 /// indexer continues up to the safe end.
 final class DerivedState {
     /// The largest snapshot that is read in a single step, which takes a few milliseconds.
@@ -47,20 +47,20 @@ final class DerivedState {
     }
 
     /// Discards everything derived from the log at or above `position`. Must be followed by `rewind` or `rebuild`.
-    void cut(long position) {
+    void truncate(long position) {
         parts.services().storage().housekeeping().truncated(position);
         parts.orStop(() -> {
             parts.checkpoints().truncateAfter(position);
             parts.indexes().truncateAfter(position);
         });
-        parts.checkpointer().forget();
+        parts.checkpointer().reset();
     }
 
     /// Reverts the uncommitted changes in the state. Committed state and the indexes below `indexed` are untouched,
     /// so the cost does not depend on their size.
     void rewind(long indexed) {
         machine.rewind();
-        goOn(Math.max(machine.safeStateEnd(), indexed));
+        resumeIndexing(Math.max(machine.safeStateEnd(), indexed));
     }
 
     /// Rebuilds the state from the latest checkpoint and the committed log after it. Used when the state is
@@ -73,7 +73,7 @@ final class DerivedState {
             long position = found.isPresent() ? found.get().position() : log.startPosition();
             resume(
                     position,
-                    found.isPresent() ? machine.load(found.get().state()).readAll() : nothing());
+                    found.isPresent() ? machine.load(found.get().state()).readAll() : emptySnapshot());
         });
     }
 
@@ -82,10 +82,10 @@ final class DerivedState {
     void clear(long position) {
         parts.services().storage().housekeeping().awaitState();
         parts.orStop(() -> {
-            parts.indexes().restart(position, nothing());
+            parts.indexes().restart(position, emptySnapshot());
             parts.checkpoints().clear();
         });
-        resume(position, nothing());
+        resume(position, emptySnapshot());
         parts.checkpointer().pause();
     }
 
@@ -98,15 +98,15 @@ final class DerivedState {
         if (reader == null) {
             reader = machine.load(state);
             loading = reader;
-            loadOn(reader);
+            continueLoading(reader);
         }
         return reader.isAtEnd();
     }
 
-    private void loadOn(SnapshotReader reader) {
+    private void continueLoading(SnapshotReader reader) {
         if (loading != reader || reader.isAtEnd()) return;
         reader.readPiece();
-        parts.services().context().lane().yieldThen(() -> loadOn(reader));
+        parts.services().context().lane().yieldThen(() -> continueLoading(reader));
     }
 
     /// Installs another member's checkpoint. If the log starts before `position`, those records are indexed again;
@@ -122,7 +122,7 @@ final class DerivedState {
         resume(position, snapshot);
     }
 
-    private static StateSnapshot nothing() {
+    private static StateSnapshot emptySnapshot() {
         return new StateSnapshot(new BrokerState(), 0, 0, Collections.emptySortedMap());
     }
 
@@ -131,12 +131,12 @@ final class DerivedState {
         machine.restart(position, snapshot.state());
         parts.services().writing().appender().sawTimestamp(snapshot.newestTimestamp());
         parts.services().storage().housekeeping().begin(position, snapshot.logStart());
-        parts.checkpointer().forget();
-        goOn(position);
+        parts.checkpointer().reset();
+        resumeIndexing(position);
     }
 
     /// Resumes indexing at `position`, which the state must correspond to.
-    private void goOn(long position) {
+    private void resumeIndexing(long position) {
         long safeEnd = parts.services().replication().safeEnd();
         machine.safe(safeEnd);
         parts.indexer().restart(position);

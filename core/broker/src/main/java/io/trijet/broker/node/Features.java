@@ -29,11 +29,11 @@ final class Features {
         var context = services.context();
         var state = services.state();
         var deletions = new PendingDeletions(context.lane());
-        var maker = topicCreator(services, deletions);
+        var creator = topicCreator(services, deletions);
         var locks = queueLocks(services);
         var groups = new SubscriptionGroups(
                 context.config(), state.catalog(), services.node().cluster().level(), state.machine(), deletions);
-        var sends = sendHandler(services, groups, maker, locks);
+        var sends = sendHandler(services, groups, creator, locks);
         var features = new ArrayList<Feature>();
         // First, so that a new leader logs its generation before any message.
         features.add(new GenerationLog(context, services.replication(), state.machine()));
@@ -131,7 +131,7 @@ final class Features {
     }
 
     private static SendHandler sendHandler(
-            ShardServices services, SubscriptionGroups groups, TopicCreator maker, QueueLocks locks) {
+            ShardServices services, SubscriptionGroups groups, TopicCreator creator, QueueLocks locks) {
         var storage = services.storage();
         return new SendHandler(
                 services.context(),
@@ -160,7 +160,7 @@ final class Features {
                                 storage.keys(),
                                 storage.finder())),
                 services.writing().messages(),
-                maker,
+                creator,
                 locks::isConsumedInOrder);
     }
 }

@@ -74,7 +74,7 @@ public final class NodeDirectory {
 
     /// Claims the directory for this process, and formats the logs of any new shards. A shard is recorded in the
     /// directory's identity only after that, so a recorded shard without a log indicates data loss.
-    public Identity take() throws IOException {
+    public Identity claim() throws IOException {
         var added = config.nodes().list().added().stream().map(AddedShard::name).toList();
         var found = DataDirectory.take(
                 environment.disk(), identity(0), added, config.self().name());
@@ -101,11 +101,11 @@ public final class NodeDirectory {
 
     /// Returns the membership of one shard. For a shard that was added later, the first shard must already be open.
     Membership members(int number, Membership ofCluster) throws IOException {
-        var leader = config.initialMemberOf(number);
+        var leader = config.preferredLeaderOf(number);
         boolean isAdded =
                 number >= config.shards().size() || config.added().of(number).isPresent();
         if (!isAdded) return ofCluster.ledBy(leader);
         var memory = DataDirectory.shard(environment.disk(), 0).directory("replication");
-        return ofCluster.ofLater(ReplicationFactory.directoryId(memory, ofCluster.directoryId()), leader);
+        return ofCluster.forAddedShard(ReplicationFactory.directoryId(memory, ofCluster.directoryId()), leader);
     }
 }

@@ -63,7 +63,7 @@ public record NodeParts(
         var first = environment.lanes().apply(config.shards().getFirst());
         var limits = config.limits();
         var catalog = new SharedCatalog();
-        catalog.listen(() -> config.live().change(catalog.shown().settings().changesOf(config.self())));
+        catalog.listen(() -> config.live().change(catalog.published().settings().changesOf(config.self())));
         var level = FeatureLevel.open(environment.disk());
         var access = new AccessControl(config.settings().access(), config.cluster(), catalog, level, environment);
         var quotas = new Quotas(config::shards, environment, first);

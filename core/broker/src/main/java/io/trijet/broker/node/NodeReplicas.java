@@ -24,7 +24,7 @@ public final class NodeReplicas {
     private final Membership atStart;
     private final ReplicationOpener opener;
     private volatile List<ReplicaHandle> all = List.of();
-    private volatile boolean isEnding;
+    private volatile boolean isShuttingDown;
 
     /// Opens and recovers the logs, blocking on disk I/O.
     public NodeReplicas(NodeParts node, NodeDirectory directory, Membership atStart, ReplicationOpener opener)
@@ -71,7 +71,7 @@ public final class NodeReplicas {
     /// The order matters: the replica can start only once its name is registered, and must start before it receives
     /// any call.
     boolean add(String shard, ReplicaHandle replica) {
-        if (isEnding) {
+        if (isShuttingDown) {
             replica.close();
             return false;
         }
@@ -85,24 +85,24 @@ public final class NodeReplicas {
 
     public void start() {
         all.forEach(ReplicaHandle::start);
-        found();
+        bootstrapAddedShards();
     }
 
     private void notifyNodes() {
         var numbered = config.nodes().numbered();
-        node.detector().become(numbered, config.initialMemberOf(0));
-        for (var replica : all) replica.become(numbered, config.initialMemberOf(replica.number()));
-        found();
+        node.detector().updateMembers(numbered, config.preferredLeaderOf(0));
+        for (var replica : all) replica.updateMembers(numbered, config.preferredLeaderOf(replica.number()));
+        bootstrapAddedShards();
     }
 
     /// Bootstraps the shards that were added to the cluster later with their initial voters.
-    private void found() {
+    private void bootstrapAddedShards() {
         for (var replica : all)
             config.added()
                     .of(replica.number())
-                    .map(AddedShard::founders)
+                    .map(AddedShard::initialVoters)
                     .filter(founders -> !founders.isEmpty())
-                    .ifPresent(replica::found);
+                    .ifPresent(replica::bootstrap);
     }
 
     public List<ReplicaHandle> all() {
@@ -112,7 +112,7 @@ public final class NodeReplicas {
     /// Returns the warnings about forced recoveries that need an operator's attention.
     public List<String> warnings() {
         return all.stream()
-                .flatMap(replica -> replica.picture().stream())
+                .flatMap(replica -> replica.status().stream())
                 .flatMap(status -> warning(status.shard().replication()).stream())
                 .toList();
     }
@@ -139,25 +139,25 @@ public final class NodeReplicas {
         return all.get(number);
     }
 
-    /// Runs an asynchronous task on every replica, and then `whenAllDid` on the lane of the replica that finishes
+    /// Runs an asynchronous task on every replica, and then `whenAllDone` on the lane of the replica that finishes
     /// last.
-    public void forAll(BiConsumer<ReplicaHandle, Runnable> task, Runnable whenAllDid) {
+    public void forAll(BiConsumer<ReplicaHandle, Runnable> task, Runnable whenAllDone) {
         var replicas = all;
         var missing = new AtomicInteger(replicas.size());
         for (var replica : replicas) {
             task.accept(replica, () -> {
-                if (missing.decrementAndGet() == 0) whenAllDid.run();
+                if (missing.decrementAndGet() == 0) whenAllDone.run();
             });
         }
     }
 
     public void drain(Runnable whenDrained) {
-        isEnding = true;
+        isShuttingDown = true;
         forAll(ReplicaHandle::drain, whenDrained);
     }
 
     public void close() {
-        isEnding = true;
+        isShuttingDown = true;
         all.forEach(ReplicaHandle::close);
     }
 }

@@ -119,13 +119,13 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     @Override
-    public void find(Request.OfMessage request, ArrivedRequest by, Lane asker, Consumer<Found> whenFound) {
+    public void find(Request.OfMessage request, ArrivedRequest by, Lane callerLane, Consumer<Found> whenFound) {
         post(() -> {
             boolean isDone = replica.guard().run(by.command(), () -> {
                 var found = services.storage().finder().find(request, by);
-                asker.post(() -> whenFound.accept(found));
+                callerLane.post(() -> whenFound.accept(found));
             });
-            if (!isDone) asker.post(() -> whenFound.accept(new Found.Rejected(RequestGuard.FAILED)));
+            if (!isDone) callerLane.post(() -> whenFound.accept(new Found.Rejected(RequestGuard.FAILED)));
         });
     }
 
@@ -152,7 +152,7 @@ public final class ReplicaHandle implements ShardEndpoint {
         post(() -> ControllerAssembly.clusterMembers(services).propose(next, whenKnown));
     }
 
-    public void judgeNodes(NodeList next, QueryCaller<Optional<String>> rejection) {
+    public void validateNodes(NodeList next, QueryCaller<Optional<String>> rejection) {
         query(
                 "check of a node list",
                 rejection,
@@ -160,9 +160,9 @@ public final class ReplicaHandle implements ShardEndpoint {
                         ControllerAssembly.clusterMembers(services).objection(next)));
     }
 
-    /// Passes the cluster's current nodes to replication; see `Replication.become`.
-    public void become(List<Optional<NodeId>> numbered, NodeId preferred) {
-        post(() -> replication.become(numbered, preferred));
+    /// Passes the cluster's current nodes to replication; see `Replication.updateMembers`.
+    public void updateMembers(List<Optional<NodeId>> numbered, NodeId preferred) {
+        post(() -> replication.updateMembers(numbered, preferred));
     }
 
     /// Calls `Feature.shardAdded` on all features. Call this only on the first shard's replica, on its lane.
@@ -170,9 +170,9 @@ public final class ReplicaHandle implements ShardEndpoint {
         parts.features().forEach(Feature::shardAdded);
     }
 
-    /// Bootstraps the shard with its initial voters; see `Replication.found`.
-    public void found(SortedMap<Integer, String> founders) {
-        post(() -> replication.found(founders));
+    /// Bootstraps the shard with its initial voters; see `Replication.bootstrap`.
+    public void bootstrap(SortedMap<Integer, String> founders) {
+        post(() -> replication.bootstrap(founders));
     }
 
     /// Stops accepting requests. Pending requests get a response if their records commit in time; otherwise their
@@ -181,19 +181,19 @@ public final class ReplicaHandle implements ShardEndpoint {
         post(() -> replica.drain(whenDrained));
     }
 
-    public Optional<ShardStatus> picture() {
+    public Optional<ShardStatus> status() {
         return replica.views().latest();
     }
 
     /// Returns a reader of the replica's current state, or empty before the replica has started.
     public Optional<ReplicaProbe> probe() {
-        return picture().map(_ -> replica.views().probe());
+        return status().map(_ -> replica.views().probe());
     }
 
     /// Publishes the shard's current status, and then runs the callback on the shard's lane.
-    public void look(Runnable whenTaken) {
+    public void refreshStatus(Runnable whenTaken) {
         post(() -> {
-            replica.views().take();
+            replica.views().publish();
             whenTaken.run();
         });
     }
@@ -206,7 +206,7 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     public void checksum(long from, long to, ChecksumCaller caller) {
-        post(() -> checksums.ask(from, to, caller));
+        post(() -> checksums.request(from, to, caller));
     }
 
     public void unserved(long from, QueryCaller<UnservedMessages> whenRead) {
@@ -217,7 +217,7 @@ public final class ReplicaHandle implements ShardEndpoint {
                         log, replication, from, services.context().tuning())));
     }
 
-    public void queuePage(QueuePage.Wanted wanted, QueryCaller<QueuePage> whenRead) {
+    public void queuePage(QueuePage.Range wanted, QueryCaller<QueuePage> whenRead) {
         var storage = services.storage();
         var source = new QueuePage.Source(storage.queues(), storage.times(), storage.finder());
         query("queue page", whenRead, guard -> QueuePage.read(services.context(), source, wanted, guard, whenRead));
@@ -239,14 +239,14 @@ public final class ReplicaHandle implements ShardEndpoint {
         });
     }
 
-    public void kept(KeptFetchRequest ask, QueryCaller<KeptFetchResponse> whenRead) {
-        query("kept messages", whenRead, _ -> whenRead.accept(kept(ask)));
+    public void kept(KeptFetchRequest fetch, QueryCaller<KeptFetchResponse> whenRead) {
+        query("kept messages", whenRead, _ -> whenRead.accept(kept(fetch)));
     }
 
-    private KeptFetchResponse kept(KeptFetchRequest ask) {
+    private KeptFetchResponse kept(KeptFetchRequest fetch) {
         try {
             boolean leads = replication.leadership() instanceof Leadership.Leading;
-            return services.storage().kept().after(ask, services.context().tuned(KEPT_BYTES), leads);
+            return services.storage().kept().handleFetch(fetch, services.context().tuned(KEPT_BYTES), leads);
         } catch (CorruptRecordException _) {
             // The corruption was counted and reported; another replica can supply the data.
             return new KeptFetchResponse.Whole(0);

@@ -95,14 +95,14 @@ final class ShardAssembly {
                 new LogIdentity(config.clusterId(), context.name()),
                 settings.storage(),
                 config.mode() == ReplicationMode.SINGLE ? DamagePolicy.REFUSE : DamagePolicy.REPAIR);
-        log.scrubAt(node.scrubPace());
+        log.shareScrubPace(node.scrubPace());
         var arrivals = new MessageArrivals();
         var indexes = ShardIndexes.open(
                 files, settings.index(), node.indexMemory(), this::transactions, arrivals, ShardAssembly::stop);
         var checkpoints = Checkpoints.open(files, ShardAssembly::stop);
         fitToLog(log, indexes, checkpoints);
         var kept = KeptMessages.open(files, MessageKeys::read);
-        indexes.keys().continueInto(kept.keys());
+        indexes.keys().setOlderKeys(kept.keys());
         long segmentBytes = settings.storage().segmentBytes();
         var keeper = new MessageKeeper(files, log, indexes.queues(), kept, segmentBytes, ShardAssembly::stop);
         var archive = new KeptArchive(
@@ -112,7 +112,7 @@ final class ShardAssembly {
                 kept,
                 segmentBytes,
                 new Archived(indexes.queues(), arrivals));
-        if (node.clock().remembersNothing())
+        if (node.clock().hasNoSavedState())
             checkpoints
                     .latest()
                     .map(latest -> StateSnapshot.newestTimestampOf(latest.state()))
@@ -265,7 +265,7 @@ final class ShardAssembly {
             StateMachine machine, RecentForks forks, ShardWriting writing, ShardLeadership leadership) {
         Supplier<Catalog> whole = context.isFirst()
                 ? () -> machine.state().catalog()
-                : node.cluster().catalog()::shown;
+                : node.cluster().catalog()::published;
         return new ShardState(
                 machine,
                 new StateProposals(
@@ -284,7 +284,7 @@ final class ShardAssembly {
         var indexer = new Indexer(
                 context,
                 stored.log(),
-                new Indexer.Fed(indexes, machine, nextOffsets, appender, housekeeping::deleteBelow));
+                new Indexer.Targets(indexes, machine, nextOffsets, appender, housekeeping::deleteBelow));
         var checkpointer = new Checkpointer(
                 context,
                 new Checkpointer.Sources(

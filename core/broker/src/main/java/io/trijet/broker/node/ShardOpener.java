@@ -30,10 +30,10 @@ public final class ShardOpener {
     /// The number of shards that have been opened, including failed attempts.
     private int count;
     /// The human-readable reason why a shard cannot be opened, or an empty string. Read by any thread.
-    private volatile String trouble = "";
+    private volatile String warning = "";
 
     /// A shard of the cluster that this process has not opened yet.
-    public record Lacking(String name, int number) {}
+    public record MissingShard(String name, int number) {}
 
     public ShardOpener(NodeParts node, NodeReplicas replicas) {
         this.node = node;
@@ -52,20 +52,20 @@ public final class ShardOpener {
     }
 
     private void reportIfDue() {
-        if (!config.added().lacking().isEmpty()) listener.run();
+        if (!config.added().unopened().isEmpty()) listener.run();
     }
 
     /// Returns the shard to open next, or empty if there is none or the previous one is not served yet.
-    public Optional<Lacking> next() {
+    public Optional<MissingShard> next() {
         var added = config.added();
         boolean isBusy = count > added.shards().size();
-        return added.lacking().stream().findFirst().filter(_ -> !isBusy).map(name -> new Lacking(name, count));
+        return added.unopened().stream().findFirst().filter(_ -> !isBusy).map(name -> new MissingShard(name, count));
     }
 
     /// Opens a shard, blocking on disk I/O. `whenServed` is called on a lane once the node serves the shard.
-    public void open(Lacking shard, Consumer<Lacking> whenServed) {
+    public void open(MissingShard shard, Consumer<MissingShard> whenServed) {
         count++;
-        trouble = "";
+        warning = "";
         try {
             var replica = replicas.create(shard.name, shard.number);
             first.post(() -> {
@@ -75,15 +75,15 @@ public final class ShardOpener {
                 reportIfDue();
             });
         } catch (IOException e) {
-            cannot(shard, e.getMessage() + ": check its disk, and restart it");
+            reportFailure(shard, e.getMessage() + ": check its disk, and restart it");
         }
     }
 
     /// Records and logs that the shard cannot be opened. `why` gives the reason and the remedy.
-    public void cannot(Lacking shard, String why) {
+    public void reportFailure(MissingShard shard, String why) {
         var now = "the cluster has " + shard.name + ", which this node cannot open: " + why;
-        if (now.equals(trouble)) return;
-        trouble = now;
+        if (now.equals(warning)) return;
+        warning = now;
         node.environment().meter().add(BrokerMetric.NAMES_NOT_OPENED, 1);
         LOG.error("{}", now);
     }
@@ -104,7 +104,7 @@ public final class ShardOpener {
     }
 
     /// Returns a warning for the operator if a shard cannot be opened. Thread-safe.
-    public Optional<String> trouble() {
-        return Optional.of(trouble).filter(why -> !why.isEmpty());
+    public Optional<String> warning() {
+        return Optional.of(warning).filter(why -> !why.isEmpty());
     }
 }

@@ -24,11 +24,11 @@ final class ShardPublisher {
         int number = context.number();
         long now = context.clock().nanos();
         node.routes().leads().report(number, known.term(), known.leader(), known.isHere(), now);
-        known.leader().ifPresent(leader -> node.requests().forwarder().leads(number, leader));
+        known.leader().ifPresent(leader -> node.requests().forwarder().onNewLeader(number, leader));
     }
 
     /// Publishes the committed catalog. A new leader does not do so until it has read the tail of its log.
-    void showCatalog(Leadership leadership) {
+    void publishCatalog(Leadership leadership) {
         if (!context.isFirst()) return;
         boolean leads = services.writing().appender().isLeading();
         if (!leads && leadership instanceof Leadership.Leading) return;
@@ -39,6 +39,6 @@ final class ShardPublisher {
         var safe = machine.safeState().catalog();
         boolean isWhole = leads ? safe.hasVersionsOf(machine.state().catalog()) : indexer.hasCaughtUp();
         long position = leads ? services.replication().safeEnd() : indexer.position();
-        node.cluster().catalog().show(safe, position, isWhole);
+        node.cluster().catalog().publish(safe, position, isWhole);
     }
 }

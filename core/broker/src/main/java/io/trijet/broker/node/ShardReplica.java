@@ -35,10 +35,10 @@ final class ShardReplica implements Replication.Listener {
     private static final Logger logger = LoggerFactory.getLogger(ShardReplica.class);
 
     private static final long DRAIN_BEAT_NANOS = Duration.ofMillis(10).toNanos();
-    private static final long CLOCK_LOOK_NANOS = Duration.ofMillis(50).toNanos();
+    private static final long CLOCK_CHECK_NANOS = Duration.ofMillis(50).toNanos();
     /// The maximum number of clock checks, two seconds in total, after which a new leader proceeds anyway. Slow
     /// responses reveal nothing about the clock, and a cluster on slow links must still work.
-    private static final int MAX_CLOCK_LOOKS = 40;
+    private static final int MAX_CLOCK_CHECKS = 40;
 
     private final ShardParts parts;
     private final ShardServices services;
@@ -53,7 +53,7 @@ final class ShardReplica implements Replication.Listener {
     private final RequestProcessor requests;
     private final ViewPublisher views;
     private Leadership leadership = new Leadership.Following(0, Optional.empty());
-    private Lane.@Nullable Timer clockLook;
+    private Lane.@Nullable Timer clockCheck;
     private boolean started;
     private boolean isReplaying;
     private boolean draining;
@@ -109,7 +109,7 @@ final class ShardReplica implements Replication.Listener {
 
     void start() {
         // An index may have reached the disk before the records that it refers to, and outlived them in a crash.
-        derived.cut(services.storage().log().end());
+        derived.truncate(services.storage().log().end());
         derived.rebuild();
         services.replication().start(this);
         services.node().detector().onChange(context.lane(), (member, health) -> {
@@ -122,7 +122,7 @@ final class ShardReplica implements Replication.Listener {
         boolean isBehind = parts.indexer().position() < services.replication().safeEnd();
         if (isBehind && !awaitsState && !parts.indexer().hasCaughtUp()) replaying(true);
         parts.indexer().whenWalked(this::indexed);
-        showCatalog();
+        publishCatalog();
         services.storage().housekeeping().start();
         parts.features().forEach(Feature::start);
         views.start();
@@ -144,18 +144,18 @@ final class ShardReplica implements Replication.Listener {
         draining = true;
         requests.leave();
         parts.features().forEach(Feature::draining);
-        long patienceNanos = context.config().limits().get(Limit.SLAVE_TIMEOUT);
-        awaitAnswers(context.clock().nanos() + patienceNanos, whenDrained);
+        long timeoutNanos = context.config().limits().get(Limit.SLAVE_TIMEOUT);
+        awaitPendingAppends(context.clock().nanos() + timeoutNanos, whenDrained);
     }
 
-    private void awaitAnswers(long deadlineNanos, Runnable whenDrained) {
+    private void awaitPendingAppends(long deadlineNanos, Runnable whenDrained) {
         boolean allReported = services.writing().pending().count() == 0;
         long now = context.clock().nanos();
         if (allReported || now - deadlineNanos >= 0) {
             stopLeading();
             services.replication().drain(whenDrained);
         } else {
-            context.lane().at(now + DRAIN_BEAT_NANOS, () -> awaitAnswers(deadlineNanos, whenDrained));
+            context.lane().at(now + DRAIN_BEAT_NANOS, () -> awaitPendingAppends(deadlineNanos, whenDrained));
         }
     }
 
@@ -180,7 +180,7 @@ final class ShardReplica implements Replication.Listener {
     /// Called after more committed records have been applied to the indexes and the state.
     private void indexed() {
         if (isReplaying && parts.indexer().hasCaughtUp()) replaying(false);
-        showCatalog();
+        publishCatalog();
         requests.progressed();
     }
 
@@ -202,11 +202,11 @@ final class ShardReplica implements Replication.Listener {
 
     @Override
     public void recovered() {
-        if (context.isFirst()) catalog.lapse();
+        if (context.isFirst()) catalog.markStale();
     }
 
     @Override
-    public void handsOver() {
+    public void beforeTransfer() {
         machine.flushOffsets();
     }
 
@@ -228,9 +228,9 @@ final class ShardReplica implements Replication.Listener {
         logger.warn("truncated={} broker={} node={}", position, context.name(), self);
         boolean isSafeKept = !awaitsState && machine.safeStateEnd() <= position;
         awaitsState = false;
-        if (context.isFirst()) catalog.cut(position);
+        if (context.isFirst()) catalog.truncated(position);
         long indexed = Math.min(parts.indexer().position(), position);
-        derived.cut(position);
+        derived.truncate(position);
         stopLeading();
         if (isSafeKept) derived.rewind(indexed);
         else derived.rebuild();
@@ -238,7 +238,7 @@ final class ShardReplica implements Replication.Listener {
     }
 
     @Override
-    public boolean begun(long position) {
+    public boolean startAdvanced(long position) {
         if (services.storage().housekeeping().needed() < position) return false;
         services.storage().housekeeping().forgetCopies();
         parts.orStop(() -> parts.indexes().deleteBelow(position));
@@ -254,7 +254,7 @@ final class ShardReplica implements Replication.Listener {
     public void emptied(long position) {
         logger.warn("emptied={} broker={} node={}", position, context.name(), self);
         awaitsState = true;
-        if (context.isFirst()) catalog.cut(0);
+        if (context.isFirst()) catalog.truncated(0);
         stopLeading();
         derived.clear(position);
     }
@@ -268,7 +268,7 @@ final class ShardReplica implements Replication.Listener {
     public void restored(long position, MemorySegment state) {
         logger.warn("restored={} broker={} node={}", position, context.name(), self);
         awaitsState = false;
-        if (context.isFirst()) catalog.cut(0);
+        if (context.isFirst()) catalog.truncated(0);
         stopLeading();
         derived.restore(position, state);
     }
@@ -281,20 +281,20 @@ final class ShardReplica implements Replication.Listener {
     // ---- leading
 
     private void beginToLead(long term) {
-        leadOnceClockIsCompared(term, context.config().electsLeaders() ? MAX_CLOCK_LOOKS : 0);
+        leadOnceClockIsCompared(term, context.config().electsLeaders() ? MAX_CLOCK_CHECKS : 0);
     }
 
     /// Starts leading once this node's wall clock has been compared with the other nodes', or the attempts run out.
     /// A node may be elected before it learns that its clock is wrong, and would then give messages wrong
     /// timestamps.
-    private void leadOnceClockIsCompared(long term, int looksLeft) {
+    private void leadOnceClockIsCompared(long term, int checksLeft) {
         var clock = services.node().clock();
-        if (clock.isCompared() || looksLeft == 0) {
+        if (clock.isCompared() || checksLeft == 0) {
             parts.orStop(() -> parts.indexer().readTail(() -> lead(term)));
             return;
         }
         clock.compare();
-        clockLook = context.after(CLOCK_LOOK_NANOS, () -> leadOnceClockIsCompared(term, looksLeft - 1));
+        clockCheck = context.after(CLOCK_CHECK_NANOS, () -> leadOnceClockIsCompared(term, checksLeft - 1));
     }
 
     private void lead(long term) {
@@ -308,19 +308,19 @@ final class ShardReplica implements Replication.Listener {
                 context.name(),
                 self);
         parts.features().forEach(feature -> feature.leadership(leadership));
-        showCatalog();
+        publishCatalog();
         requests.serveParked();
     }
 
     private void stopLeading() {
-        if (clockLook != null) clockLook.cancel();
+        if (clockCheck != null) clockCheck.cancel();
         parts.indexer().forgetTail();
         services.storage().queues().forgetAdmitted();
         if (appender.isLeading()) appender.close();
     }
 
     /// Publishes the first shard's committed topics and subscription groups.
-    private void showCatalog() {
-        if (started && !awaitsState) publisher.showCatalog(leadership);
+    private void publishCatalog() {
+        if (started && !awaitsState) publisher.publishCatalog(leadership);
     }
 }

@@ -32,7 +32,7 @@ final class ViewPublisher {
     }
 
     void start() {
-        take();
+        publish();
         services.context().after(INTERVAL, this::start);
     }
 
@@ -41,12 +41,12 @@ final class ViewPublisher {
         return Optional.ofNullable(latest);
     }
 
-    ShardStatus take() {
+    ShardStatus publish() {
         var builder = new NodeView.Builder();
         for (var feature : parts.features()) feature.describe(builder);
         builder.counter("messagesIn", services.traffic().in().total());
         builder.counter("messagesOut", services.traffic().out().total());
-        var picture = new ShardStatus(
+        var status = new ShardStatus(
                 probe.view(),
                 serving.getAsBoolean(),
                 services.storage().housekeeping().diskUsed(),
@@ -58,10 +58,10 @@ final class ViewPublisher {
                 .set(BrokerMetric.SENDS_WAITING, services.context().number(), waiting);
         var cluster = services.node().cluster();
         int number = services.context().number();
-        cluster.nodes().report(number, picture.shard().replication());
+        cluster.nodes().report(number, status.shard().replication());
         cluster.disks().stores(number, services.storage().housekeeping().storedBytes());
-        latest = picture;
-        return picture;
+        latest = status;
+        return status;
     }
 
     ReplicaProbe probe() {
@@ -79,7 +79,7 @@ final class ViewPublisher {
                 services.context().config().limits().count(Limit.MAX_DELAYED_MESSAGES)));
         services.node()
                 .site()
-                .rejection(services.context()::isKeptBy)
+                .rejection(services.context()::hasReplicaOn)
                 .filter(_ -> !services.leadership().waivesZones())
                 .ifPresent(why -> found.addFirst(new Rejection(Rejection.Kind.SENDS, why)));
         return found;

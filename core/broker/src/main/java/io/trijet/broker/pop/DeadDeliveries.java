@@ -38,9 +38,9 @@ import org.slf4j.LoggerFactory;
 final class DeadDeliveries {
     private static final Logger logger = LoggerFactory.getLogger(DeadDeliveries.class);
     /// The delay level that sends a message straight to the dead-letter topic.
-    private static final int NEVER_AGAIN = -1;
+    private static final int DEAD_LETTER_LEVEL = -1;
     /// The delay level that lets the broker choose the delay.
-    private static final int USUAL = 0;
+    private static final int DEFAULT_LEVEL = 0;
 
     /// The minimum interval between warnings. Under overload, every pop would otherwise log one per message.
     private static final long WARNING_INTERVAL_NANOS = 60_000_000_000L;
@@ -84,7 +84,7 @@ final class DeadDeliveries {
     }
 
     void deadLetter(String group, QueueKey queue, Delivery delivery) {
-        sendBack(group, queue, delivery, NEVER_AGAIN);
+        sendBack(group, queue, delivery, DEAD_LETTER_LEVEL);
     }
 
     /// Moves the queue's popped messages whose invisible time has expired to the group's retry topic, where pull
@@ -99,7 +99,7 @@ final class DeadDeliveries {
 
     private void retryDue(String group, QueueKey queue, QueueDeliveries given) {
         for (var delivery : given.due(parts.timers().clock().wallMillis(), context.tuned(MAX_DUE)))
-            sendBack(group, queue, delivery, isLast(group, delivery) ? NEVER_AGAIN : USUAL);
+            sendBack(group, queue, delivery, isLast(group, delivery) ? DEAD_LETTER_LEVEL : DEFAULT_LEVEL);
     }
 
     private void sendBack(String group, QueueKey queue, Delivery delivery, int delayLevel) {
@@ -141,7 +141,7 @@ final class DeadDeliveries {
         return parts.leadership().isHere()
                 && delivery != null
                 && delivery.poppedMillis() == copy.poppedMillis
-                && PopRules.isOver(delivery, parts.timers().clock().wallMillis());
+                && PopRules.isExpired(delivery, parts.timers().clock().wallMillis());
     }
 
     private void sendBack(GroupOffset message, int delayLevel) {

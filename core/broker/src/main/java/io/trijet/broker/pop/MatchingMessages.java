@@ -13,7 +13,7 @@ import java.lang.foreign.MemorySegment;
 record MatchingMessages(PopSource.Step step, QueueKey queue) implements PopReader.Visitor {
     @Override
     public boolean wants(long queueOffset, QueueEntry entry) {
-        return step.pop().request().wanted().matches(entry.tagHash());
+        return step.pop().request().subscription().matches(entry.tagHash());
     }
 
     @Override
@@ -29,7 +29,7 @@ record MatchingMessages(PopSource.Step step, QueueKey queue) implements PopReade
     /// Returns true if a new or redelivered message matches the pop's subscription. Tags are compared as strings,
     /// because the index has only their hashes and not every client filters again.
     static boolean matches(PopSource.Step step, MemorySegment message) {
-        var wanted = step.pop().request().wanted();
+        var wanted = step.pop().request().subscription();
         var filter = step.pop().filter();
         if (filter.isEmpty() && wanted.expression().equals(Subscription.ALL)) return true;
         var properties = MessageCodec.properties(message, 0);

@@ -38,7 +38,7 @@ record PendingPop(
         int characters = request.group().length() + request.attemptId().length();
         return FIXED_BYTES
                 + 2 * characters
-                + request.wanted().roughBytes()
+                + request.subscription().roughBytes()
                 + exchange.request().fields().bytes()
                 + filter.map(SqlFilter::roughBytes).orElse(0);
     }

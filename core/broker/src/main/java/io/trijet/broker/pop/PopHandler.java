@@ -79,18 +79,18 @@ public final class PopHandler implements Feature {
 
     @Override
     public void leadership(Leadership leadership) {
-        waiting.sendOn();
+        waiting.reroute();
     }
 
     @Override
     public void rebuilt() {
-        waiting.sendOn();
+        waiting.reroute();
     }
 
     @Override
     public void draining() {
         isDraining = true;
-        waiting.sendOn();
+        waiting.reroute();
     }
 
     @Override
@@ -120,7 +120,7 @@ public final class PopHandler implements Feature {
         exchange.keepOnly(exchange.request().content(), exchange.request().fields());
         var topic = parts.topics().find(request.topic());
         var group = groups.find(request.group());
-        switch (PopRules.judge(request, group, topic)) {
+        switch (PopRules.admit(request, group, topic)) {
             case PullAdmission.Rejected(int code, var why) -> {
                 context.meter().add(BrokerMetric.PULLS_REFUSED, 1);
                 exchange.reject(code, why);
@@ -155,18 +155,18 @@ public final class PopHandler implements Feature {
 
     private void serveDeferred(PendingPop pop) {
         if (parts.leadership().isHere()) serve(pop);
-        else pop.exchange().askAgain();
+        else pop.exchange().reroute();
     }
 
     /// Runs one step of a search, and returns true if the pop was served. An exception fails the pop, which counts
     /// as served.
     private boolean step(PopSearch search, boolean isStale) {
         boolean[] isServed = {true};
-        search.pop().exchange().guard(() -> isServed[0] = searchOn(search, isStale));
+        search.pop().exchange().guard(() -> isServed[0] = continueSearch(search, isStale));
         return isServed[0];
     }
 
-    private boolean searchOn(PopSearch search, boolean isStale) {
+    private boolean continueSearch(PopSearch search, boolean isStale) {
         var pop = search.pop();
         var rejection = rejection(pop);
         if (rejection != null) {
@@ -182,7 +182,7 @@ public final class PopHandler implements Feature {
         boolean mayTakeNew = pop.onlyReports() || mayTakeNew(group);
         var outcome = source.step(search, mayTakeNew, parts.timers().clock().wallMillis());
         switch (outcome) {
-            case Outcome.Found(var batch) -> give(pop, batch, begunNanos);
+            case Outcome.Found(var batch) -> deliver(pop, batch, begunNanos);
             case Outcome.Available() -> whenStarted(pop, () -> answer(pop, true, false));
             case Outcome.Unstarted() -> start(pop);
             case Outcome.NotLeading() -> rejectAsFollower(pop.exchange());
@@ -196,7 +196,7 @@ public final class PopHandler implements Feature {
                 || (!mayTakeNew && pop.exchange().isAnswered());
     }
 
-    private void give(PendingPop pop, PopBatch batch, long begunNanos) {
+    private void deliver(PendingPop pop, PopBatch batch, long begunNanos) {
         var request = pop.request();
         parts.traffic()
                 .out(
@@ -302,17 +302,17 @@ public final class PopHandler implements Feature {
 
     private void pause(PopSearch search) {
         if (search.pop().searchDeadlineNanos() - context.clock().nanos() <= 0) {
-            nothing(search.pop());
+            respondEmpty(search.pop());
             waiting.wakeWaiting(search.pop().key());
-        } else if (isDraining) search.pop().exchange().askAgain();
+        } else if (isDraining) search.pop().exchange().reroute();
         else waiting.pause(search).ifPresent(why -> tooMany(search.pop(), why));
     }
 
     /// Parks a pop whose search found nothing. `isStale` means that messages may have arrived during the search;
     /// the longest-waiting pop then searches again.
     private void await(PendingPop pop, boolean isStale) {
-        if (pop.deadlineNanos() - context.clock().nanos() <= 0) nothing(pop);
-        else if (isDraining) pop.exchange().askAgain();
+        if (pop.deadlineNanos() - context.clock().nanos() <= 0) respondEmpty(pop);
+        else if (isDraining) pop.exchange().reroute();
         else waiting.await(pop).ifPresent(why -> tooMany(pop, why));
         if (isStale) waiting.wakeWaiting(pop.key());
     }
@@ -323,7 +323,7 @@ public final class PopHandler implements Feature {
         else pop.exchange().reject(ResponseCode.POLLING_FULL, why);
     }
 
-    private void nothing(PendingPop pop) {
+    private void respondEmpty(PendingPop pop) {
         parts.traffic().missed();
         whenStarted(pop, () -> {
             if (pop.onlyReports()) answer(pop, false, false);
@@ -386,7 +386,7 @@ public final class PopHandler implements Feature {
 
         @Override
         public void expire(PendingPop pop) {
-            pop.exchange().guard(() -> nothing(pop));
+            pop.exchange().guard(() -> respondEmpty(pop));
         }
     }
 }

@@ -47,7 +47,7 @@ final class PopReader {
     /// visited even if the budget is spent.
     long read(QueueKey queue, long from, long end, StepBudget budget, Visitor visitor) {
         var scan = new Scan(from, budget, visitor);
-        while (scan.at < end && scan.mayGoOn()) {
+        while (scan.at < end && scan.mayContinue()) {
             var entries = entries(queue, scan.at, (int) Math.min(end - scan.at, Delivery.MAX));
             // No entries: they are corrupt, or a new leader does not know yet that they are committed.
             if (entries.isEmpty() || !scan.visitAll(entries)) break;
@@ -78,7 +78,7 @@ final class PopReader {
             at = from;
         }
 
-        boolean mayGoOn() {
+        boolean mayContinue() {
             return at == from || !budget.isSpent();
         }
 
@@ -97,7 +97,7 @@ final class PopReader {
         /// wanted.
         private boolean visitRecord(List<QueueEntry> entries) {
             for (int i = 0; i < entries.size(); i++) {
-                if (!mayGoOn()) return false;
+                if (!mayContinue()) return false;
                 var entry = entries.get(i);
                 if (visitor.wants(at, entry))
                     return visitor.hasRoom(entry) && readRecord(entries.subList(i, entries.size()));
@@ -123,7 +123,7 @@ final class PopReader {
 
         private boolean visitMessages(List<QueueEntry> entries, MemorySegment bytes) {
             for (var entry : entries) {
-                if (!mayGoOn()) return false;
+                if (!mayContinue()) return false;
                 if (visitor.wants(at, entry)) {
                     if (!visitor.hasRoom(entry)) return false;
                     visitor.accept(

@@ -22,7 +22,7 @@ final class PopRules {
     static final int MAX_ATTEMPT_ID_CHARACTERS = 128;
     /// The maximum plausible clock skew between leaders. A larger difference means that one of them had not yet
     /// received the other nodes' clock readings.
-    private static final long APART_MILLIS = Duration.ofMinutes(1).toMillis();
+    private static final long MAX_SKEW_MILLIS = Duration.ofMinutes(1).toMillis();
 
     /// The messages that an ordered pop may take from one queue.
     enum Turn {
@@ -37,10 +37,10 @@ final class PopRules {
 
     private PopRules() {}
 
-    static PullAdmission judge(Request.Pop pop, @Nullable GroupConfig group, @Nullable TopicConfig topic) {
+    static PullAdmission admit(Request.Pop pop, @Nullable GroupConfig group, @Nullable TopicConfig topic) {
         var rejected = rejection(pop, group, topic);
         if (rejected != null) return rejected;
-        return PullAdmission.filtered(pop.wanted(), ResponseCode.SUBSCRIPTION_PARSE_FAILED);
+        return PullAdmission.filtered(pop.subscription(), ResponseCode.SUBSCRIPTION_PARSE_FAILED);
     }
 
     /// Returns the reason to reject a pop, or null if it is valid. Checked again after the pop has waited.
@@ -65,14 +65,14 @@ final class PopRules {
     /// Returns the latest plausible due time of a delivery. A later one was set by a clock that was ahead, perhaps
     /// by months, and is treated as expired.
     static long latestDueMillis(long nowMillis) {
-        return nowMillis + MAX_INVISIBLE_MILLIS + APART_MILLIS;
+        return nowMillis + MAX_INVISIBLE_MILLIS + MAX_SKEW_MILLIS;
     }
 
-    static boolean isOver(Delivery delivery, long nowMillis) {
+    static boolean isExpired(Delivery delivery, long nowMillis) {
         return delivery.dueMillis() <= nowMillis || delivery.dueMillis() > latestDueMillis(nowMillis);
     }
 
-    static boolean isAnyOver(QueueDeliveries given, long nowMillis) {
+    static boolean isAnyExpired(QueueDeliveries given, long nowMillis) {
         return !given.due(nowMillis, 1).isEmpty()
                 || !given.dueAfter(latestDueMillis(nowMillis), 1).isEmpty();
     }
@@ -80,7 +80,7 @@ final class PopRules {
     /// Returns the timestamp for a message's next receipt handle. It differs from the previous one, and is later
     /// unless that came from a clock that was ahead.
     static long nextHandleMillis(Delivery before, long nowMillis) {
-        boolean wasAhead = before.poppedMillis() > nowMillis + APART_MILLIS;
+        boolean wasAhead = before.poppedMillis() > nowMillis + MAX_SKEW_MILLIS;
         return wasAhead ? nowMillis : Math.max(nowMillis, before.poppedMillis() + 1);
     }
 

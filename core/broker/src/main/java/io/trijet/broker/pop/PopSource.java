@@ -101,14 +101,14 @@ final class PopSource {
 
     /// The state that the queue visits of one step share.
     record Step(PendingPop pop, PopBatch batch, StepBudget budget, long nowMillis) {
-        boolean mayGoOn() {
+        boolean mayContinue() {
             return !batch.isFull() && !budget.isSpent();
         }
 
         /// Returns true if the step may continue with another queue. An ordered pop takes from only one, because a
         /// message that keeps failing would block all queues in its batch.
         private boolean mayVisitAnother() {
-            return mayGoOn() && (batch.count() == 0 || !pop.request().ordered());
+            return mayContinue() && (batch.count() == 0 || !pop.request().ordered());
         }
 
         private Outcome foundOr(Outcome other) {
@@ -173,7 +173,7 @@ final class PopSource {
         boolean hasNew = RetryQueues.isAlias(queue)
                 ? retries.hasWork(step, queue)
                 : queues.maxOffset(queue) > offsets.next(pop.group(), queue).orElse(0);
-        if (!pop.ordered()) return hasNew || PopRules.isAnyOver(given, step.nowMillis);
+        if (!pop.ordered()) return hasNew || PopRules.isAnyExpired(given, step.nowMillis);
         return switch (PopRules.turn(given, pop.attemptId(), step.nowMillis)) {
             case NEW -> hasNew;
             case BLOCKED -> false;

@@ -29,6 +29,6 @@ final class PriorityRule {
 
     /// Returns true if a redelivery has waited so long that redeliveries take precedence over new messages.
     static boolean isOverdue(Collection<QueueDeliveries> given, long nowMillis) {
-        return given.stream().anyMatch(each -> PopRules.isAnyOver(each, nowMillis - MAX_OVERDUE_MILLIS));
+        return given.stream().anyMatch(each -> PopRules.isAnyExpired(each, nowMillis - MAX_OVERDUE_MILLIS));
     }
 }

@@ -50,7 +50,7 @@ final class Redeliveries {
         for (var delivery : pop.ordered() ? inOrder(step, given) : due(given, step.nowMillis())) {
             boolean isComplete = take(step, queue, delivery);
             // In an ordered queue, no message may overtake one that cannot be delivered now.
-            if (!step.mayGoOn() || (pop.ordered() && !isComplete)) return;
+            if (!step.mayContinue() || (pop.ordered() && !isComplete)) return;
         }
     }
 
@@ -62,7 +62,7 @@ final class Redeliveries {
         var group = step.pop().request().group();
         var machine = parts.machine();
         var given = List.copyOf(machine.state().deliveries(group, queue).all());
-        if (!given.stream().allMatch(delivery -> PopRules.isOver(delivery, step.nowMillis()))) return false;
+        if (!given.stream().allMatch(delivery -> PopRules.isExpired(delivery, step.nowMillis()))) return false;
         long second = given.stream().mapToLong(Delivery::firstOffset).min().orElseThrow() + 1;
         // Propose the offset first: if only that is committed, the next pop does the rest.
         boolean isAhead = machine.offset(group, queue).orElse(second) > second;
@@ -96,7 +96,7 @@ final class Redeliveries {
     /// later pop.
     private boolean take(Step step, QueueKey queue, Delivery delivery) {
         var group = step.pop().request().group();
-        boolean isOver = PopRules.isOver(delivery, step.nowMillis());
+        boolean isOver = PopRules.isExpired(delivery, step.nowMillis());
         step.budget().spendItems(1);
         if (isOver && dead.isLast(group, delivery)) {
             step.budget().spendItems(delivery.count());
@@ -104,7 +104,7 @@ final class Redeliveries {
             return true;
         }
         var stored = RetryQueues.stored(group, queue);
-        long from = firstKept(group, queue, delivery, parts.queues().minOffset(stored));
+        long from = skipDeleted(group, queue, delivery, parts.queues().minOffset(stored));
         int attempt = Math.max(1, delivery.attempt() + (isOver ? 1 : 0));
         var visitor = new Pending(step, queue, delivery, attempt, new ArrayList<>());
         long end = reader.read(stored, from, delivery.end(), step.budget(), visitor);
@@ -114,7 +114,7 @@ final class Redeliveries {
 
     /// Stops tracking the popped messages in `delivery` that retention has deleted, and returns the offset of the
     /// first remaining one.
-    private long firstKept(String group, QueueKey queue, Delivery delivery, long minOffset) {
+    private long skipDeleted(String group, QueueKey queue, Delivery delivery, long minOffset) {
         var gone = new ArrayList<GroupOffset>();
         long at = delivery.firstOffset();
         for (; at < delivery.end() && (at < minOffset || !delivery.contains(at)); at++)

@@ -60,7 +60,7 @@ final class RetryIntake {
         return (from(group, queue) < parts.queues().maxOffset(queue) || offsets.isReset(group, queue))
                 && parts.level().current() >= FeatureLevel.OWNERSHIP
                 && !parts.memberships().subscriptions(group).containsKey(queue.topic())
-                && !PopRules.isAnyOver(parts.machine().state().deliveries(group, alias), step.nowMillis())
+                && !PopRules.isAnyExpired(parts.machine().state().deliveries(group, alias), step.nowMillis())
                 && parts.machine().fault(group, List.of(queue)).isEmpty();
     }
 

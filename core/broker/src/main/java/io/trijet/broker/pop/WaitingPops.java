@@ -88,7 +88,7 @@ final class WaitingPops {
     private final SequencedMap<PendingPop.Key, Long> woken = new LinkedHashMap<>();
     /// The group-topic pairs that have paused searches, in the order in which they will be resumed.
     private final SequencedSet<PendingPop.Key> turns = new LinkedHashSet<>();
-    private boolean isLookDue;
+    private boolean isWakeUpDue;
     private boolean isStepDue;
 
     WaitingPops(ShardContext context, PopParts parts, Server server) {
@@ -137,7 +137,7 @@ final class WaitingPops {
         var key = pop.key();
         if (!places.containsKey(key)) {
             memory.reserve(PLACE_BYTES);
-            places.put(key, new Place(new DueAlarm(context, () -> lookAtDue(key))));
+            places.put(key, new Place(new DueAlarm(context, () -> onDue(key))));
             for (var topic : topicsOf(key))
                 byTopic.computeIfAbsent(topic, _ -> new LinkedHashSet<>()).add(key);
         }
@@ -161,13 +161,13 @@ final class WaitingPops {
     }
 
     /// Reroutes all pops, because the node that serves them may have changed.
-    void sendOn() {
+    void reroute() {
         var all = new ArrayDeque<>(takeAll());
         for (var pop : all) memory.reserve(pop.roughBytes());
-        sendOn(all);
+        reroute(all);
     }
 
-    private void sendOn(ArrayDeque<PendingPop> pops) {
+    private void reroute(ArrayDeque<PendingPop> pops) {
         for (int left = context.tuned(MAX_SENT_ON); left > 0 && !pops.isEmpty(); left--) {
             var pop = pops.remove();
             memory.release(pop.roughBytes());
@@ -175,9 +175,9 @@ final class WaitingPops {
             // Recheck access, because the leader treats a rerouted pop as freshly authorized.
             parts.access()
                     .revoked(pop.access(), exchange.request())
-                    .ifPresentOrElse(exchange::answer, exchange::askAgain);
+                    .ifPresentOrElse(exchange::answer, exchange::reroute);
         }
-        if (!pops.isEmpty()) context.lane().yieldThen(() -> sendOn(pops));
+        if (!pops.isEmpty()) context.lane().yieldThen(() -> reroute(pops));
     }
 
     private List<PendingPop> takeAll() {
@@ -242,7 +242,7 @@ final class WaitingPops {
     void arrived(QueueKey queue) {
         if (!byTopic.containsKey(queue.topic())) return;
         arrivedIn.add(queue.topic());
-        scheduleLook();
+        scheduleWakeUp();
     }
 
     /// Wakes the pops of a group and topic, because messages may have become available.
@@ -258,31 +258,31 @@ final class WaitingPops {
     void wakeWaiting(PendingPop.Key key) {
         if (!waiting.anyAt(key)) return;
         woken.put(key, waiting.mark());
-        scheduleLook();
+        scheduleWakeUp();
     }
 
-    private void scheduleLook() {
-        if (isLookDue) return;
-        isLookDue = true;
-        context.lane().defer(this::lookAtWoken);
+    private void scheduleWakeUp() {
+        if (isWakeUpDue) return;
+        isWakeUpDue = true;
+        context.lane().defer(this::serveWoken);
     }
 
     /// Serves woken pops in order until one finds nothing. Later ones would find nothing either, unless they
     /// request a different queue.
-    private void lookAtWoken() {
+    private void serveWoken() {
         for (var topic : arrivedIn) byTopic.getOrDefault(topic, Set.of()).forEach(this::wake);
         arrivedIn.clear();
         for (int left = context.tuned(MAX_WOKEN); left > 0 && !woken.isEmpty(); left--) {
             var next = woken.firstEntry();
             var waiter = waiting.takeAt(next.getKey(), next.getValue(), 1);
-            boolean mayGoOn = !waiter.isEmpty()
+            boolean mayContinue = !waiter.isEmpty()
                     && (server.serve(waiter.getFirst().pull())
                             || waiter.getFirst().pull().request().queueId() >= 0);
-            if (!mayGoOn) woken.remove(next.getKey(), next.getValue());
+            if (!mayContinue) woken.remove(next.getKey(), next.getValue());
             leaveIfEmpty(next.getKey());
         }
-        isLookDue = !woken.isEmpty() || !arrivedIn.isEmpty();
-        if (isLookDue) context.lane().yieldThen(this::lookAtWoken);
+        isWakeUpDue = !woken.isEmpty() || !arrivedIn.isEmpty();
+        if (isWakeUpDue) context.lane().yieldThen(this::serveWoken);
     }
 
     /// Schedules a wake-up for the earliest due time among the group's deliveries in the topic, which may have
@@ -310,7 +310,7 @@ final class WaitingPops {
                 context.clock().nanos() + Duration.ofMillis(pauseMillis).toNanos());
     }
 
-    private void lookAtDue(PendingPop.Key key) {
+    private void onDue(PendingPop.Key key) {
         wake(key);
         dueTimesChanged(key);
     }

@@ -33,35 +33,35 @@ final class FilteredMessages {
     }
 
     /// Runs one step of the scan, starting at `scan.nextOffset()`.
-    void look(PendingPull pulling, SqlFilter filter, long visible, PullScan scan) {
+    void scanStep(PendingPull pulling, SqlFilter filter, long visible, PullScan scan) {
         var entries = queues.entries(pulling.queue, scan.nextOffset(), visible, stepMessages);
         long left = stepBytes;
         for (int from = 0; from < entries.size() && left > 0 && !scan.isFull(); ) {
             int to = from + 1;
             while (to < entries.size()
                     && entries.get(to).record() == entries.get(from).record()) to++;
-            left -= lookAtRecord(entries.subList(from, to), filter, scan);
+            left -= scanRecord(entries.subList(from, to), filter, scan);
             from = to;
         }
     }
 
     /// Filters the messages of one record, and returns the cost in bytes. An unreadable message counts as a match
     /// and ends the step, so that the error is handled when the matches are read.
-    private long lookAtRecord(List<QueueEntry> entries, SqlFilter filter, PullScan scan) {
+    private long scanRecord(List<QueueEntry> entries, SqlFilter filter, PullScan scan) {
         long record = entries.getFirst().record();
         int length = (int) (entries.getLast().position() + entries.getLast().size() - record);
         long compared = 0;
-        try (var view = log.glance(record, length)) {
+        try (var view = log.transientView(record, length)) {
             RecordReader.verifying(view.bytes(), record).next();
             for (var entry : entries) {
                 if (scan.isFull() || compared >= stepBytes) break;
                 var properties = MessageCodec.properties(view.bytes(), entry.position() - record);
                 compared += filter.readBytes(properties);
-                scan.look(entry, filter.matches(properties));
+                scan.examine(entry, filter.matches(properties));
             }
             return length + compared;
         } catch (CorruptRecordException _) {
-            scan.look(entries.getFirst(), true);
+            scan.examine(entries.getFirst(), true);
             return stepBytes;
         }
     }

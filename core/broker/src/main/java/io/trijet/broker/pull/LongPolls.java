@@ -39,7 +39,7 @@ final class LongPolls {
     /// pulls parked before that number was taken are woken.
     private final SequencedMap<QueueKey, Long> woken = new LinkedHashMap<>();
 
-    private boolean isLookDue;
+    private boolean isWakeUpDue;
     private boolean isDraining;
     private final Set<Connection> watched = new HashSet<>();
     private final DueAlarm alarm;
@@ -61,13 +61,13 @@ final class LongPolls {
     /// Wakes all waiting pulls, and stops holding new ones.
     void drain() {
         isDraining = true;
-        lookAtAllAgain();
+        wakeAll();
     }
 
     void park(PendingPull pulling, long deadlineNanos) {
         var connection = pulling.exchange.connection();
         if (isDraining || deadlineNanos - clock.nanos() <= 0) {
-            answers.nothing(pulling);
+            answers.respondEmpty(pulling);
             return;
         }
         var rejection =
@@ -91,14 +91,14 @@ final class LongPolls {
     void wake(QueueKey queue) {
         if (!waiting.anyAt(queue)) return;
         woken.put(queue, waiting.mark());
-        if (isLookDue) return;
-        isLookDue = true;
-        lane.defer(this::lookAtWoken);
+        if (isWakeUpDue) return;
+        isWakeUpDue = true;
+        lane.defer(this::serveWoken);
     }
 
     /// Serves a bounded number of woken pulls and then yields the lane, because all pulls may be waiting on one
     /// queue.
-    private void lookAtWoken() {
+    private void serveWoken() {
         int left = maxAtOnce;
         long endBytes = answers.workBytes() + stepBytes;
         while (left > 0 && answers.workBytes() < endBytes && !woken.isEmpty()) {
@@ -111,19 +111,19 @@ final class LongPolls {
         // Queues take turns: one with many consumers may be woken again before all of them are served.
         var unfinished = woken.firstEntry();
         if (unfinished != null) woken.putLast(unfinished.getKey(), unfinished.getValue());
-        isLookDue = !woken.isEmpty();
-        if (isLookDue) lane.yieldThen(this::lookAtWoken);
+        isWakeUpDue = !woken.isEmpty();
+        if (isWakeUpDue) lane.yieldThen(this::serveWoken);
         setAlarm();
     }
 
-    void lookAtAllAgain() {
+    void wakeAll() {
         waiting.places().forEach(this::wake);
     }
 
     /// Responds to a bounded number of expired pulls. If more have expired, the alarm fires again immediately.
     private void expire() {
         for (var waiter : waiting.takeDue(clock.nanos(), maxAtOnce))
-            waiter.pull().exchange.guard(() -> answers.nothing(waiter.pull()));
+            waiter.pull().exchange.guard(() -> answers.respondEmpty(waiter.pull()));
         setAlarm();
     }
 

@@ -31,7 +31,7 @@ final class OffsetRule {
     /// Decides how to respond to a pull at `offset`. Only a leader may declare an offset invalid, because
     /// `PULL_OFFSET_MOVED` makes the client commit another one. A follower that lags, or whose log starts later,
     /// may lack a valid offset.
-    static Verdict judge(long offset, Range range, boolean leading) {
+    static Verdict decide(long offset, Range range, boolean leading) {
         if (range.min <= offset && offset < range.visible) return new Verdict.Here();
         if (offset < range.min) return leading ? new Verdict.Moved(range.min) : new Verdict.AtLeader();
         if (offset <= range.next || !leading) return new Verdict.Later();

@@ -36,12 +36,12 @@ final class PendingPull {
     /// Whether this node was the leader when the request arrived.
     private final boolean cameToLeader;
     /// Whether the consumer must be redirected, because this replica cannot serve the pull.
-    boolean elsewhere;
+    boolean needsRedirect;
 
     private boolean isVerified;
 
     /// Whether the pull's offset was checked by `StaleOffsets` and is trusted.
-    boolean isBelieved;
+    boolean isTrusted;
     /// Tracks the offsets that the connection has pulled since a reset of the queue; null if no reset applies.
     ResetGuard.@Nullable Reader sinceReset;
 
@@ -58,7 +58,7 @@ final class PendingPull {
         /// Returns true if the current metadata would admit the pull with the same subscription.
         boolean holdFor(Request.Pull pull, PullAdmission.Known now) {
             if (now.equals(known)) return true;
-            return PullAdmission.judge(pull, now) instanceof PullAdmission.Admitted(var wantedNow, var _)
+            return PullAdmission.decide(pull, now) instanceof PullAdmission.Admitted(var wantedNow, var _)
                     && isSame(wanted(), wantedNow)
                     && isSame(known.subscription(), now.subscription());
         }
@@ -142,7 +142,7 @@ final class PendingPull {
 
     /// Returns true if the scan may take another step. Only an SQL filter needs several, because it examines few
     /// messages per step.
-    boolean mayGoOn(int maxScanned) {
+    boolean mayContinue(int maxScanned) {
         return rules.filter().isPresent() && scanFrom - pull.queueOffset() < maxScanned;
     }
 

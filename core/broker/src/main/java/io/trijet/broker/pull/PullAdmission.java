@@ -31,7 +31,7 @@ public sealed interface PullAdmission {
             @Nullable ConsumerRegistration membership,
             @Nullable Subscription subscription) {}
 
-    static PullAdmission judge(Request.Pull pull, Known known) {
+    static PullAdmission decide(Request.Pull pull, Known known) {
         var rejected = rejection(pull.group(), known.group, pull.topic(), known.topic, OptionalInt.of(pull.queueId()));
         if (rejected != null) return rejected;
         return PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUBSCRIPTION) ? ofRequest(pull) : ofGroup(pull, known);

@@ -133,9 +133,9 @@ final class PullAnswers {
     }
 
     /// Responds without messages. The next offset in the response skips any messages that did not match.
-    void nothing(PendingPull pulling) {
+    void respondEmpty(PendingPull pulling) {
         long suggested =
-                pulling.elsewhere ? advice.elsewhere(pulling) : advice.forReaderAt(log.end(), log.end(), pulling);
+                pulling.needsRedirect ? advice.elsewhere(pulling) : advice.forReaderAt(log.end(), log.end(), pulling);
         boolean skipped = pulling.scanFrom > pulling.pull.queueOffset();
         traffic.missed();
         pulling.exchange.answer(
@@ -176,18 +176,18 @@ final class PullAnswers {
         long visible = queues.range(pulling.queue).visible();
         var scan = new PullScan(pulling.scanFrom, pulling.rules.wanted(), room);
         if (pulling.rules.filter().isPresent()) {
-            filtered.look(pulling, pulling.rules.filter().get(), visible, scan);
+            filtered.scanStep(pulling, pulling.rules.filter().get(), visible, scan);
             return scan;
         }
         int left = maxScanned;
-        int look = room.messages();
+        int batchSize = room.messages();
         while (!scan.isFull() && left > 0) {
-            var entries = queues.entries(pulling.queue, scan.nextOffset(), visible, Math.min(look, left));
+            var entries = queues.entries(pulling.queue, scan.nextOffset(), visible, Math.min(batchSize, left));
             if (entries.isEmpty()) break;
-            scan.look(entries);
+            scan.examine(entries);
             left -= entries.size();
             workBytes += (long) ENTRY_WORK_BYTES * entries.size();
-            look = Math.min(2 * look, lookCeiling);
+            batchSize = Math.min(2 * batchSize, lookCeiling);
         }
         return scan;
     }
@@ -214,8 +214,8 @@ final class PullAnswers {
 
     private Response response(
             PendingPull pulling, int code, @Nullable String remark, long nextOffset, long suggestedId) {
-        if (pulling.isBelieved) stale.gave(pulling.reader(), nextOffset);
-        if (pulling.sinceReset != null) pulling.sinceReset.gave(nextOffset);
+        if (pulling.isTrusted) stale.recordReturned(pulling.reader(), nextOffset);
+        if (pulling.sinceReset != null) pulling.sinceReset.recordReturned(nextOffset);
         var fields = Fields.builder()
                 .add("suggestWhichBrokerId", suggestedId)
                 .add("nextBeginOffset", nextOffset)

@@ -51,7 +51,7 @@ public final class PullHandler implements Feature {
     private static final long TICK_NANOS = 10_000_000L;
     /// How long a pull is held before its consumer is redirected to another replica, for which it may have no route
     /// yet.
-    private static final long DETOUR_NANOS = 1_000_000_000L;
+    private static final long REDIRECT_DELAY_NANOS = 1_000_000_000L;
 
     /// Parts of the shard that messages are read from.
     public record Messages(
@@ -144,12 +144,12 @@ public final class PullHandler implements Feature {
     @Override
     public void leadership(Leadership leadership) {
         answers.leadership(leadership);
-        polls.lookAtAllAgain();
+        polls.wakeAll();
     }
 
     @Override
     public void rebuilt() {
-        polls.lookAtAllAgain();
+        polls.wakeAll();
     }
 
     @Override
@@ -162,13 +162,13 @@ public final class PullHandler implements Feature {
         boolean mayBeElsewhere =
                 peers.areMissing() && !memberships.subscriptions(pull.group()).containsKey(pull.topic());
         // An offset that had to wait may be older than one committed meanwhile; the next pull commits it again.
-        if (mayBeElsewhere) peers.whenKnown(exchange, () -> judge(pull.withoutProgress(), exchange));
-        else judge(pull, exchange);
+        if (mayBeElsewhere) peers.whenKnown(exchange, () -> admit(pull.withoutOffsetCommit(), exchange));
+        else admit(pull, exchange);
     }
 
-    private void judge(Request.Pull pull, Exchange exchange) {
+    private void admit(Request.Pull pull, Exchange exchange) {
         var known = known(pull);
-        switch (PullAdmission.judge(pull, known)) {
+        switch (PullAdmission.decide(pull, known)) {
             case PullAdmission.Rejected(int code, var why) -> {
                 meter.add(BrokerMetric.PULLS_REFUSED, 1);
                 exchange.reject(code, why);
@@ -212,7 +212,7 @@ public final class PullHandler implements Feature {
         var revoked = access.revoked(pulling.access, exchange.request());
         if (revoked.isPresent()) exchange.answer(revoked.get());
         else if (pulling.rules.holdFor(pulling.pull, known(pulling.pull))) serve(pulling, first);
-        else answers.nothing(pulling);
+        else answers.respondEmpty(pulling);
     }
 
     private void serveWoken(PendingPull pulling) {
@@ -260,10 +260,10 @@ public final class PullHandler implements Feature {
                 serveAtOffset(pulling, first);
             }
             case PullCheck.MoveTo(long offset) -> {
-                offsets.whenLasting(pulling.exchange, () -> offset, safe -> answers.moved(pulling, safe));
+                offsets.readCommitted(pulling.exchange, () -> offset, safe -> answers.moved(pulling, safe));
                 pulling.exchange.holdIn(moving);
             }
-            case PullCheck.NeedsLeader() -> answers.nothing(pulling); // The next pull is forwarded.
+            case PullCheck.NeedsLeader() -> answers.respondEmpty(pulling); // The next pull is forwarded.
             case PullCheck.NoRoom(var why) -> pulling.exchange.reject(ResponseCode.SYSTEM_BUSY, why);
         }
     }
@@ -276,8 +276,8 @@ public final class PullHandler implements Feature {
             when offsets.answersWithoutLeader() -> answers.moved(pulling, offset);
             case OffsetRule.Verdict.Moved(long offset) ->
                 replication.confirmLead(
-                        () -> pulling.exchange.guard(() -> move(pulling, offset)), () -> detour(pulling));
-            case OffsetRule.Verdict.AtLeader() -> detour(pulling);
+                        () -> pulling.exchange.guard(() -> move(pulling, offset)), () -> redirect(pulling));
+            case OffsetRule.Verdict.AtLeader() -> redirect(pulling);
         }
     }
 
@@ -295,12 +295,12 @@ public final class PullHandler implements Feature {
             case ANSWERED -> {}
             case NONE_MATCHED -> {
                 boolean more = pulling.scanFrom < queues.range(pulling.queue).visible();
-                if (more && pulling.mayGoOn(maxScanned) && searching.hasRoom(0)) serveInNextStep(pulling, first);
-                else if (first || more) answers.nothing(pulling);
+                if (more && pulling.mayContinue(maxScanned) && searching.hasRoom(0)) serveInNextStep(pulling, first);
+                else if (first || more) answers.respondEmpty(pulling);
                 else await(pulling);
             }
             case ARCHIVED -> awaitArchive(pulling);
-            case UNREADABLE -> detour(pulling);
+            case UNREADABLE -> redirect(pulling);
         }
     }
 
@@ -308,7 +308,7 @@ public final class PullHandler implements Feature {
     /// cannot be fetched.
     private void awaitArchive(PendingPull pulling) {
         var why = answers.archived();
-        if (why.isOnItsWay()) polls.park(pulling, Math.max(later(DETOUR_NANOS), pulling.deadlineNanos));
+        if (why.isBeingFetched()) polls.park(pulling, Math.max(later(REDIRECT_DELAY_NANOS), pulling.deadlineNanos));
         else pulling.exchange.reject(ResponseCode.SYSTEM_ERROR, String.valueOf(why.getMessage()));
     }
 
@@ -316,15 +316,15 @@ public final class PullHandler implements Feature {
     /// whose log may have stalled.
     private void await(PendingPull pulling) {
         whenAllPulled.accept(pulling.pull.group(), pulling.queue);
-        pulling.elsewhere = pulling.isForLeader() && !queues.isLeading();
-        long soon = later(DETOUR_NANOS);
-        boolean isCut = pulling.elsewhere && pulling.deadlineNanos - soon > 0;
+        pulling.needsRedirect = pulling.isForLeader() && !queues.isLeading();
+        long soon = later(REDIRECT_DELAY_NANOS);
+        boolean isCut = pulling.needsRedirect && pulling.deadlineNanos - soon > 0;
         polls.park(pulling, isCut ? soon : pulling.deadlineNanos);
     }
 
-    private void detour(PendingPull pulling) {
-        pulling.elsewhere = true;
-        polls.park(pulling, Math.max(later(DETOUR_NANOS), pulling.deadlineNanos));
+    private void redirect(PendingPull pulling) {
+        pulling.needsRedirect = true;
+        polls.park(pulling, Math.max(later(REDIRECT_DELAY_NANOS), pulling.deadlineNanos));
     }
 
     private void wake(QueueKey queue) {

@@ -43,7 +43,7 @@ final class PullScan {
     }
 
     /// Examines consecutive entries starting at `nextOffset`, and selects those whose tag hash matches.
-    void look(List<QueueEntry> entries) {
+    void examine(List<QueueEntry> entries) {
         for (var entry : entries) {
             if (wanted.matches(entry.tagHash())) {
                 full = !chosen.isEmpty() && (chosen.size() == room.messages || chosenBytes + entry.size() > room.bytes);
@@ -57,8 +57,8 @@ final class PullScan {
     }
 
     /// Examines the entry at `nextOffset`, whose message an SQL filter has already evaluated.
-    void look(QueueEntry entry, boolean matches) {
-        if (matches) look(List.of(entry));
+    void examine(QueueEntry entry, boolean matches) {
+        if (matches) examine(List.of(entry));
         else nextOffset++;
     }
 

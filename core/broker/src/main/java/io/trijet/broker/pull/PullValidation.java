@@ -28,10 +28,10 @@ record PullValidation(StaleOffsets stale, ConsumerOffsets offsets, PullableQueue
         }
         if (pull.queueOffset() > range.next() && isBeyondEnd(pulling))
             return new OffsetRule.Verdict.Moved(stale.correctionBeyond(pulling.reader(), range.next()));
-        pulling.isBelieved = isChecked && pull.queueOffset() <= range.next();
-        if (pulling.isBelieved) stale.gave(pulling.reader(), pull.queueOffset());
+        pulling.isTrusted = isChecked && pull.queueOffset() <= range.next();
+        if (pulling.isTrusted) stale.recordReturned(pulling.reader(), pull.queueOffset());
         if (pulling.scanFrom < range.min() && !queues.knowsMinOffsets()) return new OffsetRule.Verdict.AtLeader();
-        return OffsetRule.judge(pulling.scanFrom, range, queues.isLeading());
+        return OffsetRule.decide(pulling.scanFrom, range, queues.isLeading());
     }
 
     /// Returns true if `offset` is the maximum integer value with which some clients request the end of a queue.
@@ -45,7 +45,7 @@ record PullValidation(StaleOffsets stale, ConsumerOffsets offsets, PullableQueue
     }
 
     private boolean isChecked(PendingPull pulling) {
-        return stale.areSought() && stale.isChecked(pulling.reader()) && !pulling.isVerified();
+        return stale.isValidating() && stale.isChecked(pulling.reader()) && !pulling.isVerified();
     }
 
     /// Returns true if a long poll on the leader requests an offset beyond the queue's end, and the client has not

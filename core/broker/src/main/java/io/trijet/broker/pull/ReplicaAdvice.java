@@ -28,15 +28,15 @@ final class ReplicaAdvice {
     /// How long a consumer may still have routes from before this node became the leader.
     private static final long OLD_ROUTES_NANOS = 60_000_000_000L;
 
-    private static final long LOOK_NANOS = 1_000_000_000L;
+    private static final long REFRESH_NANOS = 1_000_000_000L;
 
     private final NodeConfig config;
     private final Replication replication;
     private final Clock clock;
     private final long farBehindBytes;
     private List<Long> followers = List.of();
-    private long lookedNanos;
-    private boolean looked;
+    private long refreshedNanos;
+    private boolean hasRefreshed;
     private Optional<NodeId> formerLeader = Optional.empty();
     private long tookOverNanos;
 
@@ -61,7 +61,7 @@ final class ReplicaAdvice {
         // On another connection, the consumer would be moved to the reset offset again.
         if (pulling.sinceReset != null) return LEADER;
         // An offset under validation is trusted only on this connection.
-        long behind = pulling.isBelieved ? 0 : end - position;
+        long behind = pulling.isTrusted ? 0 : end - position;
         return switch (replication.leadership()) {
             case Leadership.Leading _ -> behind > farBehindBytes ? anyFollower(pulling.queue.queueId()) : here(pulling);
             case Leadership.Following following ->
@@ -113,9 +113,9 @@ final class ReplicaAdvice {
     /// Returns the broker ids of the in-sync followers, cached for up to a second.
     private List<Long> inSync() {
         long now = clock.nanos();
-        if (!looked || now - lookedNanos >= LOOK_NANOS) {
-            looked = true;
-            lookedNanos = now;
+        if (!hasRefreshed || now - refreshedNanos >= REFRESH_NANOS) {
+            hasRefreshed = true;
+            refreshedNanos = now;
             followers = replication.view().replicas().stream()
                     .filter(this::isFollowerInSync)
                     .map(replica -> id(config.numberOf(replica.node())))

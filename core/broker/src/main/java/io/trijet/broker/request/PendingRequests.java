@@ -61,7 +61,7 @@ public final class PendingRequests {
             return Optional.empty();
         }
         var one = new Parked(own);
-        var rejection = room.take(own, one.bytes());
+        var rejection = room.tryAcquire(own, one.bytes());
         if (rejection.isPresent()) return rejection;
         parked.add(one);
         one.timer = lane.at(deadlineNanos, () -> {
@@ -95,7 +95,7 @@ public final class PendingRequests {
     private boolean remove(Parked one) {
         if (!parked.remove(one)) return false;
         one.timer.cancel();
-        room.give(one.request, one.bytes());
+        room.release(one.request, one.bytes());
         var ofConnection = byConnection.get(one.request.connection());
         if (ofConnection != null) ofConnection.remove(one);
         return true;

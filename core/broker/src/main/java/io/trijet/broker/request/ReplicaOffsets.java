@@ -28,7 +28,7 @@ public final class ReplicaOffsets {
     }
 
     /// Returns true if the pull's offset must be validated by `StaleOffsets`.
-    boolean isValidated(Request.Pull pull, ArrivedRequest request) {
+    boolean needsValidation(Request.Pull pull, ArrivedRequest request) {
         var client = request.connection().remote();
         return forks.lowestFor(pull.group(), pull.topic(), client).isPresent()
                 && !StaleOffsets.isVerified(request.fields());

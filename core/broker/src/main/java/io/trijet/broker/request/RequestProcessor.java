@@ -148,12 +148,12 @@ public final class RequestProcessor {
     /// Queues a task on the shard's lane. Returns false if too many tasks or bytes are queued.
     private boolean handOver(long bytes, Runnable task) {
         if (bytes <= SMALL_REQUEST_BYTES) return context.lane().offer(task);
-        if (!handedOver.take(bytes)) return false;
+        if (!handedOver.tryAcquire(bytes)) return false;
         boolean isTaken = context.lane().offer(() -> {
-            handedOver.give(bytes);
+            handedOver.release(bytes);
             task.run();
         });
-        if (!isTaken) handedOver.give(bytes);
+        if (!isTaken) handedOver.release(bytes);
         return isTaken;
     }
 
@@ -196,7 +196,7 @@ public final class RequestProcessor {
 
     private boolean mayNeedMoving(ArrivedRequest request) {
         if (!(request.content() instanceof Request.Pull pull) || leadsAndServes()) return false;
-        if (offsets.isValidated(pull, request)) return true;
+        if (offsets.needsValidation(pull, request)) return true;
         if (leadership.isHere()) return false;
         if (offsets.isReset(pull)) return true;
         return isServing.getAsBoolean()
@@ -221,7 +221,7 @@ public final class RequestProcessor {
         return leadership.isHere()
                 || context.config()
                         .nodes()
-                        .keeps(context.number(), context.config().self());
+                        .hasReplica(context.number(), context.config().self());
     }
 
     /// Handles a request on this node. If it requires the first record of the leader's term to be committed, it
@@ -260,7 +260,7 @@ public final class RequestProcessor {
     /// up, because closing the connection would fail its other pending calls.
     private void turnAway(ArrivedRequest request) {
         boolean isReported =
-                isLeaving && !request.isForwarded() && request.format().knowsGoAway();
+                isLeaving && !request.isForwarded() && request.format().supportsGoAway();
         if (isReported) {
             meter.add(BrokerMetric.CLIENTS_SENT_AWAY, 1);
             request.reject(ResponseCode.GO_AWAY, "the node is shutting down; use another node");

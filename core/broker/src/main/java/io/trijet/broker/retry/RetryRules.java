@@ -16,7 +16,7 @@ final class RetryRules {
     private RetryRules() {}
 
     static Request.Send resend(StoredMessage message, Request.SendBack request) {
-        boolean isHopeless = request.delayLevel() < 0;
+        boolean skipsRetries = request.delayLevel() < 0;
         return new Request.Send(
                 "",
                 Names.retryTopic(request.group()),
@@ -28,7 +28,7 @@ final class RetryRules {
                 message.flag(),
                 properties(message, request.delayLevel()),
                 message.reconsumeTimes() + 1,
-                isHopeless ? OptionalInt.of(0) : request.maxReconsumeTimes(),
+                skipsRetries ? OptionalInt.of(0) : request.maxReconsumeTimes(),
                 false,
                 message.body());
     }

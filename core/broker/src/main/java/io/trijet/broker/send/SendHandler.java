@@ -67,7 +67,7 @@ public final class SendHandler implements Feature {
     private final Parts parts;
     private final MessageWriter writer;
     private final BrokerTopics topics;
-    private final TopicCreator maker;
+    private final TopicCreator topicCreator;
     private final BrokerProperties brokerProperties;
     private final MessageDrafts messages;
     private final SubscriptionGroups groups;
@@ -98,12 +98,12 @@ public final class SendHandler implements Feature {
             ShardContext context,
             Parts parts,
             MessageWriter writer,
-            TopicCreator maker,
+            TopicCreator topicCreator,
             Predicate<String> isConsumedInOrder) {
         this.context = context;
         this.parts = parts;
         this.writer = writer;
-        this.maker = maker;
+        this.topicCreator = topicCreator;
         this.isConsumedInOrder = isConsumedInOrder;
         var config = context.config();
         topics = parts.topics;
@@ -140,7 +140,7 @@ public final class SendHandler implements Feature {
         var full = parts.housekeeping.rejection(0);
         return full != null || !parts.site.needsTwoZones() || parts.leadership.waivesZones()
                 ? full
-                : parts.site.rejection(context::isKeptBy).orElse(null);
+                : parts.site.rejection(context::hasReplicaOn).orElse(null);
     }
 
     /// Handles a message that a consumer could not process, as a send to its group's retry topic.
@@ -152,7 +152,7 @@ public final class SendHandler implements Feature {
         switch (SendRules.decide(arrival.send, factsFor(arrival))) {
             case Decision.Reject(int code, var why, var reason) -> reject(arrival, code, why, reason);
             case Decision.Accept accept
-            when accept.isNew() && !maker.isHere(accept.topic().name()) -> makeTopic(arrival, accept.topic());
+            when accept.isNew() && !topicCreator.isHere(accept.topic().name()) -> createTopic(arrival, accept.topic());
             case Decision.Accept accept
             when RedriveGuard.isRedrive(arrival.send) ->
                 parts.redrives
@@ -163,10 +163,10 @@ public final class SendHandler implements Feature {
     }
 
     /// Creates the topic, and then validates the send again.
-    private void makeTopic(Arrival arrival, TopicConfig topic) {
+    private void createTopic(Arrival arrival, TopicConfig topic) {
         var body = HeapBytes.copyOf(arrival.send.body());
         var kept = new Arrival(arrival.send.withBody(body), arrival.exchange, arrival.bornHost);
-        maker.make(topic, body.byteSize(), arrival.exchange, () -> take(kept));
+        topicCreator.create(topic, body.byteSize(), arrival.exchange, () -> take(kept));
     }
 
     private SendRules.Facts factsFor(Arrival arrival) {
@@ -175,16 +175,16 @@ public final class SendHandler implements Feature {
         boolean isRetry = Names.isRetryTopic(send.topic());
         var group = isRetry ? Names.groupOf(send.topic()).orElseThrow() : null;
         // An operator's redrive of a dead letter does not imply that the consumer group exists.
-        boolean isToNobody = group != null && RedriveGuard.isRedrive(send) && !groups.exists(group);
+        boolean isGroupMissing = group != null && RedriveGuard.isRedrive(send) && !groups.exists(group);
         var settings = context.config().settings();
         return new SendRules.Facts(
                 rejection(),
                 topic,
                 topic == null ? topics.find(send.defaultTopic()) : null,
-                group == null || isToNobody ? null : groups.find(group),
+                group == null || isGroupMissing ? null : groups.find(group),
                 group == null ? null : topics.find(Names.deadLetterTopic(group)),
                 group != null && !arrival.isSentBack() && isConsumedInOrder.test(group),
-                topic == null && settings.creation().topics() && maker.mayCreate(send.topic()),
+                topic == null && settings.creation().topics() && topicCreator.mayCreate(send.topic()),
                 topics.createdCount() < settings.limits().count(Limit.MAX_TOPICS),
                 settings.limits().count(Limit.MAX_QUEUES_PER_TOPIC),
                 limits,
@@ -238,7 +238,7 @@ public final class SendHandler implements Feature {
         }
         var full = writer.rejection((int) bytes);
         if (full == null && accept.isNew()) {
-            var fault = maker.makeHere(accept.topic());
+            var fault = topicCreator.createHere(accept.topic());
             if (fault.isPresent()) {
                 reject(arrival, ResponseCode.SYSTEM_BUSY, fault.get(), RejectedSends.Reason.OTHER);
                 return;

@@ -82,7 +82,7 @@ public final class SendRules {
     public static Decision decide(Request.Send send, Facts facts) {
         if (facts.rejection() != null)
             return new Decision.Reject(ResponseCode.SERVICE_NOT_AVAILABLE, facts.rejection());
-        var fault = NameRules.topicFault(send.topic(), facts.limits());
+        var fault = NameRules.validateTopic(send.topic(), facts.limits());
         if (fault.isPresent()) return new Decision.Reject(ResponseCode.INVALID_PARAMETER, fault.get());
         if (Names.isForbiddenForProducers(send.topic())) {
             return new Decision.Reject(
@@ -176,7 +176,7 @@ public final class SendRules {
     private static OptionalInt priorityQueue(MessageProperties properties, TopicConfig topic) {
         var text = properties.get(PropertyNames.PRIORITY).orElse("");
         boolean counts = text.matches("[0-9]{1,10}")
-                && !WaitingMessage.isAskedFor(properties)
+                && !WaitingMessage.isDelayRequested(properties)
                 && !properties.contains(PropertyNames.SHARDING_KEY)
                 && !isTransactional(properties);
         return counts
@@ -201,7 +201,7 @@ public final class SendRules {
         if (facts.tooNew() != null && isHalf(send))
             return new Decision.Reject(
                     ResponseCode.MESSAGE_ILLEGAL, facts.tooNew(), RejectedSends.Reason.TRANSACTIONAL);
-        if (!WaitingMessage.isAskedFor(send.properties())) return accept;
+        if (!WaitingMessage.isDelayRequested(send.properties())) return accept;
         var delay = Delay.of(send.properties(), facts.nowMillis());
         var fault = DelayRules.fault(delay, facts.delays(), facts.nowMillis());
         if (fault.isPresent())
@@ -255,7 +255,7 @@ public final class SendRules {
         if (isTransactional(properties))
             return new Illegal(
                     RejectedSends.Reason.TRANSACTIONAL, "a transactional message cannot be in a batch: send it alone");
-        if (!WaitingMessage.isAskedFor(properties)) return null;
+        if (!WaitingMessage.isDelayRequested(properties)) return null;
         if (Delay.of(properties, nowMillis).equals(Delay.NONE)) return null;
         return new Illegal(RejectedSends.Reason.DELAYED, "a delayed message cannot be in a batch: send it alone");
     }

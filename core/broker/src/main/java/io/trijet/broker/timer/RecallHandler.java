@@ -62,7 +62,7 @@ public final class RecallHandler implements Feature {
             exchange.reject(ResponseCode.NO_PERMISSION, "message recall is disabled: recall-messages = false");
             return;
         }
-        if (!writer.knowsAll()) {
+        if (!writer.isReady()) {
             exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, "the leader is not ready yet: retry shortly");
             return;
         }
@@ -70,8 +70,8 @@ public final class RecallHandler implements Feature {
         leadership.whenCertain(
                 () -> exchange.guard(() -> {
                     // A leadership transfer may have begun meanwhile.
-                    if (writer.knowsAll()) recallIndexed(request, exchange);
-                    else exchange.askAgain();
+                    if (writer.isReady()) recallIndexed(request, exchange);
+                    else exchange.reroute();
                 }),
                 () -> exchange.answer(leadership.notLeader()));
     }
@@ -129,12 +129,12 @@ public final class RecallHandler implements Feature {
             var message = writer.read(hit.position());
             if (message.isEmpty() && timers.index().isPending(timer))
                 throw new CorruptRecordException(hit.record(), "a pending delayed message cannot be read");
-            message.filter(found -> isMeant(found, handle)).ifPresent(found -> copies.add(new Copy(found, timer)));
+            message.filter(found -> matches(found, handle)).ifPresent(found -> copies.add(new Copy(found, timer)));
         }
         return copies;
     }
 
-    private static boolean isMeant(StoredMessage found, RecallHandle handle) {
+    private static boolean matches(StoredMessage found, RecallHandle handle) {
         var properties = found.properties();
         return properties.get(PropertyNames.UNIQUE_KEY).equals(Optional.of(handle.uniqueKey()))
                 && properties.get(PropertyNames.REAL_TOPIC).equals(Optional.of(handle.topic()))
@@ -151,7 +151,7 @@ public final class RecallHandler implements Feature {
             var copy = copies.get(i);
             var note = WaitingMessage.recalled(copy.message, copy.timer.position());
             if (!writer.append(note, i == copies.size() - 1 ? waiter : AppendListener.NOBODY)) {
-                for (var left : copies.subList(i, copies.size())) timers.index().giveBack(left.timer);
+                for (var left : copies.subList(i, copies.size())) timers.index().release(left.timer);
                 exchange.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] nothing can be stored at the moment; try again");
                 return;
             }

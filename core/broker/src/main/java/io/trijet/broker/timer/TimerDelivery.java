@@ -58,7 +58,7 @@ public final class TimerDelivery implements Feature {
     private boolean isWorking;
     /// The backoff while delivery is blocked by a condition that sends no notification. It doubles until a message
     /// is delivered or none is due.
-    private long patienceMillis = SHORTEST_WAIT_MILLIS;
+    private long backoffMillis = SHORTEST_WAIT_MILLIS;
 
     public TimerDelivery(
             ShardContext context, Timers timers, TimerLog log, SummedGauges gauges, TrafficCounters traffic) {
@@ -98,9 +98,9 @@ public final class TimerDelivery implements Feature {
     /// Forgets the deliveries in flight. Their uncommitted records are either in the log or lost.
     private void forget() {
         leadership++;
-        timers.index().giveBack();
+        timers.index().release();
         roller.forget();
-        patienceMillis = SHORTEST_WAIT_MILLIS;
+        backoffMillis = SHORTEST_WAIT_MILLIS;
     }
 
     /// Schedules delivery for the end of the current event loop iteration, when all newly committed records are
@@ -119,7 +119,7 @@ public final class TimerDelivery implements Feature {
         if (!isLeading || !log.isOpen()) return;
         if (alarm != null) alarm.cancel();
         alarm = null;
-        if (!writer.knowsAll()) {
+        if (!writer.isReady()) {
             waitLonger();
             return;
         }
@@ -142,7 +142,7 @@ public final class TimerDelivery implements Feature {
             isWorking = true;
             context.lane().yieldThen(this::work);
         } else {
-            patienceMillis = SHORTEST_WAIT_MILLIS;
+            backoffMillis = SHORTEST_WAIT_MILLIS;
             waitFor(Math.min(next.getAsLong() - now, LONGEST_WAIT_MILLIS));
         }
     }
@@ -155,7 +155,7 @@ public final class TimerDelivery implements Feature {
             if (waiting.isEmpty()) {
                 postpone(timer);
             } else if (!deliver(writer.delivered(waiting.get(), timer))) {
-                due.subList(i, due.size()).forEach(timers.index()::giveBack);
+                due.subList(i, due.size()).forEach(timers.index()::release);
                 return false;
             }
         }
@@ -164,7 +164,7 @@ public final class TimerDelivery implements Feature {
 
     private boolean deliver(MessageDraft message) {
         if (!writer.append(message, AppendListener.NOBODY)) return false;
-        patienceMillis = SHORTEST_WAIT_MILLIS;
+        backoffMillis = SHORTEST_WAIT_MILLIS;
         context.meter().add(BrokerMetric.DELAYED_DELIVERED, 1);
         if (!WaitingMessage.isTopic(message.topic())) traffic.delivered(message.topic(), writer.size(message));
         return true;
@@ -182,8 +182,8 @@ public final class TimerDelivery implements Feature {
     }
 
     private void waitLonger() {
-        waitFor(patienceMillis);
-        patienceMillis = Math.min(2 * patienceMillis, LONGEST_WAIT_MILLIS);
+        waitFor(backoffMillis);
+        backoffMillis = Math.min(2 * backoffMillis, LONGEST_WAIT_MILLIS);
     }
 
     private void waitFor(long millis) {

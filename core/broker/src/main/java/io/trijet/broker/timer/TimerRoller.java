@@ -51,7 +51,7 @@ final class TimerRoller {
     /// Puts back a timer that was taken from the index in an earlier event loop iteration. Abandons the current
     /// scan if it may have missed the timer meanwhile.
     void giveBack(TimerKey timer) {
-        index.giveBack(timer);
+        index.release(timer);
         if (timer.position() < limit) forgetScan();
     }
 
@@ -67,18 +67,18 @@ final class TimerRoller {
         limit = space.copyBelow(position);
         var begun = index.below(limit);
         scan = begun;
-        context.lane().yieldThen(() -> goOn(begun));
+        context.lane().yieldThen(() -> continueScan(begun));
     }
 
-    private void goOn(TimerScan begun) {
+    private void continueScan(TimerScan begun) {
         if (scan != begun || !log.isOpen()) return;
         try {
             // Until all earlier terms are indexed, messages that were copied in them may still appear pending.
-            boolean isStuck = !writer.knowsAll() || !copySome(begun);
+            boolean isStuck = !writer.isReady() || !copySome(begun);
             if (isStuck) forgetScan();
-            else if (!begun.isOver() && !writer.isFull()) context.lane().yieldThen(() -> goOn(begun));
+            else if (!begun.isOver() && !writer.isFull()) context.lane().yieldThen(() -> continueScan(begun));
             else if (begun.isOver() && found.isEmpty() && !index.hasTakenBelow(limit)) clear();
-            else context.after(PAUSE_NANOS, () -> goOn(begun));
+            else context.after(PAUSE_NANOS, () -> continueScan(begun));
         } catch (IOException e) {
             throw new UncheckedIOException("delayed messages below " + limit, e);
         }
@@ -111,7 +111,7 @@ final class TimerRoller {
             context.meter().add(BrokerMetric.DELAYED_COPIED, 1);
             return true;
         }
-        index.giveBack(timer);
+        index.release(timer);
         return false;
     }
 }

@@ -24,7 +24,7 @@ final class TimerWriter {
     private static final Tunable MAX_COUNT = new Tunable("TimerWriter.MAX_COUNT", 2048, 1);
     private static final Tunable MAX_BYTES = new Tunable("TimerWriter.MAX_BYTES", 16 << 20, 1);
     /// The space that is left for other records when delayed messages are written to a nearly full disk.
-    private static final long LEFT_BYTES = 1L << 20;
+    private static final long HEADROOM_BYTES = 1L << 20;
 
     private final TimerLog log;
     private final MessageWriter writer;
@@ -44,7 +44,7 @@ final class TimerWriter {
     }
 
     /// Returns true if this node is the leader and has indexed all records of earlier terms.
-    boolean knowsAll() {
+    boolean isReady() {
         return log.leadership().isHere() && log.leadership().isTermSafe();
     }
 
@@ -61,21 +61,21 @@ final class TimerWriter {
 
     /// Returns the message to append when a delayed message is due.
     MessageDraft delivered(StoredMessage waiting, TimerKey timer) {
-        return isForNobody(waiting, timer)
+        return isTopicDeleted(waiting, timer)
                 ? WaitingMessage.recalled(waiting, timer.position())
                 : WaitingMessage.delivered(waiting, timer.position());
     }
 
     /// Returns the message to append so that retention can delete the original of a pending delayed message.
     MessageDraft again(StoredMessage waiting, TimerKey timer) {
-        return isForNobody(waiting, timer)
+        return isTopicDeleted(waiting, timer)
                 ? WaitingMessage.recalled(waiting, timer.position())
-                : WaitingMessage.again(waiting, timer.position());
+                : WaitingMessage.copyOf(waiting, timer.position());
     }
 
     /// Returns true if the message's topic was deleted after it was stored. A recreated topic with the same name
     /// must start empty.
-    private boolean isForNobody(StoredMessage waiting, TimerKey timer) {
+    private boolean isTopicDeleted(StoredMessage waiting, TimerKey timer) {
         var topic = waiting.properties().get(PropertyNames.REAL_TOPIC).orElseThrow();
         return log.queues().deletedAt(topic) > timer.position();
     }
@@ -102,7 +102,7 @@ final class TimerWriter {
 
     private boolean hasRoom(int size) {
         try {
-            return log.log().hasRoom(size + LEFT_BYTES);
+            return log.log().hasRoom(size + HEADROOM_BYTES);
         } catch (IOException e) {
             throw new UncheckedIOException("space for a delayed message", e);
         }

@@ -41,12 +41,12 @@ public final class TopicCreator {
     private record Waiter(Exchange exchange, long bytes, Runnable then) {}
 
     /// A topic creation in progress.
-    private static final class Making {
+    private static final class PendingCreation {
         /// The waiting requests by serial number. Timers refer only to the number, so they do not keep a message in
         /// memory after its wait.
         final Map<Long, Waiter> waiters = new LinkedHashMap<>();
 
-        boolean isMade;
+        boolean isCreated;
     }
 
     /// The shard components used to look up and create topics.
@@ -62,7 +62,7 @@ public final class TopicCreator {
     private final ShardContext context;
     private final Parts parts;
     private final PendingDeletions deletions;
-    private final Map<String, Making> makings = new HashMap<>();
+    private final Map<String, PendingCreation> creations = new HashMap<>();
     private long waiterCount;
 
     /// Creates an instance. Shards other than the first learn from `shared` that a topic has been created.
@@ -70,7 +70,7 @@ public final class TopicCreator {
         this.context = context;
         this.parts = parts;
         this.deletions = deletions;
-        if (!context.isFirst()) shared.listen(() -> context.lane().post(this::look));
+        if (!context.isFirst()) shared.listen(() -> context.lane().post(this::resumeWaiters));
     }
 
     /// Returns true on the first shard, which creates topics in its own log, unless the topic is being deleted.
@@ -90,7 +90,7 @@ public final class TopicCreator {
 
     /// Creates the topic in this shard's log, or returns an error if the replicas lack the memory for it. Valid
     /// only on the first shard, which stores all topics.
-    public Optional<String> makeHere(TopicConfig topic) {
+    public Optional<String> createHere(TopicConfig topic) {
         var records = EditPlanner.autoCreate(context.config(), parts.machine.state(), parts.level, List.of(topic));
         var admission = parts.machine.admission();
         if (!admission.admits(records)) return Optional.of(admission.reject());
@@ -100,26 +100,26 @@ public final class TopicCreator {
 
     /// Requests the topic's creation and runs `then` once it can be used; on failure, ends the exchange. `bytes` is
     /// the memory that the request holds while it waits.
-    public void make(TopicConfig topic, long bytes, Exchange exchange, Runnable then) {
-        if (!parts.parked.take(bytes)) {
+    public void create(TopicConfig topic, long bytes, Exchange exchange, Runnable then) {
+        if (!parts.parked.tryAcquire(bytes)) {
             exchange.abandon(parts.parked.rejection());
             return;
         }
         var waiter = new Waiter(exchange, bytes, then);
         long number = waiterCount++;
-        var known = makings.get(topic.name());
+        var known = creations.get(topic.name());
         if (known != null) {
             known.waiters.put(number, waiter);
         } else {
-            var making = new Making();
-            making.waiters.put(number, waiter);
-            makings.put(topic.name(), making);
-            ask(topic, making, exchange);
+            var creation = new PendingCreation();
+            creation.waiters.put(number, waiter);
+            creations.put(topic.name(), creation);
+            requestCreation(topic, creation, exchange);
         }
         context.after(context.config().limits().get(Limit.REQUEST_BUDGET), () -> giveUp(topic.name(), number));
     }
 
-    private void ask(TopicConfig topic, Making making, Exchange exchange) {
+    private void requestCreation(TopicConfig topic, PendingCreation creation, Exchange exchange) {
         var fields = Fields.builder()
                 .add("topic", topic.name())
                 .add("defaultTopic", Names.TEMPLATE_TOPIC)
@@ -132,24 +132,24 @@ public final class TopicCreator {
                 .add(TopicAdministration.IF_MISSING, true)
                 .build();
         var remote = exchange.connection().remote();
-        parts.router.ask(
+        parts.router.send(
                 0,
                 RequestCode.UPDATE_AND_CREATE_TOPIC,
                 fields,
                 remote,
                 context.lane(),
-                answer -> heard(topic.name(), making, answer));
+                answer -> onResponse(topic.name(), creation, answer));
     }
 
-    private void heard(String topic, Making making, Optional<Frame> answer) {
+    private void onResponse(String topic, PendingCreation creation, Optional<Frame> answer) {
         if (answer.isPresent() && answer.get().code() == ResponseCode.SUCCESS) {
-            making.isMade = true;
-            look();
+            creation.isCreated = true;
+            resumeWaiters();
             return;
         }
-        makings.remove(topic, making);
-        for (var waiter : making.waiters.values()) {
-            parts.parked.give(waiter.bytes);
+        creations.remove(topic, creation);
+        for (var waiter : creation.waiters.values()) {
+            parts.parked.release(waiter.bytes);
             if (answer.isEmpty()) abandon(topic, waiter.exchange);
             else reject(topic, answer.get(), waiter.exchange);
         }
@@ -171,13 +171,13 @@ public final class TopicCreator {
         exchange.abandon("it is unknown whether topic " + topic + " was created");
     }
 
-    private void look() {
-        for (var name : List.copyOf(makings.keySet())) {
-            var making = makings.get(name);
-            if (making == null || !making.isMade || parts.topics.find(name) == null) continue;
-            makings.remove(name);
-            for (var waiter : making.waiters.values()) {
-                parts.parked.give(waiter.bytes);
+    private void resumeWaiters() {
+        for (var name : List.copyOf(creations.keySet())) {
+            var creation = creations.get(name);
+            if (creation == null || !creation.isCreated || parts.topics.find(name) == null) continue;
+            creations.remove(name);
+            for (var waiter : creation.waiters.values()) {
+                parts.parked.release(waiter.bytes);
                 if (parts.leadership.isHere()) waiter.exchange.guard(waiter.then);
                 else waiter.exchange.abandon("leadership was lost while topic " + name + " was being created");
             }
@@ -185,12 +185,12 @@ public final class TopicCreator {
     }
 
     private void giveUp(String topic, long number) {
-        var making = makings.get(topic);
-        if (making == null) return;
-        var waiter = making.waiters.remove(number);
+        var creation = creations.get(topic);
+        if (creation == null) return;
+        var waiter = creation.waiters.remove(number);
         if (waiter == null) return;
-        if (making.waiters.isEmpty()) makings.remove(topic);
-        parts.parked.give(waiter.bytes);
+        if (creation.waiters.isEmpty()) creations.remove(topic);
+        parts.parked.release(waiter.bytes);
         abandon(topic, waiter.exchange);
     }
 }

@@ -60,12 +60,12 @@ final class EndTransactionHandler implements Feature {
         this.decisions = decisions;
         pending = parts.pending();
         leadership = parts.leadership();
-        pending.whenFed(this::goOnLater);
+        pending.whenFed(this::scheduleStep);
     }
 
     @Override
     public void everySecond() {
-        goOnLater();
+        scheduleStep();
     }
 
     @Override
@@ -76,7 +76,7 @@ final class EndTransactionHandler implements Feature {
     @Override
     public void leadership(Leadership changed) {
         decisions.begin();
-        while (!waiting.isEmpty() && !leadership.isHere()) takeFirst().exchange.askAgain();
+        while (!waiting.isEmpty() && !leadership.isHere()) takeFirst().exchange.reroute();
     }
 
     /// Returns true while decisions are waiting because too many appends are unacknowledged. Further transaction
@@ -128,7 +128,7 @@ final class EndTransactionHandler implements Feature {
         exchange.answer(answer);
     }
 
-    private void goOnLater() {
+    private void scheduleStep() {
         if (waiting.isEmpty() || isPosted) return;
         isPosted = true;
         context.lane().yieldThen(() -> {
@@ -145,7 +145,7 @@ final class EndTransactionHandler implements Feature {
             var decision = takeFirst();
             decision.exchange.guard(() -> decide(decision));
         }
-        if (isNextReady()) goOnLater();
+        if (isNextReady()) scheduleStep();
     }
 
     private boolean isNextReady() {
@@ -186,7 +186,7 @@ final class EndTransactionHandler implements Feature {
     /// the next leader, but only in Raft mode: only an elected leader is sure to have the same half message at that
     /// position.
     private void stored(Exchange exchange, AppendOutcome outcome) {
-        if (outcome == AppendOutcome.UNKNOWN && context.config().electsLeaders()) exchange.askAgain();
+        if (outcome == AppendOutcome.UNKNOWN && context.config().electsLeaders()) exchange.reroute();
         else
             exchange.endStored(
                     outcome,

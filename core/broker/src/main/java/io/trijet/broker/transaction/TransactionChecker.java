@@ -79,21 +79,21 @@ final class TransactionChecker implements Feature {
         left = pending.all().iterator();
         readCount = 0;
         readBytes = 0;
-        lookOn();
+        continueRound();
     }
 
-    private void lookOn() {
+    private void continueRound() {
         if (!decisions.isReady()
                 || ends.isOverloaded()
-                || !lookAtSome()
+                || !checkBatch()
                 || readCount >= context.tuned(ROUND_READ)
                 || readBytes >= context.tuned(ROUND_READ_BYTES)) left = Collections.emptyIterator();
-        if (left.hasNext()) context.lane().yieldThen(this::lookOn);
+        if (left.hasNext()) context.lane().yieldThen(this::continueRound);
     }
 
     /// Checks the next batch of due transactions. Returns false, and sends no checks, if the updated check counts
     /// cannot be appended to the log.
-    private boolean lookAtSome() {
+    private boolean checkBatch() {
         long now = context.clock().nanos();
         long endCount = (long) readCount + context.tuned(STEP_READ);
         long endBytes = readBytes + context.tuned(STEP_READ_BYTES);
@@ -112,16 +112,16 @@ final class TransactionChecker implements Feature {
             else checkOrGiveUp(transaction, half).ifPresent(checks::add);
             if (readCount >= endCount || readBytes >= endBytes) break;
         }
-        return ask(checks);
+        return sendChecks(checks);
     }
 
     private Optional<Check> checkOrGiveUp(PendingTransaction transaction, Optional<StoredMessage> half) {
         boolean knowsAllProducers = producers.isComplete();
-        var check = half.isPresent() ? nextCheck(transaction, half.get()) : unheardCheck(transaction, true);
+        var check = half.isPresent() ? nextCheck(transaction, half.get()) : undeliverableCheck(transaction, true);
         if (check.isPresent()) return check;
 
         // Reschedule the transaction: if it stayed due, it would be read in every round and starve later ones.
-        if (!knowsAllProducers) pending.asked(transaction);
+        if (!knowsAllProducers) pending.checkSent(transaction);
         else decisions.giveUp(transaction, half);
         return Optional.empty();
     }
@@ -136,7 +136,7 @@ final class TransactionChecker implements Feature {
                 ? transaction.turns().next(numbers, candidates.sender(), isSendersTurn, spread)
                 : transaction.turns().owed(numbers, candidates.sender(), spread);
         boolean isCounted = candidates.isAnswerable() || !waitsForProducer(half);
-        if (turn.isEmpty()) return unheardCheck(transaction, isCounted);
+        if (turn.isEmpty()) return undeliverableCheck(transaction, isCounted);
 
         var clientId = Objects.requireNonNull(candidates.ids().get(turn.get().producer()));
         var call = HalfMessages.check(context.name(), HalfMessages.counted(half, transaction.checks() + 1), clientId);
@@ -152,7 +152,7 @@ final class TransactionChecker implements Feature {
         return transaction.checks() % 2 == 0 || !candidates.isAnswerable();
     }
 
-    private Optional<Check> unheardCheck(PendingTransaction transaction, boolean isCounted) {
+    private Optional<Check> undeliverableCheck(PendingTransaction transaction, boolean isCounted) {
         return hasChecksLeft(transaction)
                 ? Optional.of(new Check(transaction, isCounted, Optional.empty(), false))
                 : Optional.empty();
@@ -168,13 +168,13 @@ final class TransactionChecker implements Feature {
                 < context.config().settings().transactions().producerWait().toMillis();
     }
 
-    private boolean ask(List<Check> checks) {
+    private boolean sendChecks(List<Check> checks) {
         var counted =
                 checks.stream().filter(Check::isCounted).map(Check::transaction).toList();
         if (!counted.isEmpty() && !decisions.countChecks(counted)) return false;
 
         for (var check : checks) {
-            if (!check.isCounted) pending.asked(check.transaction);
+            if (!check.isCounted) pending.checkSent(check.transaction);
             if (check.call.isPresent()) outbox.toClient(check.call.get(), check.isRepeated);
             else context.meter().add(BrokerMetric.TRANSACTION_CHECKS_UNHEARD, 1);
         }

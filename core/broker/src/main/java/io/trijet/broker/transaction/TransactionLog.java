@@ -139,7 +139,7 @@ final class TransactionLog {
         var positions = asked.stream().mapToLong(PendingTransaction::position).toArray();
         var record = HalfMessages.checks(positions, clock.wallMillis(), host);
         if (append(record, writer::rejectionWithReserve, AppendListener.NOBODY) != null) return false;
-        asked.forEach(pending::asked);
+        asked.forEach(pending::checkSent);
         meter.add(BrokerMetric.TRANSACTION_CHECKS, asked.size());
         return true;
     }

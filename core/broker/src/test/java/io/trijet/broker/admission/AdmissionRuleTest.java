@@ -88,9 +88,9 @@ final class AdmissionRuleTest {
     void the_reason_names_what_is_missing_as_it_is_now() {
         var shut = new State(true, "no majority: 1 of 3 nodes are alive, n1 is SUSPECT (silent)", 0);
         var next = AdmissionRule.next(shut, facts("1"), STEP_NANOS, AdmissionDelays.standard());
-        assertThat(next.shutBecause()).isEqualTo("no majority: 1 of 3 nodes are alive, n1 is DOWN (silent)");
+        assertThat(next.rejectionReason()).isEqualTo("no majority: 1 of 3 nodes are alive, n1 is DOWN (silent)");
         assertThat(AdmissionRule.next(next, facts("t"), STEP_NANOS, AdmissionDelays.standard())
-                        .shutBecause())
+                        .rejectionReason())
                 .isEqualTo("the disk is not completing writes");
     }
 

@@ -136,7 +136,7 @@ class BackupFaultsTest {
             var before = scene.wholeEnd();
             scene.again();
             scene.cluster.grow(MORE);
-            scene.disk().leave(room);
+            scene.disk().limitFreeSpace(room);
             try {
                 scene.backUp();
             } catch (IOException e) {
@@ -145,7 +145,7 @@ class BackupFaultsTest {
                 rejected++;
             }
             scene.again();
-            scene.disk().leaveAll();
+            scene.disk().restoreFreeSpace();
             scene.assertNextRunCompletes();
         }
         assertThat(rejected).isGreaterThan(10);

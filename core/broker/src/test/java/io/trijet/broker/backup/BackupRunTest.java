@@ -82,7 +82,7 @@ class BackupRunTest {
         backUp();
         var grown = new ClusterSource.Cluster("shop", "c1", CLUSTER.segmentBytes(), List.of("broker-a", "broker-b"));
         var thread = nextRun();
-        try (var log = BackupDirectory.take(backup(), grown).log(thread, 1)) {
+        try (var log = BackupDirectory.claim(backup(), grown).log(thread, 1)) {
             assertThat(log.last().position()).isZero();
         }
         assertThat(DataDirectory.identity(backup()).orElseThrow().shards()).isEqualTo(grown.shards());

@@ -32,7 +32,7 @@ final class BackupSourceTest {
     }
 
     private ConfirmedEnd confirmedEnd() {
-        return ask(answer -> ConfirmedEnd.ask(follower.broker(), ConsumerWorld.SHARD, answer));
+        return ask(answer -> ConfirmedEnd.request(follower.broker(), ConsumerWorld.SHARD, answer));
     }
 
     private BackupPiece piece(ConsumerWorld.Node node) {
@@ -66,14 +66,14 @@ final class BackupSourceTest {
         pair.node(1).kill();
 
         var ends = new ArrayList<ConfirmedEnd>();
-        ConfirmedEnd.ask(leader.broker(), ConsumerWorld.SHARD, ends::add);
+        ConfirmedEnd.request(leader.broker(), ConsumerWorld.SHARD, ends::add);
         pair.world.runFor(10 * ConsumerWorld.SECOND);
         assertThat(ends).containsExactly(new ConfirmedEnd.NoLeader());
 
         pair.node(1).machine().disk().fsyncTakes(ConsumerWorld.MILLI, 2 * ConsumerWorld.MILLI);
         pair.node(1).start();
         pair.world.runFor(10 * ConsumerWorld.SECOND);
-        ConfirmedEnd.ask(leader.broker(), ConsumerWorld.SHARD, ends::add);
+        ConfirmedEnd.request(leader.broker(), ConsumerWorld.SHARD, ends::add);
         pair.settle();
         assertThat(ends.getLast()).isInstanceOf(ConfirmedEnd.At.class);
     }

@@ -60,7 +60,7 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
     /// A replica is promoted that lacks what follows the first `records`, which are in one segment.
     void promoteWith(int records) throws IOException {
         var kept = log.read(0, records * RECORD_BYTES);
-        log.beginAt(new LogIdentity("c1", "broker-a").origin());
+        log.resetTo(new LogIdentity("c1", "broker-a").origin());
         log.appendCopy(kept);
         log.fsync();
         term++;

@@ -134,7 +134,7 @@ final class KeptBackupTest {
     /// The cluster gives little at a time.
     private KeptFetchResponse ask(KeptFetchRequest ask) throws IOException {
         asks++;
-        return thread.call(() -> node.exchange.after(ask, 1000, false));
+        return thread.call(() -> node.exchange.handleFetch(ask, 1000, false));
     }
 
     private List<Long> backUp(List<Long> ofLastBackup, long until) throws IOException {

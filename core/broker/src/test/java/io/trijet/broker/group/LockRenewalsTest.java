@@ -16,7 +16,7 @@ final class LockRenewalsTest {
 
     @Test
     void an_owner_that_has_not_asked_yet_counts_from_the_beginning_of_the_leadership() {
-        renewals.beginAt(100);
+        renewals.renewAll(100);
         assertThat(renewals.lastNanos(key(0))).isEqualTo(100);
         renewals.renew(key(0), 200);
         assertThat(renewals.lastNanos(key(0))).isEqualTo(200);

@@ -18,6 +18,6 @@ final class LockRuleTest {
         "other, me, 60000, TAKE",
     })
     void an_owner_keeps_its_queue_for_a_minute(String owner, String client, long sinceMillis, Verdict verdict) {
-        assertThat(LockRule.judge(owner, client, sinceMillis * 1_000_000)).isEqualTo(verdict);
+        assertThat(LockRule.decide(owner, client, sinceMillis * 1_000_000)).isEqualTo(verdict);
     }
 }

@@ -19,9 +19,9 @@ final class StartOffsetRuleTest {
     })
     void under_a_leader_a_client_decides_only_where_it_has_a_choice(
             long min, long max, boolean isWhole, ConsumeFrom from, long start) {
-        assertThat(StartOffsetRule.judge(new StartOffsetRule.Range(min, max, isWhole), false, true, from))
+        assertThat(StartOffsetRule.decide(new StartOffsetRule.Range(min, max, isWhole), false, true, from))
                 .isEqualTo(start < 0 ? new StartOffsetRule.ClientDecides() : new StartOffsetRule.At(start));
-        assertThat(StartOffsetRule.judge(new StartOffsetRule.Range(min, max, isWhole), true, true, from))
+        assertThat(StartOffsetRule.decide(new StartOffsetRule.Range(min, max, isWhole), true, true, from))
                 .isEqualTo(new StartOffsetRule.ClientDecides());
     }
 
@@ -34,7 +34,7 @@ final class StartOffsetRuleTest {
     })
     void without_a_leader_nobody_is_sent_to_the_end(
             long min, long max, boolean isWhole, ConsumeFrom from, String start) {
-        assertThat(StartOffsetRule.judge(new StartOffsetRule.Range(min, max, isWhole), false, false, from))
+        assertThat(StartOffsetRule.decide(new StartOffsetRule.Range(min, max, isWhole), false, false, from))
                 .hasToString(start);
     }
 }

@@ -32,7 +32,7 @@ final class ChecksumRunsTest {
     @Test
     void a_run_over_a_log_that_is_cut_meanwhile_ends_where_the_log_does() {
         onLane((log, runs) -> {
-            runs.ask(0, END, first);
+            runs.request(0, END, first);
             log.truncateTo(SEGMENT);
         });
         assertThat(first.answer().map(LogChecksum::to)).contains((long) SEGMENT);
@@ -42,7 +42,7 @@ final class ChecksumRunsTest {
     @Test
     void a_run_over_a_log_that_is_closed_meanwhile_ends_there() {
         onLane((log, runs) -> {
-            runs.ask(0, END, first);
+            runs.request(0, END, first);
             log.close();
         });
         assertThat(first.answer().map(LogChecksum::to)).contains((long) SEGMENT);
@@ -51,8 +51,8 @@ final class ChecksumRunsTest {
     @Test
     void whoever_asks_for_the_same_range_meanwhile_gets_the_same_result() {
         onLane((_, runs) -> {
-            runs.ask(0, END, first);
-            runs.ask(0, END, second);
+            runs.request(0, END, first);
+            runs.request(0, END, second);
         });
         assertThat(first.answer().map(LogChecksum::to)).contains(END);
         assertThat(second.answer()).isEqualTo(first.answer());
@@ -61,8 +61,8 @@ final class ChecksumRunsTest {
     @Test
     void whoever_asks_for_another_range_meanwhile_is_rejected_and_given_the_reason() {
         onLane((_, runs) -> {
-            runs.ask(0, END, first);
-            runs.ask(SEGMENT, END, second);
+            runs.request(0, END, first);
+            runs.request(SEGMENT, END, second);
         });
         assertThat(first.answer()).isPresent();
         assertThat(second.answer()).isEmpty();
@@ -72,9 +72,9 @@ final class ChecksumRunsTest {
     @Test
     void a_run_whose_caller_has_gone_ends_and_makes_room_for_another() {
         onLane((_, runs) -> {
-            runs.ask(0, END, first);
+            runs.request(0, END, first);
             first.leave();
-            runs.ask(SEGMENT, END, second);
+            runs.request(SEGMENT, END, second);
         });
         assertThat(first.answer()).isEmpty();
         assertThat(second.answer().map(LogChecksum::from)).contains((long) SEGMENT);

@@ -48,7 +48,7 @@ final class EarlyDeletionTest {
         var world = filled(ReplicationMode.SINGLE, 1, "");
         var disk = world.leader().machine().disk();
         disk.capacity(1000 * MIB);
-        disk.leave(100 * MIB);
+        disk.limitFreeSpace(100 * MIB);
 
         assertThat(deletedLater(world)).isZero();
         assertThat(world.leader().broker().warnings())

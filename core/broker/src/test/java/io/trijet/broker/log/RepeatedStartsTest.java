@@ -46,11 +46,11 @@ final class RepeatedStartsTest {
         SmallLog.fill(world, 7);
         node.restartWith(SmallLog.keeping(HOUR, 1 << 20));
         long deleted = node.count(BrokerMetric.LOG_BYTES_DELETED);
-        disk.leave(100_000);
+        disk.limitFreeSpace(100_000);
         world.world.runFor(5 * SECOND);
         assertThat(node.count(BrokerMetric.LOG_BYTES_DELETED)).isEqualTo(deleted);
 
-        disk.leave(500_000);
+        disk.limitFreeSpace(500_000);
         world.world.runFor(5 * SECOND);
         assertThat(node.count(BrokerMetric.LOG_BYTES_DELETED)).isGreaterThan(deleted);
     }

@@ -73,8 +73,8 @@ final class NodeDirectoryTest {
     private static NodeConfig grown() {
         var config = config();
         config.nodes()
-                .become(NodeList.formed(new TreeMap<>(Map.of(SELF, CLIENTS))).withShard("broker-c"));
-        return config.grown();
+                .update(NodeList.formed(new TreeMap<>(Map.of(SELF, CLIENTS))).withShard("broker-c"));
+        return config.withAddedShards();
     }
 
     private static void openNew(Environment environment) throws IOException {
@@ -95,10 +95,10 @@ final class NodeDirectoryTest {
         for (int call = 0; !hasSurvived; call++) {
             before.restoreTo(machine.disk());
             machine.disk().faults().crashAtCall(call, call % 2 == 0 ? machine::kill : machine::cutPower);
-            hasSurvived = inProcess(environment -> new NodeDirectory(grown(), environment).take());
+            hasSurvived = inProcess(environment -> new NodeDirectory(grown(), environment).claim());
             machine.disk().faults().clear();
             boolean isWhole = inProcess(environment -> {
-                new NodeDirectory(grown(), environment).take();
+                new NodeDirectory(grown(), environment).claim();
                 openNew(environment);
             });
             assertThat(isWhole).as("after a death in call %d", call).isTrue();

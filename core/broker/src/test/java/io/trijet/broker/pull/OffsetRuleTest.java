@@ -37,8 +37,8 @@ final class OffsetRuleTest {
             long offset, long min, long visible, long next, String leader, String follower) {
         var range = new Range(min, visible, next);
 
-        assertThat(word(OffsetRule.judge(offset, range, true))).isEqualTo(leader);
-        assertThat(word(OffsetRule.judge(offset, range, false))).isEqualTo(follower);
+        assertThat(word(OffsetRule.decide(offset, range, true))).isEqualTo(leader);
+        assertThat(word(OffsetRule.decide(offset, range, false))).isEqualTo(follower);
     }
 
     private static String word(OffsetRule.Verdict verdict) {

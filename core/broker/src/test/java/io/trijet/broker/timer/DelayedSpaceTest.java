@@ -115,7 +115,7 @@ final class DelayedSpaceTest {
         world.send("T", 0, "due", SmallLog.delay(10_000));
         var disk = world.leader().machine().disk();
         disk.capacity(100 << 20);
-        disk.leave(4_800_000);
+        disk.limitFreeSpace(4_800_000);
         world.world.runFor(15 * SECOND);
         assertThat(delay(world, Duration.ZERO).code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
         assertThat(SmallLog.oldest(world, "T")).hasSize(1);
@@ -186,14 +186,14 @@ final class DelayedSpaceTest {
         SmallLog.fill(world, 4);
         var disk = world.leader().machine().disk();
         disk.capacity(1000 << 20);
-        disk.leave(10 << 20);
+        disk.limitFreeSpace(10 << 20);
         world.settle();
         assertThat(SmallLog.oldest(world, "later")).isEmpty();
 
         assertThat(world.leader().rot("FAMAGE-ME")).as("flips the bit back").isTrue();
         world.world.runFor(15 * SECOND);
         assertThat(world.leader().count(BrokerMetric.LOG_BYTES_DELETED)).isPositive();
-        disk.leaveAll();
+        disk.restoreFreeSpace();
         world.world.runFor(10 * SECOND);
         assertThat(SmallLog.oldest(world, "later")).map(ConsumerWorld::text).containsExactly("DAMAGE-ME");
     }

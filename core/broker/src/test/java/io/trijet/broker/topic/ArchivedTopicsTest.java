@@ -148,7 +148,7 @@ final class ArchivedTopicsTest {
     void while_the_archive_is_down_messages_stay_and_whoever_wants_archived_ones_is_notified() {
         archive(3);
         int objects = archive.names().size();
-        archive.breakDown(Long.MAX_VALUE / 4);
+        archive.startOutage(Long.MAX_VALUE / 4);
         writeForAnHour();
         writeForAnHour();
         assertThat(archive.names()).hasSize(objects);
@@ -188,7 +188,7 @@ final class ArchivedTopicsTest {
     void a_deletion_that_fails_is_repeated() {
         archive(3);
         pass(Duration.ofDays(31));
-        archive.breakDown(Long.MAX_VALUE / 4);
+        archive.startOutage(Long.MAX_VALUE / 4);
         pass(Duration.ofDays(8));
         assertThat(archive.names()).isNotEmpty();
 
@@ -216,7 +216,7 @@ final class ArchivedTopicsTest {
     @Tag("long")
     void attempts_to_store_one_file_share_one_object() {
         archive(3);
-        archive.breakDown(Long.MAX_VALUE / 4);
+        archive.startOutage(Long.MAX_VALUE / 4);
         for (int hour = 0; hour < 3; hour++) writeForAnHour();
         assertThat(world.leader().count(BrokerMetric.ARCHIVE_STORES_FAILED)).isGreaterThan(10);
         assertThat(state().releasedObjects()).hasSize(1);
@@ -245,7 +245,7 @@ final class ArchivedTopicsTest {
     @Tag("long")
     void objects_of_attempts_that_failed_are_deleted() {
         archive(3);
-        archive.wearOut(50_000_000, 1);
+        archive.degrade(50_000_000, 1);
         for (int hour = 0; hour < 3; hour++) writeForAnHour();
         replaceLeader();
         archive.heal();
@@ -280,7 +280,7 @@ final class ArchivedTopicsTest {
                 pages.isEmpty() || !pages.getLast().isAtEnd();
                 next = pages.getLast().next()) {
             int before = pages.size();
-            var wanted = new QueuePage.Wanted(queue, new QueuePage.Start.Offset(next), false, 10);
+            var wanted = new QueuePage.Range(queue, new QueuePage.Start.Offset(next), false, 10);
             world.leader().broker().queuePage("broker-a", wanted, pages::add);
             assertThat(world.world.runUntil(() -> pages.size() > before, 10 * SECOND))
                     .isTrue();
@@ -334,7 +334,7 @@ final class ArchivedTopicsTest {
 
     private MemorySegment firstOfPage() {
         var pages = new ArrayList<QueuePage>();
-        var wanted = new QueuePage.Wanted(new QueueKey("audit", 0), new QueuePage.Start.Offset(0), false, 1);
+        var wanted = new QueuePage.Range(new QueueKey("audit", 0), new QueuePage.Start.Offset(0), false, 1);
         world.leader().broker().queuePage("broker-a", wanted, pages::add);
         world.settle();
         return pages.getFirst().messages().getFirst();
@@ -344,7 +344,7 @@ final class ArchivedTopicsTest {
     @Tag("long")
     void searches_that_fail_while_the_archive_is_down_leave_room_for_later_ones() {
         archive(4);
-        archive.breakDown(60 * SECOND);
+        archive.startOutage(60 * SECOND);
         var search = Fields.of(
                 "topic",
                 "audit",

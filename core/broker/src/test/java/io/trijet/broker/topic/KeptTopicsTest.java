@@ -206,7 +206,7 @@ final class KeptTopicsTest {
         createTopic("logs", "");
         world.heartbeat(world.leader(), line, "reader", "readers", "audit", "*");
         writeInTurn(3);
-        world.node(0).machine().disk().leave(5 << 20);
+        world.node(0).machine().disk().limitFreeSpace(5 << 20);
         writeInTurn(6);
         world.world.runFor(60 * SECOND);
         assertThat(deletions(world.node(0))).isZero();

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /// The most recent events on this node since startup, for operators. Thread-safe.
 public final class NodeEvents {
     /// The time window within which identical events are treated as duplicates.
-    public static final long SAME_WITHIN_MILLIS = 5_000;
+    public static final long DUPLICATE_WINDOW_MILLIS = 5_000;
 
     static final Tunable MAX_EVENTS = new Tunable("NodeEvents.MAX_EVENTS", 500, 1);
     static final int MAX_CHARS = 500;
@@ -58,18 +58,18 @@ public final class NodeEvents {
             long number = before.isEmpty() ? 1 : before.getLast().number() + 1;
             var after = new ArrayList<>(before.subList(before.size() < maxEvents ? 0 : 1, before.size()));
             after.add(new NodeActivity.Event(
-                    number, atMillis, kind.name().toLowerCase(Locale.ROOT), cut(text), cut(who)));
+                    number, atMillis, kind.name().toLowerCase(Locale.ROOT), truncate(text), truncate(who)));
             return after;
         });
     }
 
     private static boolean repeats(NodeActivity.Event last, long atMillis, String text, String who) {
-        return Math.abs(atMillis - last.atMillis()) < SAME_WITHIN_MILLIS
+        return Math.abs(atMillis - last.atMillis()) < DUPLICATE_WINDOW_MILLIS
                 && last.text().equals(text)
                 && last.who().equals(who);
     }
 
-    private static String cut(String text) {
+    private static String truncate(String text) {
         return text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS - 3) + "...";
     }
 

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 
 /// A shard that was added after the cluster was formed.
 ///
-/// `founders` are the data directories that may vote in it from the start, by node number; empty until every node has
+/// `initialVoters` are the data directories that may vote in it from the start, by node number; empty until every node has
 /// the shard. A directory that replaces one of them may have lost a vote, and starts as a learner.
 ///
 /// As text: `broker=stage,number:directory id/...,name`.
-public record AddedShard(String name, Stage stage, SortedMap<Integer, String> founders) {
+public record AddedShard(String name, Stage stage, SortedMap<Integer, String> initialVoters) {
     static final String PREFIX = "broker=";
 
     /// The stages of adding a shard, in order. A shard never returns to an earlier stage.
@@ -27,7 +27,7 @@ public record AddedShard(String name, Stage stage, SortedMap<Integer, String> fo
     }
 
     public AddedShard {
-        founders = Collections.unmodifiableSortedMap(new TreeMap<>(founders));
+        initialVoters = Collections.unmodifiableSortedMap(new TreeMap<>(initialVoters));
     }
 
     static AddedShard coming(String name) {
@@ -35,7 +35,7 @@ public record AddedShard(String name, Stage stage, SortedMap<Integer, String> fo
     }
 
     AddedShard as(Stage next) {
-        return new AddedShard(name, next, founders);
+        return new AddedShard(name, next, initialVoters);
     }
 
     static AddedShard parse(String text) {
@@ -53,7 +53,7 @@ public record AddedShard(String name, Stage stage, SortedMap<Integer, String> fo
 
     @Override
     public String toString() {
-        var voting = founders.entrySet().stream()
+        var voting = initialVoters.entrySet().stream()
                 .map(founder -> founder.getKey() + ":" + founder.getValue())
                 .collect(Collectors.joining("/"));
         return PREFIX + stage.name().toLowerCase(Locale.ROOT) + "," + voting + "," + name;

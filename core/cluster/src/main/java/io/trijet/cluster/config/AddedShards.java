@@ -40,7 +40,7 @@ public record AddedShards(List<String> shards, ClusterNodes nodes) {
     }
 
     /// Returns the added shards that this process has not opened yet.
-    public List<String> lacking() {
+    public List<String> unopened() {
         var added = nodes.list().added();
         if (added.isEmpty() || shards.contains(added.getLast().name())) return List.of();
         return added.stream()
@@ -51,9 +51,9 @@ public record AddedShards(List<String> shards, ClusterNodes nodes) {
 
     /// Returns whether this process lacks a shard that is already advertised to clients, which happens if the node
     /// was down while the shard was added.
-    public boolean areMissed() {
+    public boolean lacksAdvertisedShard() {
         var coming = nodes.list().shards(Stage.COMING);
-        return lacking().stream().anyMatch(name -> !coming.contains(name));
+        return unopened().stream().anyMatch(name -> !coming.contains(name));
     }
 
     /// Returns the cluster's shard count according to `list`, including shards that this process has not opened.

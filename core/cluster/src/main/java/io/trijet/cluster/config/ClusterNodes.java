@@ -24,7 +24,7 @@ public final class ClusterNodes {
     }
 
     /// Adopts `list` if it is newer than the current node list.
-    public void become(NodeList list) {
+    public void update(NodeList list) {
         if (list.number() <= known.list().number()) return;
         var numbered = list.nodes().stream().map(this::member).toList();
         var present = new ArrayList<Member>();
@@ -51,8 +51,8 @@ public final class ClusterNodes {
     }
 
     /// Returns whether the node is assigned a replica of the shard.
-    public boolean keeps(int shard, NodeId node) {
-        return known.list().keeps(shard, node);
+    public boolean hasReplica(int shard, NodeId node) {
+        return known.list().hasReplica(shard, node);
     }
 
     /// Returns whether the node is assigned a replica of the shard and is not a permanent learner in it.

@@ -47,7 +47,7 @@ public record NodeConfig(
     /// The maximum number of nodes in a cluster, not counting those that have left.
     public static final int MAX_MEMBERS = VotingConfiguration.MAX_NUMBERS;
     /// The maximum number of initial members, all of which are voters.
-    public static final int MAX_FORMED = VotingConfiguration.MAX_VOTERS;
+    public static final int MAX_INITIAL_MEMBERS = VotingConfiguration.MAX_VOTERS;
     /// The maximum number of shards. Each has its own log and leader, so the number is kept small enough to
     /// monitor.
     public static final int MAX_SHARDS = 18;
@@ -234,12 +234,12 @@ public record NodeConfig(
     }
 
     /// Returns a copy that includes the shards added since the cluster was formed, as last known to this node.
-    public NodeConfig grown() {
-        return grown(_ -> true);
+    public NodeConfig withAddedShards() {
+        return withAddedShards(_ -> true);
     }
 
     /// Returns a copy that includes the added shards, stopping at the first one that does not match `wanted`.
-    public NodeConfig grown(Predicate<AddedShard> wanted) {
+    public NodeConfig withAddedShards(Predicate<AddedShard> wanted) {
         var added = nodes.list().added().stream().takeWhile(wanted).map(AddedShard::name);
         var all = Stream.concat(shards().stream(), added).distinct().toList();
         return new NodeConfig(cluster, clusterId, self, nodes, new ShardNames(all), mode, live, addresses);
@@ -319,7 +319,7 @@ public record NodeConfig(
     }
 
     /// Returns the shard's initial leader, which also remains its preferred leader.
-    public NodeId initialMemberOf(int shardNumber) {
+    public NodeId preferredLeaderOf(int shardNumber) {
         var members = members();
         var usual = members.get(shardNumber % members.size()).node();
         if (nodes.mayLead(shardNumber, usual)) return usual;
@@ -340,7 +340,7 @@ public record NodeConfig(
         }
         var seen = new HashSet<String>();
         for (var shard : shards) {
-            faultOfName(shard).ifPresent(fault -> {
+            shardNameError(shard).ifPresent(fault -> {
                 throw new IllegalArgumentException(fault);
             });
             if (!seen.add(shard)) throw new IllegalArgumentException("broker name " + shard + " is given twice");
@@ -348,7 +348,7 @@ public record NodeConfig(
     }
 
     /// Validates a shard name. Returns an error message, or empty if the name is valid.
-    public static Optional<String> faultOfName(String shard) {
+    public static Optional<String> shardNameError(String shard) {
         if (shard.isBlank() || shard.length() > MAX_SHARD_CHARS)
             return Optional.of("a broker name must have 1 to " + MAX_SHARD_CHARS + " characters, was '" + shard + "'");
         if (!shard.chars().allMatch(c -> c > ' ' && c < 127 && c != ',' && c != '='))
@@ -361,10 +361,10 @@ public record NodeConfig(
 
     private static void checkMembers(NodeId self, List<Member> members, ReplicationMode mode) {
         // A joining node's configuration lists the members that it contacts, plus the node itself.
-        int max = mode == ReplicationMode.RAFT ? MAX_FORMED + 1 : MAX_FORMED;
+        int max = mode == ReplicationMode.RAFT ? MAX_INITIAL_MEMBERS + 1 : MAX_INITIAL_MEMBERS;
         if (members.isEmpty() || members.size() > max) {
             throw new IllegalArgumentException(
-                    "the number of members must be 1 to " + MAX_FORMED + ", was " + members.size());
+                    "the number of members must be 1 to " + MAX_INITIAL_MEMBERS + ", was " + members.size());
         }
         var seen = new HashSet<NodeId>();
         for (var member : members) {

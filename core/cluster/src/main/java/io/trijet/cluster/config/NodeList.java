@@ -68,7 +68,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         }
 
         /// Validates a rack name. Returns an error message, or empty if the name is valid.
-        public static Optional<String> faultOfRack(String rack) {
+        public static Optional<String> rackNameError(String rack) {
             return rack.matches("[A-Za-z0-9._-]{0," + MAX_RACK_CHARS + "}")
                     ? Optional.empty()
                     : Optional.of("a rack name can have at most " + MAX_RACK_CHARS
@@ -221,12 +221,12 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(number + 1, nodes, next, placed).fitted();
     }
 
-    /// Returns the next version of the list, in which `founders` become the initial voters of each added shard that
+    /// Returns the next version of the list, in which `initialVoters` become the initial voters of each added shard that
     /// has none yet.
-    public NodeList foundedBy(SortedMap<Integer, String> founders) {
+    public NodeList withInitialVoters(SortedMap<Integer, String> initialVoters) {
         var next = added.stream()
                 .map(shard ->
-                        shard.founders().isEmpty() ? new AddedShard(shard.name(), shard.stage(), founders) : shard)
+                        shard.initialVoters().isEmpty() ? new AddedShard(shard.name(), shard.stage(), initialVoters) : shard)
                 .toList();
         return new NodeList(number + 1, nodes, next, placement);
     }
@@ -266,7 +266,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
     public Set<NodeId> votersOf(int shard) {
         var found = new TreeSet<NodeId>();
         for (int i = 0; i < nodes.size(); i++)
-            if (nodes.get(i).role() == Role.VOTER && placement.keeps(shard, i) && placement.votes(shard, i))
+            if (nodes.get(i).role() == Role.VOTER && placement.hasReplica(shard, i) && placement.votes(shard, i))
                 found.add(nodes.get(i).node());
         return found;
     }
@@ -278,16 +278,16 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
     }
 
     /// Returns whether the node is assigned a replica of the shard.
-    public boolean keeps(int shard, NodeId node) {
+    public boolean hasReplica(int shard, NodeId node) {
         int number = placement.replicationFactor() == 0 ? -1 : numberOf(node);
-        return number < 0 || placement.keeps(shard, number);
+        return number < 0 || placement.hasReplica(shard, number);
     }
 
     /// Returns whether the placement gives the node both a replica and a vote in the shard. A replica has no vote
     /// if the shard has enough other voters.
     boolean mayLead(int shard, NodeId node) {
         int number = placement.replicationFactor() == 0 ? -1 : numberOf(node);
-        return number < 0 || (placement.keeps(shard, number) && placement.votes(shard, number));
+        return number < 0 || (placement.hasReplica(shard, number) && placement.votes(shard, number));
     }
 
     /// Returns the node's number, or -1 if the node is not listed.

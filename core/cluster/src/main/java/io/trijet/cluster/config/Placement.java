@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /// voters, and an empty set means all nodes.
 ///
 /// In a cluster of up to `MAX_VOTERS` nodes, all vote in the first shard. When the cluster grows beyond that,
-/// `FIRST_VOTERS` of them are chosen, and that number applies until the cluster has no more nodes than that.
+/// `FIRST_SHARD_VOTERS` of them are chosen, and that number applies until the cluster has no more nodes than that.
 ///
 /// The text form has one bit per node number: `copies=3:0,13,14`.
 public record Placement(int replicationFactor, List<MemberSet> byShard) {
@@ -27,7 +27,7 @@ public record Placement(int replicationFactor, List<MemberSet> byShard) {
     /// The maximum number of voters in a shard.
     static final int MAX_VOTERS = VotingConfiguration.MAX_VOTERS;
     /// The number of the first shard's voters in a large cluster: two may fail, and a commit needs three.
-    public static final int FIRST_VOTERS = 5;
+    public static final int FIRST_SHARD_VOTERS = 5;
 
     static final String PREFIX = "copies=";
 
@@ -68,7 +68,7 @@ public record Placement(int replicationFactor, List<MemberSet> byShard) {
     }
 
     /// Returns whether the node with this number holds a replica of the shard.
-    boolean keeps(int shard, int node) {
+    boolean hasReplica(int shard, int node) {
         return replicationFactor == 0
                 || shard == 0
                 || shard >= byShard.size()
@@ -99,7 +99,7 @@ public record Placement(int replicationFactor, List<MemberSet> byShard) {
         if (replicationFactor == 0) return count <= MAX_VOTERS;
         if (byShard.size() != shards) return false;
         var first = byShard.getFirst();
-        boolean isVotedIn = first.isEmpty() ? count <= MAX_VOTERS : isOn(first, nodes, FIRST_VOTERS);
+        boolean isVotedIn = first.isEmpty() ? count <= MAX_VOTERS : isOn(first, nodes, FIRST_SHARD_VOTERS);
         return isVotedIn && byShard.stream().skip(1).allMatch(kept -> isOn(kept, nodes, replicationFactor));
     }
 

@@ -23,21 +23,21 @@ final class PlacementFitting {
     private final List<MemberSet> before;
     private final List<MemberSet> placed;
     /// The number of replicas on each node, excluding the first shard's, indexed by node number.
-    private final int[] kept;
+    private final int[] replicaCounts;
     /// The nodes that the current path search has visited.
-    private final BitSet passed = new BitSet();
+    private final BitSet visited = new BitSet();
 
-    /// A candidate move of one replica, and its benefit. `fromCrowd` is the reduction in the shard's replicas that
-    /// share its rack; `fromLoad` is the reduction in shards that share its node.
-    private record Move(int shard, int from, int to, int fromCrowd, int fromLoad, boolean isFree) {
+    /// A candidate move of one replica, and its benefit. `rackGain` is the reduction in the shard's replicas that
+    /// share its rack; `loadGain` is the reduction in shards that share its node.
+    private record Move(int shard, int from, int to, int rackGain, int loadGain, boolean isFree) {
         boolean beats(Optional<Move> best) {
-            boolean isGain = fromCrowd > 0 || (fromCrowd == 0 && fromLoad > 0);
+            boolean isGain = rackGain > 0 || (rackGain == 0 && loadGain > 0);
             return isGain && (best.isEmpty() || isBetterThan(best.get()));
         }
 
         private boolean isBetterThan(Move other) {
-            if (fromCrowd != other.fromCrowd) return fromCrowd > other.fromCrowd;
-            return isFree == other.isFree ? fromLoad > other.fromLoad : isFree;
+            if (rackGain != other.rackGain) return rackGain > other.rackGain;
+            return isFree == other.isFree ? loadGain > other.loadGain : isFree;
         }
     }
 
@@ -47,40 +47,40 @@ final class PlacementFitting {
         this.racks = racks;
         before = byShard;
         placed = new ArrayList<>(byShard);
-        placed.replaceAll(keeping -> keeping.only(nodes::contains));
-        kept = new int[racks.size()];
-        for (var keeping : placed.subList(1, placed.size())) keeping.stream().forEach(node -> kept[node]++);
+        placed.replaceAll(replicas -> replicas.filter(nodes::contains));
+        replicaCounts = new int[racks.size()];
+        for (var replicas : placed.subList(1, placed.size())) replicas.stream().forEach(node -> replicaCounts[node]++);
     }
 
     List<MemberSet> fitted() {
-        voteInFirst();
-        for (int shard = 1; shard < placed.size(); shard++) count(shard, replicationFactor);
-        while (passOn()) {}
+        chooseFirstShardVoters();
+        for (int shard = 1; shard < placed.size(); shard++) setReplicaCount(shard, replicationFactor);
+        while (reassignNewReplicas()) {}
         for (var next = bestMove(1, placed.size()); next.isPresent(); next = bestMove(1, placed.size())) {
-            make(next.get());
-            while (passOn()) {}
+            apply(next.get());
+            while (reassignNewReplicas()) {}
         }
         return placed;
     }
 
-    private void voteInFirst() {
+    private void chooseFirstShardVoters() {
         boolean haveAllVoted = before.getFirst().isEmpty();
         boolean areChosen = !haveAllVoted || nodes.size() > Placement.MAX_VOTERS;
-        if (!areChosen || nodes.size() <= Placement.FIRST_VOTERS) {
+        if (!areChosen || nodes.size() <= Placement.FIRST_SHARD_VOTERS) {
             placed.set(0, MemberSet.NONE);
             return;
         }
         if (haveAllVoted) placed.set(0, nodes);
-        count(0, Placement.FIRST_VOTERS);
-        for (var next = bestMove(0, 1); next.isPresent(); next = bestMove(0, 1)) make(next.get());
+        setReplicaCount(0, Placement.FIRST_SHARD_VOTERS);
+        for (var next = bestMove(0, 1); next.isPresent(); next = bestMove(0, 1)) apply(next.get());
     }
 
-    private void make(Move move) {
+    private void apply(Move move) {
         change(move.shard, move.from);
         change(move.shard, move.to);
     }
 
-    private void count(int shard, int wanted) {
+    private void setReplicaCount(int shard, int wanted) {
         while (placed.get(shard).size() > wanted) change(shard, worst(shard));
         while (placed.get(shard).size() < Math.min(wanted, nodes.size())) change(shard, best(shard, placed.get(shard)));
     }
@@ -88,25 +88,25 @@ final class PlacementFitting {
     /// Balances load by reassigning replicas that are not created yet, which costs nothing: a node passes a replica
     /// to a second node, which passes another on, until the chain reaches a node that holds at least two fewer than
     /// the first. Returns false if there is no such chain.
-    private boolean passOn() {
-        int min = minKept();
+    private boolean reassignNewReplicas() {
+        int min = minReplicaCount();
         for (int i = 0; i < nodes.size(); i++) {
             int from = nodes.at(i);
             var path = new ArrayDeque<Move>();
-            passed.clear();
-            if (kept[from] - 2 < min || !findPath(from, kept[from] - 2, path)) continue;
-            path.forEach(this::make);
+            visited.clear();
+            if (replicaCounts[from] - 2 < min || !findPath(from, replicaCounts[from] - 2, path)) continue;
+            path.forEach(this::apply);
             return true;
         }
         return false;
     }
 
-    private int minKept() {
-        return nodes.stream().map(node -> kept[node]).min().orElse(0);
+    private int minReplicaCount() {
+        return nodes.stream().map(node -> replicaCounts[node]).min().orElse(0);
     }
 
     private boolean findPath(int from, int max, ArrayDeque<Move> path) {
-        passed.set(from);
+        visited.set(from);
         for (int shard = 1; shard < placed.size(); shard++) {
             int passing = shard;
             // Move each shard at most once per path; otherwise its replicas could end up in one rack.
@@ -114,9 +114,9 @@ final class PlacementFitting {
                     has(shard, from) && isNew(shard, from) && path.stream().noneMatch(move -> move.shard == passing);
             for (int i = 0; mayPass && i < nodes.size(); i++) {
                 int to = nodes.at(i);
-                if (passed.get(to) || has(shard, to) || crowd(shard, to) > crowd(shard, from)) continue;
+                if (visited.get(to) || has(shard, to) || replicasInRack(shard, to) > replicasInRack(shard, from)) continue;
                 path.add(new Move(shard, from, to, 0, 0, true));
-                if (kept[to] <= max || findPath(to, max, path)) return true;
+                if (replicaCounts[to] <= max || findPath(to, max, path)) return true;
                 path.removeLast();
             }
         }
@@ -126,20 +126,20 @@ final class PlacementFitting {
     /// Returns the best move among the shards from `first` (inclusive) to `end` (exclusive), if any is an
     /// improvement.
     private Optional<Move> bestMove(int first, int end) {
-        int min = minKept();
+        int min = minReplicaCount();
         Optional<Move> best = Optional.empty();
         for (int shard = first; shard < end; shard++) {
-            var keeping = placed.get(shard);
-            for (int i = 0; i < keeping.size(); i++) {
-                int node = keeping.at(i);
+            var replicas = placed.get(shard);
+            for (int i = 0; i < replicas.size(); i++) {
+                int node = replicas.at(i);
                 // An upper bound that avoids most searches: a move to the emptiest node, as if its rack
                 // had no replica.
                 var ideal = new Move(
                         shard,
                         node,
                         node,
-                        crowd(shard, node),
-                        shard == 0 ? 0 : kept[node] - 1 - min,
+                        replicasInRack(shard, node),
+                        shard == 0 ? 0 : replicaCounts[node] - 1 - min,
                         isNew(shard, node));
                 if (!ideal.beats(best)) continue;
                 var move = move(shard, node);
@@ -151,19 +151,19 @@ final class PlacementFitting {
 
     /// Returns the best move for the shard's replica on node `from`.
     private Optional<Move> move(int shard, int from) {
-        int crowd = crowd(shard, from);
-        var keeping = placed.get(shard);
-        if (keeping.size() == nodes.size()) return Optional.empty();
+        int crowd = replicasInRack(shard, from);
+        var replicas = placed.get(shard);
+        if (replicas.size() == nodes.size()) return Optional.empty();
         change(shard, from);
-        int to = best(shard, keeping);
+        int to = best(shard, replicas);
         var move = new Move(
-                shard, from, to, crowd - crowd(shard, to), shard == 0 ? 0 : kept[from] - kept[to], isNew(shard, from));
+                shard, from, to, crowd - replicasInRack(shard, to), shard == 0 ? 0 : replicaCounts[from] - replicaCounts[to], isNew(shard, from));
         change(shard, from);
         return Optional.of(move);
     }
 
     private void change(int shard, int node) {
-        if (shard > 0) kept[node] += has(shard, node) ? -1 : 1;
+        if (shard > 0) replicaCounts[node] += has(shard, node) ? -1 : 1;
         placed.set(shard, placed.get(shard).toggled(node));
     }
 
@@ -177,13 +177,13 @@ final class PlacementFitting {
     }
 
     /// Returns the number of other replicas of the shard in this node's rack.
-    private int crowd(int shard, int node) {
+    private int replicasInRack(int shard, int node) {
         var rack = racks.get(node);
         if (rack.isEmpty()) return 0;
-        var keeping = placed.get(shard);
+        var replicas = placed.get(shard);
         int count = 0;
-        for (int i = 0; i < keeping.size(); i++)
-            if (keeping.at(i) != node && racks.get(keeping.at(i)).equals(rack)) count++;
+        for (int i = 0; i < replicas.size(); i++)
+            if (replicas.at(i) != node && racks.get(replicas.at(i)).equals(rack)) count++;
         return count;
     }
 
@@ -207,7 +207,7 @@ final class PlacementFitting {
     }
 
     private int compare(int shard, int one, int other) {
-        int byCrowd = Integer.compare(crowd(shard, one), crowd(shard, other));
-        return byCrowd != 0 || shard == 0 ? byCrowd : Integer.compare(kept[one], kept[other]);
+        int byCrowd = Integer.compare(replicasInRack(shard, one), replicasInRack(shard, other));
+        return byCrowd != 0 || shard == 0 ? byCrowd : Integer.compare(replicaCounts[one], replicaCounts[other]);
     }
 }

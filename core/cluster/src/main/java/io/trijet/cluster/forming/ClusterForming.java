@@ -46,7 +46,7 @@ public final class ClusterForming {
     /// The network channel. Its name contains a space, so it cannot collide with a shard name.
     private static final String CHANNEL = "cluster forming";
 
-    private static final long AGAIN_NANOS = 300_000_000L;
+    private static final long POLL_INTERVAL_NANOS = 300_000_000L;
     /// The number of requests without a response (30 s) after which a connected member is assumed to run an earlier
     /// version.
     private static final int MAX_REQUESTS = 100;
@@ -72,17 +72,17 @@ public final class ClusterForming {
 
     /// State of another connected member.
     private static final class Peer {
-        int asked;
+        int requestCount;
         Optional<String> unformed = Optional.empty();
         boolean isFormed;
         boolean isConfiguredOtherwise;
 
-        boolean isHeard() {
+        boolean hasResponded() {
             return isFormed || unformed.isPresent();
         }
 
         boolean isFormedUnknown() {
-            return !isConfiguredOtherwise && (isFormed || (unformed.isEmpty() && asked >= MAX_REQUESTS));
+            return !isConfiguredOtherwise && (isFormed || (unformed.isEmpty() && requestCount >= MAX_REQUESTS));
         }
     }
 
@@ -124,7 +124,7 @@ public final class ClusterForming {
     /// on the lane.
     public void start() {
         if (isDecided) report();
-        else askAll();
+        else pollPeers();
         network.onReceive(CHANNEL, lane, new Incoming());
     }
 
@@ -134,15 +134,15 @@ public final class ClusterForming {
         return why.isEmpty() ? Optional.empty() : Optional.of(why);
     }
 
-    private void askAll() {
+    private void pollPeers() {
         if (isDecided) return;
         peers.forEach((member, peer) -> {
-            if (peer.unformed.isEmpty()) peer.asked++;
+            if (peer.unformed.isEmpty()) peer.requestCount++;
             send(member, Kind.ASK, requestNumber, configured(""));
         });
         decide();
         describe();
-        lane.at(clock.nanos() + AGAIN_NANOS, this::askAll);
+        lane.at(clock.nanos() + POLL_INTERVAL_NANOS, this::pollPeers);
     }
 
     private void send(NodeId to, Kind kind, long answered, SortedMap<NodeId, String> list) {
@@ -157,12 +157,12 @@ public final class ClusterForming {
         return list;
     }
 
-    private void answer(NodeId from, FormingMessage asked) {
+    private void respond(NodeId from, FormingMessage asked) {
         if (isDecided) send(from, Kind.FORMED, asked.requestNumber(), new TreeMap<>(initialMembers));
         else send(from, Kind.UNFORMED, asked.requestNumber(), configured(directoryId));
     }
 
-    private void learn(NodeId from, FormingMessage reported) {
+    private void onResponse(NodeId from, FormingMessage reported) {
         var peer = peers.computeIfAbsent(from, _ -> new Peer());
         if (reported.kind() == Kind.UNFORMED) {
             peer.isConfiguredOtherwise =
@@ -174,7 +174,7 @@ public final class ClusterForming {
             peer.isConfiguredOtherwise = !fits(reported);
             if (!reported.members().isEmpty() && !peer.isConfiguredOtherwise) {
                 listed = reported.nodes();
-                take(reported.members(), Math.clamp(reported.level(), FeatureLevel.FIRST, FeatureLevel.NEWEST));
+                adopt(reported.members(), Math.clamp(reported.level(), FeatureLevel.FIRST, FeatureLevel.NEWEST));
             }
         }
         decide();
@@ -196,17 +196,17 @@ public final class ClusterForming {
         peers.forEach((member, peer) -> peer.unformed.ifPresent(theirs -> list.put(member, theirs)));
         if (list.size() == others && self.equals(members.getFirst())) {
             list.put(self, directoryId);
-            take(list, FeatureLevel.NEWEST);
+            adopt(list, FeatureLevel.NEWEST);
             return;
         }
         // Members that belong to a cluster but do not know its initial members: their disks were replaced, or
         // they run an earlier version.
         long formed = peers.values().stream().filter(Peer::isFormedUnknown).count();
-        if (formed > members.size() / 2 || formed == others) take(new TreeMap<>(), FeatureLevel.FIRST);
+        if (formed > members.size() / 2 || formed == others) adopt(new TreeMap<>(), FeatureLevel.FIRST);
     }
 
     /// Stores the list of initial members, which is empty if no member knows it, and the feature level.
-    private void take(SortedMap<NodeId, String> list, int clusterLevel) {
+    private void adopt(SortedMap<NodeId, String> list, int clusterLevel) {
         if (isDecided) return;
         try {
             if (!listed.isAsFormed()) StoredNodes.write(disk, listed);
@@ -243,7 +243,7 @@ public final class ClusterForming {
         for (var member : members) {
             var peer = peers.get(member);
             if (peer != null && peer.isConfiguredOtherwise) different.add(member);
-            else if (!member.equals(self) && (peer == null || !peer.isHeard())) missing.add(member);
+            else if (!member.equals(self) && (peer == null || !peer.hasResponded())) missing.add(member);
         }
         if (!different.isEmpty())
             waitsFor = "the cluster is not formed yet: the configuration of " + different + " lists members other than "
@@ -262,8 +262,8 @@ public final class ClusterForming {
         public void received(NodeId from, MemorySegment message) {
             var decoded = FormingMessage.decode(message);
             if (decoded.isEmpty()) meter.add(BrokerMetric.REQUESTS_MALFORMED, 1);
-            else if (decoded.get().kind() == Kind.ASK) answer(from, decoded.get());
-            else if (!isDecided && decoded.get().requestNumber() == requestNumber) learn(from, decoded.get());
+            else if (decoded.get().kind() == Kind.ASK) respond(from, decoded.get());
+            else if (!isDecided && decoded.get().requestNumber() == requestNumber) onResponse(from, decoded.get());
         }
 
         /// Resets the peer's state, because it may now be a different process with a different disk.

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 /// `level` is the cluster's feature level as the sender knows it. `requestNumber` is a nonce chosen by the requesting
 /// process. A response echoes it, which proves that it was sent to this process.
 record FormingMessage(Kind kind, long requestNumber, int level, SortedMap<NodeId, String> members, NodeList nodes) {
-    private static final int LONGEST = 65_536;
+    private static final int MAX_BYTES = 65_536;
 
     enum Kind {
         ASK,
@@ -52,7 +52,7 @@ record FormingMessage(Kind kind, long requestNumber, int level, SortedMap<NodeId
 
     /// Decodes a message. Returns empty if it is malformed.
     static Optional<FormingMessage> decode(MemorySegment message) {
-        if (message.byteSize() > LONGEST) return Optional.empty();
+        if (message.byteSize() > MAX_BYTES) return Optional.empty();
         var words = HeapBytes.text(message).split(" ", -1);
         if (words.length < 3) return Optional.empty();
         try {

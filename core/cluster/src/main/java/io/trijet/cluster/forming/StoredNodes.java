@@ -34,7 +34,7 @@ public final class StoredNodes {
 
     /// Applies the stored node list to `config`, overriding the configured members. Without a stored list, checks
     /// the configured members against `initialMembers`.
-    public static void follow(NodeConfig config, Disk root, Set<NodeId> initialMembers) throws IOException {
+    public static void applyTo(NodeConfig config, Disk root, Set<NodeId> initialMembers) throws IOException {
         var list = read(root);
         if (list.isAsFormed()) {
             InitialMembers.check(initialMembers, config.memberIds());
@@ -44,6 +44,6 @@ public final class StoredNodes {
             throw new IOException(
                     "node " + config.self() + " was removed from the cluster: to add it again, use an empty"
                             + " data directory and run 'trijet node add'");
-        config.nodes().become(list);
+        config.nodes().update(list);
     }
 }

@@ -12,7 +12,7 @@ import io.trijet.replication.detector.LeaderCounts;
 /// would move back and forth forever. If not every node replicates every shard, a node may be the preferred leader of
 /// more than its share.
 public final class LeaderShare implements LeaderCounts {
-    private static final int ALWAYS_FINE = 2;
+    private static final int MIN_SHARE = 2;
 
     private final NodeConfig config;
     private final ShardLeaders leads;
@@ -26,8 +26,8 @@ public final class LeaderShare implements LeaderCounts {
     }
 
     @Override
-    public boolean isTooMuch() {
-        return of(config.self()) > max() && number == firstToGo();
+    public boolean shouldTransfer() {
+        return of(config.self()) > max() && number == firstToTransfer();
     }
 
     @Override
@@ -39,12 +39,12 @@ public final class LeaderShare implements LeaderCounts {
 
     private int max() {
         int others = Math.max(1, config.members().size() - 1);
-        return Math.max(ALWAYS_FINE, Math.ceilDiv(config.shards().size(), others));
+        return Math.max(MIN_SHARE, Math.ceilDiv(config.shards().size(), others));
     }
 
-    private int firstToGo() {
+    private int firstToTransfer() {
         for (int i = config.shards().size() - 1; i >= 0; i--)
-            if (isLedBy(i, config.self()) && !config.initialMemberOf(i).equals(config.self())) return i;
+            if (isLedBy(i, config.self()) && !config.preferredLeaderOf(i).equals(config.self())) return i;
         return -1;
     }
 

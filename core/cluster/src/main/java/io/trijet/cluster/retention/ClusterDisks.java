@@ -110,7 +110,7 @@ public final class ClusterDisks {
         var limits = config.settings().retention();
         var disk = own();
         if (usedPermille >= 10 * limits.rejectPercent()) return Optional.empty();
-        if (!DiskPressureRule.isTight(limits, disk) || !DiskPressureRule.isFilledByOtherData(limits, disk))
+        if (!DiskPressureRule.isNearlyFull(limits, disk) || !DiskPressureRule.isFilledByOtherData(limits, disk))
             return Optional.empty();
         return Optional.of("the disk is " + usedPermille / 10 + " % full, and " + disk.fixedPermille() / 10
                 + " % of it is kept messages or other files,"

@@ -83,7 +83,7 @@ public final class ClusterRetention {
     public List<String> warnings() {
         var now = agreement;
         var warnings = new ArrayList<>(now.differences());
-        if (!reports.isStarting()) now.pause().ifPresent(warnings::add);
+        if (!reports.isStarting()) now.suspensionWarning().ifPresent(warnings::add);
         disks.warning().ifPresent(warnings::add);
         return warnings;
     }

@@ -12,7 +12,7 @@ import java.util.List;
 final class DiskPressureRule {
     /// The fraction of the disk, in thousandths, that the logs may keep even under disk pressure. If other data
     /// leaves them less, that data is considered the cause, and no segments are deleted early.
-    private static final int LEFT_TO_THE_LOGS_PERMILLE = 100;
+    private static final int MIN_LOG_PERMILLE = 100;
 
     /// A replica's disk pressure, and whether deleting the shard's log would relieve it.
     enum Pressure {
@@ -26,19 +26,19 @@ final class DiskPressureRule {
     private DiskPressureRule() {}
 
     static Pressure pressure(Retention.Limits limits, DiskState disk, int shard) {
-        if (!isTight(limits, disk)) return Pressure.HAS_ROOM;
+        if (!isNearlyFull(limits, disk)) return Pressure.HAS_ROOM;
         if (isFilledByOtherData(limits, disk)) return Pressure.BEYOND_HELP;
         // Spare a small log while a much larger one on the same disk can still be reduced.
         boolean isLarge = 2 * disk.reclaimableBy(shard) >= Collections.max(disk.reclaimablePermille());
         return isLarge ? Pressure.RELIEVABLE : Pressure.BEYOND_HELP;
     }
 
-    static boolean isTight(Retention.Limits limits, DiskState disk) {
+    static boolean isNearlyFull(Retention.Limits limits, DiskState disk) {
         return disk.usedPermille() >= 10 * limits.earlyPercent();
     }
 
     static boolean isFilledByOtherData(Retention.Limits limits, DiskState disk) {
-        return disk.fixedPermille() > 10 * limits.earlyPercent() - LEFT_TO_THE_LOGS_PERMILLE;
+        return disk.fixedPermille() > 10 * limits.earlyPercent() - MIN_LOG_PERMILLE;
     }
 
     /// Returns whether early deletion is both necessary and sufficient to give a majority of the replicas free

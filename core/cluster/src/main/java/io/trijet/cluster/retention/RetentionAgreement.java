@@ -105,7 +105,7 @@ public final class RetentionAgreement {
     }
 
     /// Returns a warning that names the nodes whose unknown settings suspend deletion, or empty if there are none.
-    Optional<String> pause() {
+    Optional<String> suspensionWarning() {
         for (var setting : List.of(ComparedSetting.RETENTION, ComparedSetting.RETENTION_SIZE)) {
             var unknown = unknown(setting);
             if (unknown.isEmpty()) continue;

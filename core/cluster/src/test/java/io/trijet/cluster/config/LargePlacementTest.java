@@ -80,10 +80,10 @@ final class LargePlacementTest {
     }
 
     private void stayAway(int day, IntPredicate isAway) {
-        var gone = nodes.only(isAway);
+        var gone = nodes.filter(isAway);
         away += gone.size();
         returns.add(new Return(day + 1 + random.nextInt(5), gone));
-        change(() -> nodes = nodes.only(isAway.negate()));
+        change(() -> nodes = nodes.filter(isAway.negate()));
     }
 
     private int shards() {

@@ -60,7 +60,7 @@ final class NodeListTest {
         var list = grown().withRacks(Map.of(N0, "eu-1a", N3, "eu-1b"))
                 .withReplicationFactor(3, 3)
                 .withShard("broker-d")
-                .foundedBy(new TreeMap<>(Map.of(0, "ab12", 3, "cd34")))
+                .withInitialVoters(new TreeMap<>(Map.of(0, "ab12", 3, "cd34")))
                 .withShard("x:/y");
         assertThat(NodeList.parse(list.toString())).isEqualTo(list);
         assertThat(list.toString())
@@ -83,14 +83,14 @@ final class NodeListTest {
                 .map(node -> new Member(node, new Address("moved", 1), new Address("moved", 9_876)))
                 .toList();
         var nodes = new ClusterNodes(configured);
-        nodes.become(grown());
-        nodes.become(formed());
+        nodes.update(grown());
+        nodes.update(formed());
         assertThat(nodes.list()).isEqualTo(grown());
         assertThat(nodes.present()).hasSize(4).startsWith(configured.toArray(Member[]::new));
         assertThat(nodes.present().getLast())
                 .isEqualTo(new Member(N3, new Address("10.0.0.3", 10_911), new Address("10.0.0.3", 9_876)));
 
-        nodes.become(grown().after(Set.of(N0, N1, N3), new TreeMap<>(), Set.of(N2)));
+        nodes.update(grown().after(Set.of(N0, N1, N3), new TreeMap<>(), Set.of(N2)));
         assertThat(nodes.numbered())
                 .containsExactly(Optional.empty(), Optional.of(N0), Optional.of(N1), Optional.of(N3));
         assertThat(nodes.find(N2)).as("somebody may still speak of it").isPresent();

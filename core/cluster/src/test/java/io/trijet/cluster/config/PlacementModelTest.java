@@ -44,7 +44,7 @@ final class PlacementModelTest {
 
     private int kept(Placement placed, int node) {
         return (int) IntStream.range(1, shards)
-                .filter(shard -> placed.keeps(shard, node))
+                .filter(shard -> placed.hasReplica(shard, node))
                 .count();
     }
 
@@ -125,7 +125,7 @@ final class PlacementModelTest {
             int first = bits(placement, 0);
             if (first != 0)
                 assertThat(in(first).mapToObj(racks::get).distinct())
-                        .hasSize((int) Math.min(Placement.FIRST_VOTERS, present));
+                        .hasSize((int) Math.min(Placement.FIRST_SHARD_VOTERS, present));
             change(random);
         }
     }

@@ -21,7 +21,7 @@ final class PlacementTest {
 
     private static int kept(Placement placement, int node) {
         int count = 0;
-        for (int shard = 1; shard < placement.byShard().size(); shard++) if (placement.keeps(shard, node)) count++;
+        for (int shard = 1; shard < placement.byShard().size(); shard++) if (placement.hasReplica(shard, node)) count++;
         return count;
     }
 
@@ -75,7 +75,7 @@ final class PlacementTest {
     /// In how many racks the shard is.
     private static long racks(Placement placement, int shard, List<String> racks) {
         return IntStream.range(0, racks.size())
-                .filter(node -> placement.keeps(shard, node))
+                .filter(node -> placement.hasReplica(shard, node))
                 .mapToObj(racks::get)
                 .distinct()
                 .count();
@@ -108,7 +108,7 @@ final class PlacementTest {
     void the_first_shard_is_everywhere() {
         var placement = Placement.of(3, 2).fittedTo(MemberSet.ofBits(0b11111), NOWHERE);
         for (int node = 0; node < 5; node++)
-            assertThat(placement.keeps(0, node)).isTrue();
+            assertThat(placement.hasReplica(0, node)).isTrue();
         assertThat(placement.byShard().get(1).size()).isEqualTo(3);
     }
 

@@ -48,7 +48,7 @@ class LeaderShareTest {
             leads.report(i, 1, known, leader == '1', 0);
         }
         var going = IntStream.range(0, leaders.length())
-                .filter(number -> new LeaderShare(config, leads, number).isTooMuch())
+                .filter(number -> new LeaderShare(config, leads, number).shouldTransfer())
                 .boxed()
                 .toList();
         assertThat(going).isEqualTo(goes < 0 ? List.of() : List.of(goes));
@@ -59,15 +59,15 @@ class LeaderShareTest {
         var config = config(5, 15);
         var listed = config.members().stream().map(member -> "voter," + member.broker() + "," + member.node());
         var onTheFirstThree = "copies=3:0" + ",7".repeat(14);
-        config.nodes().become(NodeList.parse("1 " + listed.collect(Collectors.joining(" ")) + " " + onTheFirstThree));
+        config.nodes().update(NodeList.parse("1 " + listed.collect(Collectors.joining(" ")) + " " + onTheFirstThree));
         var leads = new ShardLeaders(0);
         for (int i = 0; i < 15; i++) {
-            var preferred = config.initialMemberOf(i);
+            var preferred = config.preferredLeaderOf(i);
             leads.report(i, 1, Optional.of(preferred), preferred.equals(config.self()), 0);
         }
 
         assertThat(new LeaderShare(config, leads, 0).of(config.self())).isEqualTo(5);
-        assertThat(IntStream.range(0, 15)).noneMatch(number -> new LeaderShare(config, leads, number).isTooMuch());
+        assertThat(IntStream.range(0, 15)).noneMatch(number -> new LeaderShare(config, leads, number).shouldTransfer());
     }
 
     private static NodeConfig config(int nodes, int shardCount) {

@@ -33,9 +33,9 @@ public final class FirstUser implements Feature {
     private final Appender appender;
     private final SharedCatalog shared;
     /// The last access table found to contain a usable super user, which need not be checked again.
-    private @Nullable AccessTable sufficient;
+    private @Nullable AccessTable checkedTable;
     /// The most recently logged reason why `first-user-file` is ignored.
-    private String unused = "";
+    private String loggedReason = "";
 
     public FirstUser(
             AccessSettings settings,
@@ -59,17 +59,17 @@ public final class FirstUser implements Feature {
 
     @Override
     public void everySecond() {
-        if (settings.firstUser().isPresent()) look();
+        if (settings.firstUser().isPresent()) ensureSuperUser();
     }
 
-    private void look() {
+    private void ensureSuperUser() {
         var table = machine.state().catalog().access();
         boolean isTooEarly = level.rejection("users").isPresent();
-        if (table == sufficient || isTooEarly) return;
+        if (table == checkedTable || isTooEarly) return;
         var first = settings.firstUser().orElseThrow();
         if (hasSuperUser(table)) {
             if (!shared.isKnown()) return;
-            sufficient = table;
+            checkedTable = table;
             reportUnused(table, first);
             return;
         }
@@ -82,17 +82,17 @@ public final class FirstUser implements Feature {
     /// Warns if `first-user-file` has no effect, because an operator who edits it expects one.
     private void reportUnused(AccessTable table, Credentials first) {
         var user = table.user(first.user());
-        var why = "";
-        if (user == null || !user.isSuper()) why = "the cluster has a different super user";
+        var reason = "";
+        if (user == null || !user.isSuper()) reason = "the cluster has a different super user";
         else if (!settings.secrets().open(user.name(), user.sealedSecret()).equals(Optional.of(first.secret())))
-            why = "this user has a different secret";
-        if (!why.isEmpty() && !why.equals(unused))
+            reason = "this user has a different secret";
+        if (!reason.isEmpty() && !reason.equals(loggedReason))
             LOG.warn(
                     "first-user-file is ignored name={} reason=\"{}\": set a new secret with"
                             + " 'trijet user secret', or with 'trijet user recover' if the old one is lost",
                     first.user(),
-                    why);
-        unused = why;
+                    reason);
+        loggedReason = reason;
     }
 
     private boolean hasSuperUser(AccessTable table) {

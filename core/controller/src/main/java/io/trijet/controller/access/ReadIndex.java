@@ -24,7 +24,7 @@ public final class ReadIndex implements Feature {
     private final FeatureLevel level;
     private final RequestRouter router;
     private final boolean hasUsers;
-    private boolean isAsking;
+    private boolean isRequestInFlight;
 
     public ReadIndex(ShardContext context, SharedCatalog catalog, FeatureLevel level, RequestRouter router) {
         this.context = context;
@@ -36,33 +36,33 @@ public final class ReadIndex implements Feature {
 
     @Override
     public void start() {
-        ask();
+        requestIfNeeded();
     }
 
     @Override
     public void leadership(Leadership leadership) {
-        ask();
+        requestIfNeeded();
     }
 
     @Override
     public void everySecond() {
-        ask();
+        requestIfNeeded();
     }
 
     /// Requests the read index if it is needed. Skipped in a cluster at version 0.1.0, which does not support the
     /// request and has neither users nor settings.
-    private void ask() {
+    private void requestIfNeeded() {
         boolean isNeeded = hasUsers || catalog.isNeededCurrent();
         boolean isKnown = level.rejection("users").isEmpty();
-        if (!isNeeded || isAsking || catalog.isCurrent() || !isKnown) return;
-        isAsking = true;
-        int lapses = catalog.lapses();
-        router.askOwnShard(context, RequestCode.READ_INDEX, Fields.NONE, answer -> heard(answer, lapses));
+        if (!isNeeded || isRequestInFlight || catalog.isCurrent() || !isKnown) return;
+        isRequestInFlight = true;
+        int lapses = catalog.staleCount();
+        router.sendToOwnShard(context, RequestCode.READ_INDEX, Fields.NONE, response -> onResponse(response, lapses));
     }
 
-    private void heard(Optional<Frame> answer, int lapses) {
-        isAsking = false;
-        answer.filter(frame -> frame.code() == ResponseCode.SUCCESS)
+    private void onResponse(Optional<Frame> response, int lapses) {
+        isRequestInFlight = false;
+        response.filter(frame -> frame.code() == ResponseCode.SUCCESS)
                 .map(frame -> frame.fields().get("position"))
                 .ifPresent(position -> catalog.require(Long.parseLong(position), lapses));
     }

@@ -68,13 +68,13 @@ public final class SecretRotations implements Feature {
     public void install(RequestHandlers handlers) {
         handlers.on(UserRequest.RotateSecret.class, this::rotate);
         handlers.on(UserRequest.FinishRotation.class, this::finish);
-        handlers.on(UserRequest.ReportSecretUses.class, this::note);
+        handlers.on(UserRequest.ReportSecretUses.class, this::recordUses);
     }
 
     @Override
     public void everySecond() {
         report();
-        if (parts.leadership.isHere()) endThoseThatAreDue();
+        if (parts.leadership.isHere()) expirePreviousSecrets();
     }
 
     private AccessTable table() {
@@ -106,7 +106,7 @@ public final class SecretRotations implements Feature {
         if (request.user().password().isEmpty()) return Optional.of("password can not be blank");
         boolean isOverlap = request.overlapMillis() > 0 && request.overlapMillis() <= MAX_OVERLAP.toMillis();
         return isOverlap
-                ? request.user().password().flatMap(UserRules::secretFault)
+                ? request.user().password().flatMap(UserRules::validateSecret)
                 : Optional.of("the overlap of two secrets must be 1 ms to " + MAX_OVERLAP.toDays() + " days, was "
                         + request.overlapMillis() + " ms");
     }
@@ -121,14 +121,14 @@ public final class SecretRotations implements Feature {
     /// Acknowledges a request that changes nothing, once all earlier records are committed. The request may be a
     /// retry whose first attempt could still be rolled back.
     private void acknowledgeUnchanged(Exchange exchange) {
-        parts.changes.free(List.of(), exchange, Response.ok());
+        parts.changes.proposeIgnoringBudget(List.of(), exchange, Response.ok());
     }
 
     private void put(User user, Exchange exchange) {
-        parts.changes.make(new StateChange.UserPut(user), exchange, Response.ok());
+        parts.changes.propose(new StateChange.UserPut(user), exchange, Response.ok());
     }
 
-    private void endThoseThatAreDue() {
+    private void expirePreviousSecrets() {
         var table = table();
         long now = context.clock().wallMillis();
         if (table == examined && now < nextEndMillis) return;
@@ -146,13 +146,13 @@ public final class SecretRotations implements Feature {
 
     /// Records when users last used their old and new secrets. Several nodes report the same user, so a record is
     /// appended only if a timestamp has advanced by at least `RotatedSecrets.STEP_MILLIS`.
-    private void note(UserRequest.ReportSecretUses request, Exchange exchange) {
-        var news = request.uses().uses().stream().filter(this::isNews).toList();
-        if (news.isEmpty()) exchange.answer(Response.ok());
-        else parts.changes.make(new StateChange.SecretsUsed(news), exchange, Response.ok());
+    private void recordUses(UserRequest.ReportSecretUses request, Exchange exchange) {
+        var toRecord = request.uses().uses().stream().filter(this::needsRecording).toList();
+        if (toRecord.isEmpty()) exchange.answer(Response.ok());
+        else parts.changes.propose(new StateChange.SecretsUsed(toRecord), exchange, Response.ok());
     }
 
-    private boolean isNews(SecretUse use) {
+    private boolean needsRecording(SecretUse use) {
         var user = table().user(use.user());
         return user != null
                 && user.rotation()
@@ -167,9 +167,9 @@ public final class SecretRotations implements Feature {
         isReporting = true;
         var request =
                 RequestRouter.requestFrame(RequestCode.REPORT_SECRET_USES, Fields.NONE, new SecretUses(uses).encode());
-        parts.router.askOwnShard(context, request, answer -> {
+        parts.router.sendToOwnShard(context, request, response -> {
             isReporting = false;
-            if (answer.filter(frame -> frame.code() == ResponseCode.SUCCESS).isPresent())
+            if (response.filter(frame -> frame.code() == ResponseCode.SUCCESS).isPresent())
                 parts.access.rotated().reported(uses);
         });
     }

@@ -48,8 +48,8 @@ public final class SuperUserRecovery implements Feature {
     private final UserSecrets secrets;
     private final Disk data;
     /// The credentials read from the file and not yet applied; null if there are none.
-    private @Nullable Credentials wanted;
-    private boolean isAsked;
+    private @Nullable Credentials pending;
+    private boolean isRequestInFlight;
     private boolean isUnreadable;
 
     public SuperUserRecovery(ShardContext context, Parts parts) {
@@ -61,10 +61,10 @@ public final class SuperUserRecovery implements Feature {
 
     @Override
     public void everySecond() {
-        if (isAsked || (wanted == null && !data.exists(SuperUserFile.NAME))) return;
+        if (isRequestInFlight || (pending == null && !data.exists(SuperUserFile.NAME))) return;
         try {
-            if (wanted == null) take();
-            if (wanted != null) ask(wanted);
+            if (pending == null) claimFile();
+            if (pending != null) submit(pending);
             isUnreadable = false;
         } catch (IOException e) {
             if (!isUnreadable)
@@ -73,31 +73,31 @@ public final class SuperUserRecovery implements Feature {
         }
     }
 
-    private void take() throws IOException {
+    private void claimFile() throws IOException {
         boolean isReady = parts.catalog.isKnown() && parts.leadership.leader().isPresent();
         if (!isReady) return;
         var text = HeapBytes.text(data.read(SuperUserFile.NAME));
         switch (SuperUserFile.parse(text)) {
-            case SuperUserFile.Wanted(var user) -> {
+            case SuperUserFile.Requested(var user) -> {
                 write(new SuperUserFile.Taken());
-                wanted = user;
+                pending = user;
             }
             case SuperUserFile.Taken _ ->
                 write(new SuperUserFile.Rejected("the node stopped before it knew the outcome:"
                         + " try the secret, and repeat the recovery if it is rejected"));
-            case SuperUserFile.Rejected(var why) -> {
-                if (!text.startsWith(SuperUserFile.REJECTED)) write(new SuperUserFile.Rejected(why));
+            case SuperUserFile.Rejected(var reason) -> {
+                if (!text.startsWith(SuperUserFile.REJECTED)) write(new SuperUserFile.Rejected(reason));
             }
         }
     }
 
-    private void write(SuperUserFile answer) throws IOException {
-        data.replace(SuperUserFile.NAME, HeapBytes.of(answer.text()));
+    private void write(SuperUserFile response) throws IOException {
+        data.replace(SuperUserFile.NAME, HeapBytes.of(response.text()));
     }
 
-    private void ask(Credentials user) {
-        isAsked = true;
-        parts.router.askOwnShard(context, request(user), answer -> answered(user, answer));
+    private void submit(Credentials user) {
+        isRequestInFlight = true;
+        parts.router.sendToOwnShard(context, request(user), response -> onResponse(user, response));
     }
 
     private Frame request(Credentials user) {
@@ -124,19 +124,19 @@ public final class SuperUserRecovery implements Feature {
 
     /// Handles the leader's response. If there is none or the leader is busy, the request is retried, which is safe
     /// because it is idempotent.
-    private void answered(Credentials user, Optional<Frame> answer) {
-        isAsked = false;
-        if (answer.isEmpty() || answer.get().code() == ResponseCode.SYSTEM_BUSY) return;
-        wanted = null;
+    private void onResponse(Credentials user, Optional<Frame> response) {
+        isRequestInFlight = false;
+        if (response.isEmpty() || response.get().code() == ResponseCode.SYSTEM_BUSY) return;
+        pending = null;
         try {
-            if (answer.get().code() == ResponseCode.SUCCESS) {
+            if (response.get().code() == ResponseCode.SUCCESS) {
                 parts.access.recovered(user.user());
                 data.delete(SuperUserFile.NAME);
                 data.fsyncNames();
             } else {
-                var why = String.valueOf(answer.get().remark());
-                LOG.warn("super user from the data directory rejected name={} reason=\"{}\"", user.user(), why);
-                write(new SuperUserFile.Rejected(why));
+                var reason = String.valueOf(response.get().remark());
+                LOG.warn("super user from the data directory rejected name={} reason=\"{}\"", user.user(), reason);
+                write(new SuperUserFile.Rejected(reason));
             }
         } catch (IOException e) {
             LOG.warn(

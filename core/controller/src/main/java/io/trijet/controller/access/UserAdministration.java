@@ -66,11 +66,11 @@ public final class UserAdministration implements Feature {
         exchange.answer(
                 user == null
                         ? Response.ok()
-                        : Response.ok(account(user, isShown(exchange)).encode()));
+                        : Response.ok(account(user, mayShowSecrets(exchange)).encode()));
     }
 
     private void list(UserRequest.ListUsers request, Exchange exchange) {
-        boolean isShown = isShown(exchange);
+        boolean isShown = mayShowSecrets(exchange);
         var found = table().users().stream()
                 .filter(user -> user.name().contains(request.filter()))
                 .map(user -> account(user, isShown).toJson())
@@ -80,7 +80,7 @@ public final class UserAdministration implements Feature {
 
     /// Returns whether the response may include secrets. RocketMQ's `copyUser` needs them, but only a super user
     /// receives them.
-    private boolean isShown(Exchange exchange) {
+    private boolean mayShowSecrets(Exchange exchange) {
         return control.isOfSuperUser(exchange.request());
     }
 

@@ -64,7 +64,7 @@ record AccessEdits(EditContext context, PlanDraft draft) {
         boolean isFull = table().acl(name).isEmpty() && table().allRoles().size() >= UserRules.MAX_ROLES;
         return isFull
                 ? Optional.of("the maximum of " + UserRules.MAX_ROLES + " roles is reached")
-                : UserRules.nameFault(RoleName.of(name));
+                : UserRules.validateName(RoleName.of(name));
     }
 
     private Optional<EditRejection> put(Acl after) {

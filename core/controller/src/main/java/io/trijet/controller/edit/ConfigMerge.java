@@ -24,7 +24,7 @@ final class ConfigMerge<C extends NamedConfig<C>> {
         EditRejection notFound(String name);
 
         /// Returns why a new or changed config is invalid. The attributes that it already had are not checked again.
-        Optional<String> fault(C config, SortedMap<String, String> attributesBefore, Edit.Mode mode);
+        Optional<String> validate(C config, SortedMap<String, String> attributesBefore, Edit.Mode mode);
     }
 
     /// The configs of one topic or group on each shard, before the first edit and after the last.
@@ -65,7 +65,7 @@ final class ConfigMerge<C extends NamedConfig<C>> {
                 + change.removed().size();
         if (count > MAX_ATTRIBUTES)
             return Optional.of("an edit names " + count + " attributes; the maximum is " + MAX_ATTRIBUTES);
-        return edit.patch().fault(edit.initial());
+        return edit.patch().validate(edit.initial());
     }
 
     private Optional<EditRejection> fault(SortedMap<String, C> before, SortedMap<String, C> after, Edit.Mode mode) {
@@ -75,7 +75,7 @@ final class ConfigMerge<C extends NamedConfig<C>> {
         return Rejections.first(after.entrySet(), each -> {
             var known = before.get(each.getKey());
             if (each.getValue().equals(known)) return Optional.empty();
-            return rules.fault(each.getValue(), known == null ? inherited : known.attributes(), mode)
+            return rules.validate(each.getValue(), known == null ? inherited : known.attributes(), mode)
                     .map(Rejections::invalid);
         });
     }

@@ -89,12 +89,12 @@ record GroupEdits(EditContext context, PlanDraft draft) implements ConfigMerge.R
     }
 
     @Override
-    public Optional<String> fault(GroupConfig group, SortedMap<String, String> attributesBefore, Edit.Mode mode) {
+    public Optional<String> validate(GroupConfig group, SortedMap<String, String> attributesBefore, Edit.Mode mode) {
         var name =
-                NameRules.groupFault(group.name(), context.config().settings().protocol());
+                NameRules.validateGroup(group.name(), context.config().settings().protocol());
         // A group that an earlier version stored under an invalid name can still be paused.
         if (name.isPresent() && mode != Edit.Mode.ALTER) return name;
-        var attributes = Attributes.OF_GROUP.fault("group " + group.name(), attributesBefore, group.attributes());
+        var attributes = Attributes.OF_GROUP.validate("group " + group.name(), attributesBefore, group.attributes());
         if (attributes.isPresent()) return attributes;
         if (group.retryQueues() < 0 || group.retryQueues() > MAX_RETRY_QUEUES) {
             return Optional.of("retryQueueNums must be 0 to " + MAX_RETRY_QUEUES + ", was " + group.retryQueues());

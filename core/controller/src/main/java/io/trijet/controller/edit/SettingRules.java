@@ -42,7 +42,7 @@ public final class SettingRules {
 
     /// Validates a change, and returns it with keys and values in the normalized form that the log stores.
     SettingsChange checked(SettingsTable table, SettingScope scope, SettingsChange given) {
-        var change = new SettingsChange(kept(scope, given.set()), removed(table, scope, given));
+        var change = new SettingsChange(normalize(scope, given.set()), removed(table, scope, given));
         checkTogether(table, Map.of(scope, after(table, scope, change)));
         checkLevel(scope, change.set().keySet());
         return change;
@@ -51,19 +51,19 @@ public final class SettingRules {
     /// Validates settings as if they were all applied together on top of the current ones, and returns them in
     /// normalized form.
     public ScopedSettings checked(SettingsTable table, ScopedSettings wanted) {
-        var kept = new TreeMap<String, SortedMap<String, String>>();
+        var normalized = new TreeMap<String, SortedMap<String, String>>();
         var after = new LinkedHashMap<SettingScope, SortedMap<String, String>>();
         wanted.scopes().forEach((text, values) -> {
             var scope = SettingScope.parse(text)
                     .orElseThrow(() -> new IllegalArgumentException(
                             "'" + text + "' is not a valid scope: expected " + SettingScope.FORMS));
-            var change = new SettingsChange(kept(scope, values), List.of());
+            var change = new SettingsChange(normalize(scope, values), List.of());
             checkLevel(scope, change.set().keySet());
-            kept.put(text, change.set());
+            normalized.put(text, change.set());
             after.put(scope, after(table, scope, change));
         });
         checkTogether(table, after);
-        return new ScopedSettings(table.version(), kept);
+        return new ScopedSettings(table.version(), normalized);
     }
 
     /// Returns the scope's settings after the change.
@@ -74,7 +74,7 @@ public final class SettingRules {
         return after;
     }
 
-    private SortedMap<String, String> kept(SettingScope scope, SortedMap<String, String> given) {
+    private SortedMap<String, String> normalize(SettingScope scope, SortedMap<String, String> given) {
         given.forEach(SettingRules::checkForm);
         return switch (scope.kind()) {
             case CLUSTER, NODE -> config.live().reader().checked(given);
@@ -91,8 +91,8 @@ public final class SettingRules {
                                     + Arrays.stream(QuotaKind.values())
                                             .map(QuotaKind::key)
                                             .collect(Collectors.joining(", "))));
-            kind.faultFor(scope).ifPresent(why -> {
-                throw new IllegalArgumentException(why);
+            kind.validateScope(scope).ifPresent(reason -> {
+                throw new IllegalArgumentException(reason);
             });
             quotas.put(key, kind.text(kind.parse(value)));
         });
@@ -155,8 +155,8 @@ public final class SettingRules {
     }
 
     private void require(int needed, String what) {
-        level.rejection(needed, what).ifPresent(why -> {
-            throw new IllegalArgumentException(why);
+        level.rejection(needed, what).ifPresent(reason -> {
+            throw new IllegalArgumentException(reason);
         });
     }
 

@@ -37,14 +37,14 @@ record ShardCleanup(ShardContext context, RequestRouter router) {
         for (var deletion : deletions) {
             int id = pending.size();
             pending.add(id);
-            router.ask(
+            router.send(
                     context.config().shardNumber(deletion.broker),
                     deletion.code,
                     deletion.fields,
                     sender,
                     context.lane(),
-                    answer -> {
-                        if (answer.isEmpty() || answer.get().code() != ResponseCode.SUCCESS)
+                    response -> {
+                        if (response.isEmpty() || response.get().code() != ResponseCode.SUCCESS)
                             failed.add(deletion.broker);
                         pending.remove(id);
                         if (pending.isEmpty()) exchange.answer(failed.isEmpty() ? whenDone : incomplete(failed));

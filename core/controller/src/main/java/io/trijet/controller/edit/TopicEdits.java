@@ -87,13 +87,13 @@ final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
     }
 
     @Override
-    public Optional<String> fault(TopicConfig topic, SortedMap<String, String> attributesBefore, Edit.Mode mode) {
-        return TopicRules.fault(
+    public Optional<String> validate(TopicConfig topic, SortedMap<String, String> attributesBefore, Edit.Mode mode) {
+        return TopicRules.validate(
                         topic,
                         topics.isSystem(topic.name()),
                         config.limits().count(Limit.MAX_QUEUES_PER_TOPIC),
                         config.settings().protocol())
-                .or(() -> Attributes.OF_TOPIC.fault("topic " + topic.name(), attributesBefore, topic.attributes()))
+                .or(() -> Attributes.OF_TOPIC.validate("topic " + topic.name(), attributesBefore, topic.attributes()))
                 .or(() -> retentionFault(topic.attributes()))
                 .or(() -> topic.hasPriorities()
                         ? context.level().rejection(FeatureLevel.SESSIONS, "topics with priorities")

@@ -14,8 +14,8 @@ public final class TopicRules {
     private TopicRules() {}
 
     /// Validates a topic's name, permission and queue counts. Returns an error message, or empty if they are valid.
-    public static Optional<String> fault(TopicConfig topic, boolean isSystem, int maxQueues, Limits limits) {
-        var nameFault = NameRules.topicFault(topic.name(), limits);
+    public static Optional<String> validate(TopicConfig topic, boolean isSystem, int maxQueues, Limits limits) {
+        var nameFault = NameRules.validateTopic(topic.name(), limits);
         if (nameFault.isPresent()) return nameFault;
         if (isSystem) return Optional.of("topic " + topic.name() + " is a system topic");
         if (!Permission.isValid(topic.permission())) {
@@ -33,7 +33,7 @@ public final class TopicRules {
 
     /// Parses attribute changes of the form `+name=value,-name` into a map whose keys keep their sign. Returns
     /// empty if the text is malformed.
-    public static Optional<SortedMap<String, String>> change(String text) {
+    public static Optional<SortedMap<String, String>> parseAttributeChanges(String text) {
         var change = new TreeMap<String, String>();
         for (var written : text.split(",", -1)) {
             var part = written.strip();

@@ -48,18 +48,18 @@ record UserEdits(EditContext context, PlanDraft draft) {
 
     private Optional<String> fault(UserInfo wanted) {
         var name = wanted.name();
-        var nameFault = UserRules.nameFault(name);
+        var nameFault = UserRules.validateName(name);
         if (nameFault.isPresent()) return nameFault;
         if (wanted.password().isEmpty()) return Optional.of("password can not be blank");
         if (table().users().size() >= settings().maxUsers() && table().user(name) == null)
             return Optional.of("the maximum of " + settings().maxUsers() + " users is reached: max-users");
-        return wanted.password().flatMap(UserRules::secretFault);
+        return wanted.password().flatMap(UserRules::validateSecret);
     }
 
     Optional<EditRejection> alter(UserInfo wanted) {
         var before = table().user(wanted.name());
         if (before == null) return Optional.of(NO_USER);
-        var fault = wanted.password().flatMap(UserRules::secretFault);
+        var fault = wanted.password().flatMap(UserRules::validateSecret);
         if (fault.isPresent()) return fault.map(Rejections::invalid);
         var user = new User(
                 before.name(),

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class ExpectedBrokers {
     static final String FILE = "foreign-brokers";
     /// How long to wait for the expected brokers, which register every 30 s.
-    static final long PATIENCE_NANOS = 35_000_000_000L;
+    static final long TIMEOUT_NANOS = 35_000_000_000L;
 
     private static final Logger LOG = LoggerFactory.getLogger(ExpectedBrokers.class);
 
@@ -49,7 +49,7 @@ final class ExpectedBrokers {
     /// out. Forgets brokers that missed the timeout.
     boolean areBack(Set<String> registered) {
         if (!isAwaiting) return true;
-        boolean isOver = clock.nanos() - sinceNanos >= PATIENCE_NANOS;
+        boolean isOver = clock.nanos() - sinceNanos >= TIMEOUT_NANOS;
         if (!isOver && !registered.containsAll(names)) return false;
         isAwaiting = false;
         if (names.retainAll(registered)) write();

@@ -59,7 +59,7 @@ public final class ForeignBrokers {
     }
 
     /// Restarts the wait for brokers to register. Called when the node stops or resumes accepting connections.
-    public void lapse() {
+    public void awaitReregistration() {
         expected.await();
     }
 

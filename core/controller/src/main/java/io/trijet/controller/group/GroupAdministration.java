@@ -70,7 +70,7 @@ public final class GroupAdministration implements Feature {
         var byName = new LinkedHashMap<String, GroupConfig>();
         for (var group : wanted) byName.put(group.name(), group);
         var fault = byName.keySet().stream()
-                .flatMap(name -> NameRules.groupFault(name, config.settings().protocol()).stream())
+                .flatMap(name -> NameRules.validateGroup(name, config.settings().protocol()).stream())
                 .findFirst();
         if (fault.isPresent()) exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
         else groups.createMissing(List.copyOf(byName.values()), () -> exchange.answer(Response.ok()));

@@ -69,7 +69,7 @@ final class BalanceRule {
 
     private int[] onlyAt(NodeId node, NodeId other) {
         return usage.shards()
-                .filter(shard -> list.keeps(shard, node) && !list.keeps(shard, other))
+                .filter(shard -> list.hasReplica(shard, node) && !list.hasReplica(shard, other))
                 .toArray();
     }
 

@@ -23,11 +23,11 @@ import org.slf4j.LoggerFactory;
 /// listed node. Owned by one lane; `waitsFor` is thread-safe.
 public final class ClusterJoining {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterJoining.class);
-    private static final long AGAIN_NANOS = Duration.ofMillis(500).toNanos();
+    private static final long RETRY_NANOS = Duration.ofMillis(500).toNanos();
     /// The number of unanswered join requests per member before this node reports that no member responds.
-    private static final int PATIENCE = 4;
+    private static final int ATTEMPTS_PER_MEMBER = 4;
 
-    private static final int LONGEST = 2_000;
+    private static final int MAX_RESPONSE_BYTES = 2_000;
 
     private final Environment environment;
     private final Lane lane;
@@ -50,7 +50,7 @@ public final class ClusterJoining {
     /// Starts sending periodic disk reports and join requests. Must be called on the lane.
     public void start() {
         environment.network().onReceive(Network.JOINING, lane, this::received);
-        ask();
+        sendRequests();
     }
 
     /// Stops sending reports and requests. Must be called on the lane.
@@ -66,10 +66,10 @@ public final class ClusterJoining {
         return why.isEmpty() ? Optional.empty() : Optional.of(why);
     }
 
-    private void ask() {
+    private void sendRequests() {
         if (isOver) return;
-        if (own.isPresent() && unanswered++ == PATIENCE * members.size())
-            say("none of " + members + " responds. Start them with the same cluster-id and secret-file");
+        if (own.isPresent() && unanswered++ == ATTEMPTS_PER_MEMBER * members.size())
+            setWaitReason("none of " + members + " responds. Start them with the same cluster-id and secret-file");
         var asked = members.get(requests++ % members.size());
         try {
             var disk = DiskReport.of(
@@ -80,18 +80,18 @@ public final class ClusterJoining {
             }
         } catch (IOException e) {
             unanswered = 0;
-            say("its free disk space cannot be determined: " + e.getMessage());
+            setWaitReason("its free disk space cannot be determined: " + e.getMessage());
         }
-        lane.at(environment.clock().nanos() + AGAIN_NANOS, this::ask);
+        lane.at(environment.clock().nanos() + RETRY_NANOS, this::sendRequests);
     }
 
     private void received(NodeId from, MemorySegment answer) {
-        if (isOver || answer.byteSize() > LONGEST) return;
+        if (isOver || answer.byteSize() > MAX_RESPONSE_BYTES) return;
         unanswered = 0;
-        say(HeapBytes.text(answer));
+        setWaitReason(HeapBytes.text(answer));
     }
 
-    private void say(String why) {
+    private void setWaitReason(String why) {
         var now = why.isEmpty() ? "" : "this node is waiting to join the cluster: " + why;
         if (now.equals(waitsFor)) return;
         waitsFor = now;

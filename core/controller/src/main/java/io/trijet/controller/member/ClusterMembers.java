@@ -75,7 +75,7 @@ public final class ClusterMembers implements Feature {
         // The leader may not have received a new node's disk report.
         var lack = disks.usage().objection(context.config().nodes().list(), next);
         if (lack.isPresent()) whenKnown.accept(rejected(lack.get()));
-        else passOn(next, whenKnown);
+        else forward(next, whenKnown);
     }
 
     /// Makes a change that no operator waits for. A rejection is logged, and the caller decides again later.
@@ -84,7 +84,7 @@ public final class ClusterMembers implements Feature {
         change(next, rejection -> rejection.ifPresent(why -> LOG.warn("node list not changed why=\"{}\"", why)));
     }
 
-    private void passOn(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
+    private void forward(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
         var request = new AdminRequest.ChangeNodes(next.toString());
         parts.router()
                 .submit(request, context.number(), context.lane(), result -> whenKnown.accept(request.outcome(result)));
@@ -155,6 +155,6 @@ public final class ClusterMembers implements Feature {
                 .or(() -> NodeListRule.stillVoting(
                         next, context.name(), parts.replication().view().voters()))
                 .or(() -> disks.usage().objection(before, next))
-                .or(() -> memory.objection(before, next));
+                .or(() -> memory.placementError(before, next));
     }
 }

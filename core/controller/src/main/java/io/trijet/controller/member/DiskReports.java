@@ -22,7 +22,7 @@ public final class DiskReports {
     private final NodeConfig config;
     private final Clock clock;
     private final AtomicLongArray ownBytes;
-    private final Map<NodeId, Received> heard = new ConcurrentHashMap<>();
+    private final Map<NodeId, Received> latest = new ConcurrentHashMap<>();
 
     private record Received(DiskReport report, long atNanos) {}
 
@@ -46,15 +46,15 @@ public final class DiskReports {
     void report(NodeId node, DiskReport report) {
         long now = clock.nanos();
         // Evict expired reports when a new node appears, because non-members come and go.
-        if (heard.put(node, new Received(report, now)) == null)
-            heard.values().removeIf(last -> now - last.atNanos() >= VALID_NANOS);
+        if (latest.put(node, new Received(report, now)) == null)
+            latest.values().removeIf(last -> now - last.atNanos() >= VALID_NANOS);
     }
 
     /// Returns the disk usage of the nodes whose reports have not expired.
     DiskUsage usage() {
         long now = clock.nanos();
         var reports = new TreeMap<NodeId, DiskReport>();
-        heard.forEach((node, last) -> {
+        latest.forEach((node, last) -> {
             if (now - last.atNanos() < VALID_NANOS) reports.put(node, last.report());
         });
         return new DiskUsage(reports, config.settings().retention().earlyPercent());

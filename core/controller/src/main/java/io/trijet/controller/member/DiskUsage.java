@@ -41,14 +41,14 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int maxPercent) {
     /// Returns the used fraction of the node's disk once it holds exactly the replicas that the list assigns to it.
     double share(NodeList list, NodeId node) {
         var report = Objects.requireNonNull(reports.get(node));
-        long given = shards().filter(shard -> !list.keeps(shard, node))
+        long given = shards().filter(shard -> !list.hasReplica(shard, node))
                 .mapToLong(report::bytesOf)
                 .sum();
         return (double) (report.usedBytes() + comingBytes(list, node, report) - given) / report.totalBytes();
     }
 
     private long comingBytes(NodeList list, NodeId node, DiskReport report) {
-        return shards().filter(shard -> list.keeps(shard, node))
+        return shards().filter(shard -> list.hasReplica(shard, node))
                 .mapToLong(shard -> bytesOf(shard) - report.bytesOf(shard))
                 .sum();
     }
@@ -58,7 +58,7 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int maxPercent) {
         return next.present().stream()
                 .map(NodeList.Listed::node)
                 .filter(node -> !before.isPresent(node)
-                        || shards().anyMatch(shard -> next.keeps(shard, node) && !before.keeps(shard, node)))
+                        || shards().anyMatch(shard -> next.hasReplica(shard, node) && !before.hasReplica(shard, node)))
                 .flatMap(node -> lackOfRoom(next, node).stream())
                 .findFirst();
     }

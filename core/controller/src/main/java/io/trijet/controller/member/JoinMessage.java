@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 ///  UTF-8:  total bytes, used bytes [, host:port]   separated by spaces
 /// ```
 record JoinMessage(DiskReport disk, Optional<Address> address) {
-    private static final int LONGEST = 400;
+    private static final int MAX_BYTES = 400;
     /// The message's syntax. The address must not contain spaces or commas, which are separators in the node list's
     /// text.
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18})(?: ([A-Za-z0-9_.:\\[\\]-]+))?");
@@ -28,7 +28,7 @@ record JoinMessage(DiskReport disk, Optional<Address> address) {
 
     /// Decodes a message; returns empty if it is malformed.
     static Optional<JoinMessage> decode(MemorySegment bytes) {
-        if (bytes.byteSize() > LONGEST) return Optional.empty();
+        if (bytes.byteSize() > MAX_BYTES) return Optional.empty();
         var parts = TEXT.matcher(HeapBytes.text(bytes));
         if (!parts.matches()) return Optional.empty();
         try {

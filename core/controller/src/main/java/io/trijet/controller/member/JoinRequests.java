@@ -34,7 +34,7 @@ public final class JoinRequests {
     /// The valid node names. They exclude spaces and commas, which are separators in the node list's text.
     private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_.-]{1,127}");
 
-    private static final int MAX_ASKING = NodeConfig.MAX_MEMBERS;
+    private static final int MAX_APPLICANTS = NodeConfig.MAX_MEMBERS;
 
     private final Cluster cluster;
     private final NodeConfig config;
@@ -42,7 +42,7 @@ public final class JoinRequests {
     private final Network network;
     private final Lane lane;
     private final Environment environment;
-    private final Map<NodeId, Request> asking = new TreeMap<>();
+    private final Map<NodeId, Request> applicants = new TreeMap<>();
     private SortedMap<NodeId, String> rejections = new TreeMap<>();
     /// The reason why the last proposed node list was rejected; empty if it was accepted.
     private String rejected = "";
@@ -81,20 +81,20 @@ public final class JoinRequests {
             return;
         }
         disks.report(from, reported.get().disk());
-        reported.get().address().ifPresent(address -> asked(from, address));
+        reported.get().address().ifPresent(address -> onJoinRequest(from, address));
     }
 
-    private void asked(NodeId node, Address address) {
+    private void onJoinRequest(NodeId node, Address address) {
         long now = environment.clock().nanos();
-        asking.values().removeIf(request -> now - request.atNanos() > REMEMBERED_NANOS);
-        if (asking.size() < MAX_ASKING || asking.containsKey(node)) asking.put(node, new Request(address, now));
+        applicants.values().removeIf(request -> now - request.atNanos() > REMEMBERED_NANOS);
+        if (applicants.size() < MAX_APPLICANTS || applicants.containsKey(node)) applicants.put(node, new Request(address, now));
         if (!isChanging) decide();
         network.send(node, Network.JOINING, HeapBytes.of(answer(node)), MemorySegment.NULL);
     }
 
     private void decide() {
         var addresses = new TreeMap<NodeId, Address>();
-        asking.forEach((node, request) -> addresses.put(node, request.address()));
+        applicants.forEach((node, request) -> addresses.put(node, request.address()));
         var before = cluster.nodes();
         var decision = JoinRule.of(before, addresses, config.added().count(before));
         rejections = decision.rejections();

@@ -62,7 +62,7 @@ public final class KnownNodes {
 
             @Override
             public boolean keeps(NodeId member) {
-                return config.nodes().keeps(shard, member);
+                return config.nodes().hasReplica(shard, member);
             }
         };
     }
@@ -92,7 +92,7 @@ public final class KnownNodes {
     /// Returns whether every shard that is visible to clients has a leader and exactly the voters that the list
     /// assigns.
     public boolean isFulfilled(NodeList list) {
-        if (config.added().areMissed()) return false;
+        if (config.added().lacksAdvertisedShard()) return false;
         return IntStream.range(0, config.shards().size())
                 .filter(shard -> !config.added().isComing(shard))
                 .allMatch(shard -> new VotersView(list.votersOf(shard), Set.of()).equals(voters.get(shard)));
@@ -143,17 +143,17 @@ public final class KnownNodes {
             leave(list);
             return;
         }
-        remember(list);
+        persist(list);
         if (!list.continues(before)) {
             restartWith(list);
             return;
         }
-        if (!goesOnFrom(list)) {
+        if (!hasSameNumbering(list)) {
             reject("this node started with members that differ from the cluster's,"
                     + " and has now learned the correct ones: restart it");
             return;
         }
-        config.nodes().become(list);
+        config.nodes().update(list);
         LOG.info("nodes=\"{}\" node={}", list, config.self());
         // Notify the listeners first, so that all components know a node before it connects.
         listeners.forEach(Runnable::run);
@@ -176,7 +176,7 @@ public final class KnownNodes {
     /// nodes. This node must not contact any member, nor a node that was removed with it and asks to rejoin.
     private void leave(NodeList list) {
         leftBy = Optional.of(list);
-        remember(list);
+        persist(list);
         var others = new TreeSet<>(config.memberIds());
         for (var listed : list.nodes()) others.add(listed.node());
         others.remove(config.self());
@@ -189,7 +189,7 @@ public final class KnownNodes {
     }
 
     /// Returns whether the list numbers the members as this process does. Numbers cannot change while it runs.
-    private boolean goesOnFrom(NodeList list) {
+    private boolean hasSameNumbering(NodeList list) {
         var numbered = config.nodes().numbered();
         for (int number = 0; number < numbered.size(); number++) {
             var own = numbered.get(number);
@@ -202,7 +202,7 @@ public final class KnownNodes {
     }
 
     /// Saves the list to disk. If that fails, the node restarts with an older list and receives this one again.
-    private void remember(NodeList list) {
+    private void persist(NodeList list) {
         try {
             StoredNodes.write(environment.disk(), list);
             stored = list;

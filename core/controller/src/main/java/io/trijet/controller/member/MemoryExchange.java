@@ -71,7 +71,7 @@ public final class MemoryExchange implements Feature {
                 config.self(), new Limited(memory.limitBytes(), context.clock().nanos()));
         for (int shard = 0; shard < config.shards().size(); shard++) {
             boolean isOutdated = leads.of(shard).isHere() || !isFresh(shardReportedNanos[shard]);
-            if (isOutdated && config.nodes().keeps(shard, config.self())) memory.setReported(shard, 0);
+            if (isOutdated && config.nodes().hasReplica(shard, config.self())) memory.setReported(shard, 0);
         }
         publishPeers();
         send();
@@ -120,7 +120,7 @@ public final class MemoryExchange implements Feature {
     private int shardsOf(NodeId node) {
         int shards = 0;
         for (int shard = 0; shard < config.shards().size(); shard++)
-            if (config.nodes().keeps(shard, node)) shards |= 1 << shard;
+            if (config.nodes().hasReplica(shard, node)) shards |= 1 << shard;
         return shards;
     }
 

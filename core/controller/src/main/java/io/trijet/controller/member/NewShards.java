@@ -41,7 +41,7 @@ public final class NewShards implements Feature {
     private List<String> waiting = List.of();
 
     private long waitingSinceNanos;
-    private boolean isAsked;
+    private boolean isProposing;
 
     public NewShards(
             ShardContext context,
@@ -67,7 +67,7 @@ public final class NewShards implements Feature {
         // Restart the wait whenever the set of readable shards changes.
         if (!readable.equals(waiting) || !leads.getAsBoolean()) waitingSinceNanos = now;
         waiting = readable;
-        if (isAsked || !leads.getAsBoolean()) return;
+        if (isProposing || !leads.getAsBoolean()) return;
         var coming = list.shards(Stage.COMING);
         long consumersFirstNanos = 2 * context.config().limits().get(Limit.ROUTE_REFRESH);
         if (!readable.isEmpty() && now - waitingSinceNanos >= consumersFirstNanos)
@@ -77,9 +77,9 @@ public final class NewShards implements Feature {
 
     private void open(NodeList list, List<String> coming) {
         boolean areFounded =
-                list.added().stream().noneMatch(shard -> shard.founders().isEmpty());
+                list.added().stream().noneMatch(shard -> shard.initialVoters().isEmpty());
         if (!areFounded) {
-            change(list.foundedBy(members.founders()));
+            change(list.withInitialVoters(members.founders()));
         } else if (coming.stream()
                 .allMatch(
                         shard -> leaders.of(context.config().shardNumber(shard)).isPresent())) {
@@ -120,22 +120,22 @@ public final class NewShards implements Feature {
     }
 
     /// Returns a topic's or group's config adjusted for the new shards, or empty if it is unchanged. The new shards
-    /// get it only if `mayBe` is set and all existing shards have it.
-    private <C extends NamedConfig<C>> Optional<C> with(List<String> coming, SortedMap<String, C> each, boolean mayBe) {
+    /// get it only if `mayExtend` is set and all existing shards have it.
+    private <C extends NamedConfig<C>> Optional<C> with(List<String> coming, SortedMap<String, C> each, boolean mayExtend) {
         var shards = context.config().shards();
         var next = new TreeMap<>(each);
         next.keySet().removeAll(coming);
         boolean isEverywhere = next.size() == shards.size() - coming.size();
-        if (mayBe && isEverywhere)
+        if (mayExtend && isEverywhere)
             for (var shard : coming) next.put(shard, next.firstEntry().getValue());
         return next.keySet().equals(each.keySet()) ? Optional.empty() : PerBroker.join(shards, next);
     }
 
     private void change(NodeList next) {
-        isAsked = true;
+        isProposing = true;
         LOG.info("nodes=\"{}\" because every node has the new broker names", next);
         members.change(next, rejection -> {
-            isAsked = false;
+            isProposing = false;
             rejection.ifPresent(why -> LOG.warn("broker names not changed why=\"{}\"", why));
         });
     }

@@ -49,7 +49,7 @@ public final class NodeListRule {
     private static Optional<String> founders(NodeList next) {
         for (var shard : next.added()) {
             if (shard.stage() != AddedShard.Stage.COMING) continue;
-            for (int number : shard.founders().keySet())
+            for (int number : shard.initialVoters().keySet())
                 if (next.nodes().get(number).role() == Role.LEFT)
                     return Optional.of(next.nodes().get(number).node() + " is bootstrapping broker name " + shard.name()
                             + ": retry shortly");
@@ -64,7 +64,7 @@ public final class NodeListRule {
             var was = before.get(i);
             boolean isKept = i < next.size()
                     && next.get(i).name().equals(was.name())
-                    && (was.founders().isEmpty() || next.get(i).founders().equals(was.founders()))
+                    && (was.initialVoters().isEmpty() || next.get(i).initialVoters().equals(was.initialVoters()))
                     && next.get(i).stage().compareTo(was.stage()) >= 0;
             if (!isKept) return Optional.of("the cluster has broker name " + was.name() + ", which cannot be removed");
         }
@@ -77,7 +77,7 @@ public final class NodeListRule {
         for (var shard : before.added()) names.add(shard.name());
         for (var shard :
                 next.added().subList(before.added().size(), next.added().size())) {
-            var fault = NodeConfig.faultOfName(shard.name());
+            var fault = NodeConfig.shardNameError(shard.name());
             if (fault.isPresent()) return fault;
             if (!names.add(shard.name())) return Optional.of("broker name " + shard.name() + " already exists");
         }

@@ -35,8 +35,8 @@ public final class RecoveredNodeList implements Feature {
         if (first == 0 || first > Integer.MAX_VALUE || !log.leadership().isHere()) return;
         var clusterId = context.config().clusterId();
         var logged = log.machine().state().nodes(clusterId);
-        var heard = context.config().nodes().list();
-        var newest = heard.number() > logged.number() ? heard : logged;
+        var received = context.config().nodes().list();
+        var newest = received.number() > logged.number() ? received : logged;
         int number = Math.max((int) first, newest.number());
         if (logged.number() >= number || newest.isAsFormed()) return;
         var again = new NodeList(number, newest.nodes(), newest.added(), newest.placement());

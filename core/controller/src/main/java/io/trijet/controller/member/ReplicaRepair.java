@@ -27,7 +27,7 @@ public final class ReplicaRepair implements Feature {
     private final FailureDetector detector;
     private final BooleanSupplier leads;
     private final Supplier<Set<NodeId>> givenUp;
-    private boolean isAsked;
+    private boolean isProposing;
     private long quietUntilNanos;
 
     /// Creates the feature. `givenUp` supplies the nodes that an operator left out of a shard's forced recovery.
@@ -47,7 +47,7 @@ public final class ReplicaRepair implements Feature {
 
     @Override
     public void everySecond() {
-        if (isAsked || !leads.getAsBoolean()) return;
+        if (isProposing || !leads.getAsBoolean()) return;
         var list = context.config().nodes().list();
         long after = context.config().limits().get(Limit.REPAIR_AFTER);
         RepairRule.withoutLost(list, node -> givenUp.get().contains(node) && isDown(node))
@@ -63,10 +63,10 @@ public final class ReplicaRepair implements Feature {
     }
 
     private void change(NodeList next) {
-        isAsked = true;
+        isProposing = true;
         LOG.info("nodes=\"{}\" because a node has stayed down or has returned", next);
         members.change(next, rejection -> {
-            isAsked = false;
+            isProposing = false;
             rejection.ifPresent(this::warn);
         });
     }

@@ -41,7 +41,7 @@ public final class ShardGrowth implements Feature {
         var list = config.nodes().list();
         long now = context.clock().nanos();
         boolean isSettled = list.placement().replicationFactor() > 0
-                && config.added().lacking().isEmpty()
+                && config.added().unopened().isEmpty()
                 && mayDecide.getAsBoolean();
         var names = isSettled ? GrowthRule.shards(list, config.shards(), foreignNames.get()) : List.<String>of();
         if (names.isEmpty()) dueSinceNanos = now;

@@ -18,13 +18,13 @@ import org.slf4j.LoggerFactory;
 /// A cluster whose nodes never changed has no list and needs none: every node replicates every shard.
 public final class ZoneListing implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(ZoneListing.class);
-    private static final long AGAIN_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final ShardContext context;
     private final ClusterMembers members;
     private final NodeSite site;
     private final BooleanSupplier mayChange;
-    private boolean isAsked;
+    private boolean isProposing;
     private long notBeforeNanos;
 
     /// Creates the feature. `mayChange` returns whether this node is the leader and no other membership change is
@@ -39,23 +39,23 @@ public final class ZoneListing implements Feature {
 
     @Override
     public void everySecond() {
-        if (isAsked || context.clock().nanos() - notBeforeNanos < 0) return;
+        if (isProposing || context.clock().nanos() - notBeforeNanos < 0) return;
         var list = context.config().nodes().list();
         var differing = new TreeMap<NodeId, String>();
         for (var listed : list.present()) {
             var zone = site.configuredZoneOf(listed.node());
             if (!zone.isEmpty()
                     && !zone.equals(listed.rack())
-                    && NodeList.Listed.faultOfRack(zone).isEmpty()) differing.put(listed.node(), zone);
+                    && NodeList.Listed.rackNameError(zone).isEmpty()) differing.put(listed.node(), zone);
         }
         if (differing.isEmpty() || !mayChange.getAsBoolean()) return;
-        isAsked = true;
+        isProposing = true;
         members.change(
                 new NodeList(list.number() + 1, list.nodes(), list.added(), list.placement()).withRacks(differing),
                 rejection -> {
-                    isAsked = false;
+                    isProposing = false;
                     if (rejection.isEmpty()) return;
-                    notBeforeNanos = context.clock().nanos() + AGAIN_NANOS;
+                    notBeforeNanos = context.clock().nanos() + RETRY_NANOS;
                     LOG.warn(
                             "replicas are not yet spread across these zones zones={} why=\"{}\"",
                             differing,

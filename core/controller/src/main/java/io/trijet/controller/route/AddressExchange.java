@@ -28,7 +28,7 @@ public final class AddressExchange implements Feature {
     /// The network channel for address messages. Its name cannot clash with a shard's.
     static final String CHANNEL = "client addresses";
 
-    private static final long AGAIN_NANOS = 500_000_000L;
+    private static final long RETRY_NANOS = 500_000_000L;
     private static final int MAX_REQUESTS = 10;
     /// The time allowed for a member to report its gRPC port after it starts or learns that the upgrade is
     /// finished.
@@ -40,7 +40,7 @@ public final class AddressExchange implements Feature {
     private final FeatureLevel level;
     private final Network network;
     /// The number of unanswered requests to each member since it connected.
-    private final Map<NodeId, Integer> asked = new HashMap<>();
+    private final Map<NodeId, Integer> attempts = new HashMap<>();
     private final Set<NodeId> connected = new TreeSet<>();
 
     /// The time since which each member has reported no gRPC port.
@@ -64,7 +64,7 @@ public final class AddressExchange implements Feature {
     @Override
     public void shardAdded() {
         addresses.report(context.config().self(), context.config().shardAddresses());
-        connected.forEach(this::askAnew);
+        connected.forEach(this::restartRequests);
     }
 
     /// Advertises this node's gRPC address once the port is open, which happens after startup, and the upgrade is
@@ -75,7 +75,7 @@ public final class AddressExchange implements Feature {
         var own = grpc.own().filter(_ -> level.current() >= FeatureLevel.SESSIONS);
         if (own.equals(advertised)) return;
         advertised = own;
-        connected.forEach(this::askAnew);
+        connected.forEach(this::restartRequests);
     }
 
     /// Removes the gRPC addresses of members that have reported none for `PORT_NANOS`. The delay avoids churn:
@@ -88,24 +88,24 @@ public final class AddressExchange implements Feature {
         });
     }
 
-    private void askAnew(NodeId member) {
-        boolean isAsked = asked.put(member, 0) != null;
+    private void restartRequests(NodeId member) {
+        boolean isAsked = attempts.put(member, 0) != null;
         // Send now, because the response to a request in flight would stop the retries.
         if (isAsked) send(member, true);
-        else ask(member);
+        else request(member);
     }
 
-    private void ask(NodeId member) {
-        var count = asked.get(member);
+    private void request(NodeId member) {
+        var count = attempts.get(member);
         if (count == null) return;
         if (count == MAX_REQUESTS) {
-            asked.remove(member);
+            attempts.remove(member);
             addresses.report(member, List.of());
             return;
         }
-        asked.put(member, count + 1);
+        attempts.put(member, count + 1);
         send(member, true);
-        context.after(AGAIN_NANOS, () -> ask(member));
+        context.after(RETRY_NANOS, () -> request(member));
     }
 
     private void send(NodeId member, boolean isRequest) {
@@ -123,7 +123,7 @@ public final class AddressExchange implements Feature {
                 context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
                 return;
             }
-            asked.remove(from);
+            attempts.remove(from);
             addresses.report(from, news.get().addresses());
             var port = news.get().grpc();
             if (port.isEmpty()) portlessNanos.putIfAbsent(from, context.clock().nanos());
@@ -139,7 +139,7 @@ public final class AddressExchange implements Feature {
         public void connected(NodeId member) {
             addresses.connected(member);
             connected.add(member);
-            askAnew(member);
+            restartRequests(member);
         }
 
         @Override

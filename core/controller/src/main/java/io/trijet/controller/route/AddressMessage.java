@@ -15,7 +15,7 @@ import java.util.Optional;
 /// `grpc=host:port` follows if the member has a gRPC port.
 record AddressMessage(boolean isRequest, List<Address> addresses, Optional<Address> grpc) {
     private static final String GRPC = "grpc=";
-    private static final int LONGEST = 16_384;
+    private static final int MAX_BYTES = 16_384;
 
     AddressMessage {
         addresses = List.copyOf(addresses);
@@ -30,7 +30,7 @@ record AddressMessage(boolean isRequest, List<Address> addresses, Optional<Addre
 
     /// Decodes a message; returns empty if it is malformed.
     static Optional<AddressMessage> decode(MemorySegment message) {
-        if (message.byteSize() > LONGEST) return Optional.empty();
+        if (message.byteSize() > MAX_BYTES) return Optional.empty();
         var words = HeapBytes.text(message).split(" ", -1);
         boolean isRequest = words[0].equals("1");
         if (!isRequest && !words[0].equals("0")) return Optional.empty();

@@ -119,8 +119,8 @@ final class BrokerRoutes {
         var addresses = new TreeMap<Long, String>();
         for (var member : config.members()) {
             boolean leads = leader.equals(Optional.of(member.node()));
-            boolean isThere = config.nodes().keeps(number, member.node())
-                    && leaders.isHeard(member.node())
+            boolean isThere = config.nodes().hasReplica(number, member.node())
+                    && leaders.isReachable(member.node())
                     && leaders.hasOpened(member.node(), number);
             if (!leads && !isThere) continue;
             long id = leads ? 0 : config.numberOf(member.node()) + 1;

@@ -136,7 +136,7 @@ public final class NameServer implements Feature {
     /// Abandons the request and returns true if this node does not know all brokers yet. The client then keeps its
     /// current route, and tries another name server.
     private boolean isIncomplete(Exchange exchange) {
-        boolean isOutdated = context.config().added().areMissed();
+        boolean isOutdated = context.config().added().lacksAdvertisedShard();
         if (isOutdated) exchange.abandon("this node has not opened all broker names yet");
         else if (!foreign.areComplete())
             exchange.abandon("brokers of another cluster have yet to register with this node again");
@@ -201,7 +201,7 @@ public final class NameServer implements Feature {
             return;
         }
         var change = new StateChange.KeyValuePut(request.namespace(), request.key(), request.value());
-        changes.make(change, exchange, Response.ok());
+        changes.propose(change, exchange, Response.ok());
     }
 
     /// Rejects the request and returns true if the namespace is reserved for the name server.
@@ -221,7 +221,7 @@ public final class NameServer implements Feature {
     private void deleteKeyValue(CatalogRequest.DeleteKeyValue request, Exchange exchange) {
         if (isReserved(request.namespace(), exchange)) return;
         var change = new StateChange.KeyValueDeleted(request.namespace(), request.key());
-        changes.make(change, exchange, Response.ok());
+        changes.propose(change, exchange, Response.ok());
     }
 
     private void keyValues(CatalogRequest.KeyValuesOfNamespace request, Exchange exchange) {

@@ -32,13 +32,13 @@ final class PendingRouteRequests {
         this.parked = parked;
         this.routes = routes;
         holdNanos = context.config().limits().get(Limit.ROUTE_HOLD);
-        if (context.config().electsLeaders()) leads.listen(() -> context.lane().post(this::look));
+        if (context.config().electsLeaders()) leads.listen(() -> context.lane().post(this::respondIfSettled));
     }
 
     /// Runs `answer` now, or when the leaders are known.
     void whenSettled(Exchange exchange, Runnable answer) {
         boolean mustWait = context.config().electsLeaders() && !isSettled();
-        if (!mustWait || !parked.take(0)) {
+        if (!mustWait || !parked.tryAcquire(0)) {
             answer.run();
             return;
         }
@@ -56,17 +56,17 @@ final class PendingRouteRequests {
                 routes.settledNanos(holdNanos).orElse(context.clock().nanos());
         alarm = context.lane().at(settledNanos, () -> {
             alarm = null;
-            look();
+            respondIfSettled();
         });
     }
 
-    private void look() {
+    private void respondIfSettled() {
         if (held.isEmpty()) return;
         if (isSettled()) {
             var toAnswer = held;
             held = new ArrayList<>();
             for (var query : toAnswer) {
-                parked.give(0);
+                parked.release(0);
                 if (!query.exchange.isAnswered()) query.answer.run();
             }
         } else if (alarm == null) {

@@ -58,6 +58,6 @@ public record StoredGrpcAddresses(
 
     private void put(String node, String address) {
         var fields = Fields.of("namespace", NAMESPACE, "key", node, "value", address);
-        router.askOwnShard(context, RequestCode.PUT_KV_CONFIG, fields, _ -> {});
+        router.sendToOwnShard(context, RequestCode.PUT_KV_CONFIG, fields, _ -> {});
     }
 }

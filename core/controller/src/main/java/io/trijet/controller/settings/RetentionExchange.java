@@ -59,7 +59,7 @@ public final class RetentionExchange implements Feature {
         for (var member : config.members()) {
             var node = member.node();
             if (node.equals(config.self())) continue;
-            if (isUpgraded() || log.replication().knows(node, FeatureLevel.OWNERSHIP))
+            if (isUpgraded() || log.replication().supportsLevel(node, FeatureLevel.OWNERSHIP))
                 network.send(node, CHANNEL, report, MemorySegment.NULL);
         }
     }

@@ -90,7 +90,7 @@ public final class TopicAdministration implements Feature {
 
     private void create(CatalogRequest.CreateTopic request, Exchange exchange) {
         var scope = scope(exchange);
-        var change = TopicRules.change(request.attributes());
+        var change = TopicRules.parseAttributeChanges(request.attributes());
         if (change.isEmpty()) {
             exchange.reject(
                     ResponseCode.INVALID_PARAMETER,

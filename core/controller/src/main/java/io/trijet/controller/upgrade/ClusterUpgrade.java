@@ -61,14 +61,14 @@ public final class ClusterUpgrade implements Feature {
     public void finish(Consumer<UpgradeOutcome> outcome) {
         boolean isPassedOn = !parts.leadership().isHere()
                 && parts.leadership().leader().isPresent()
-                && parts.replication().lacking(FeatureLevel.NEWEST).isEmpty();
-        if (isPassedOn) askLeader(outcome);
+                && parts.replication().upgradeBlockers(FeatureLevel.NEWEST).isEmpty();
+        if (isPassedOn) forwardToLeader(outcome);
         else raise(outcome);
     }
 
-    private void askLeader(Consumer<UpgradeOutcome> outcome) {
+    private void forwardToLeader(Consumer<UpgradeOutcome> outcome) {
         parts.router()
-                .askOwnShard(
+                .sendToOwnShard(
                         context, RequestCode.FINISH_UPGRADE, Fields.NONE, answer -> outcome.accept(reported(answer)));
     }
 
@@ -82,7 +82,7 @@ public final class ClusterUpgrade implements Feature {
     }
 
     private void raise(Consumer<UpgradeOutcome> outcome) {
-        var lacking = parts.replication().lacking(FeatureLevel.NEWEST);
+        var lacking = parts.replication().upgradeBlockers(FeatureLevel.NEWEST);
         if (!lacking.isEmpty()) {
             outcome.accept(new UpgradeOutcome.Unfinished(String.join(", ", lacking)));
             return;

@@ -26,7 +26,7 @@ class TopicRulesTest {
         "T,         4,   16, not a sum",
     })
     void a_topic_is_created_only_as_clients_can_use_it(String name, int queues, int permission, String fault) {
-        var found = TopicRules.fault(TopicConfig.of(name, queues, permission), false, 100, Limits.DEFAULT);
+        var found = TopicRules.validate(TopicConfig.of(name, queues, permission), false, 100, Limits.DEFAULT);
 
         if (fault.isEmpty()) assertThat(found).isEmpty();
         else assertThat(found).hasValueSatisfying(why -> assertThat(why).contains(fault));
@@ -34,13 +34,13 @@ class TopicRulesTest {
 
     @Test
     void the_brokers_own_topics_are_not_created() {
-        assertThat(TopicRules.fault(TopicConfig.of("TBW102", 4, 6), true, 100, Limits.DEFAULT))
+        assertThat(TopicRules.validate(TopicConfig.of("TBW102", 4, 6), true, 100, Limits.DEFAULT))
                 .hasValueSatisfying(why -> assertThat(why).contains("TBW102"));
     }
 
     private static Optional<SortedMap<String, String>> changed(SortedMap<String, String> before, String change) {
         var topic = TopicConfig.of("T", 1, 6).withAttributes(before);
-        return TopicRules.change(change)
+        return TopicRules.parseAttributeChanges(change)
                 .map(read -> ConfigPatch.allOf(topic.withAttributes(read))
                         .applyTo(topic)
                         .attributes());
@@ -59,6 +59,6 @@ class TopicRulesTest {
     @ParameterizedTest
     @CsvSource({"a=1", "+a", "+=1", "-", "-a=1", "~"})
     void attributes_written_otherwise_are_rejected(String change) {
-        assertThat(TopicRules.change(change)).isEmpty();
+        assertThat(TopicRules.parseAttributeChanges(change)).isEmpty();
     }
 }

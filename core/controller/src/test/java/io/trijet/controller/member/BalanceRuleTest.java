@@ -39,7 +39,7 @@ final class BalanceRuleTest {
         var reports = new TreeMap<NodeId, DiskReport>();
         for (var node : list.with(Role.VOTER)) {
             var stored = IntStream.range(0, shardGib.size())
-                    .mapToObj(shard -> list.keeps(shard, node) ? shardGib.get(shard) * GIB : 0)
+                    .mapToObj(shard -> list.hasReplica(shard, node) ? shardGib.get(shard) * GIB : 0)
                     .toList();
             long used = stored.stream().mapToLong(Long::longValue).sum();
             reports.put(node, new DiskReport(diskGib * GIB, used, stored));
@@ -57,7 +57,7 @@ final class BalanceRuleTest {
     /// Six nodes, and four shards besides the first. Those of `n0` are large.
     private static List<Long> largeAtTheFirstNode(NodeList list) {
         return IntStream.range(0, 5)
-                .mapToObj(shard -> shard > 0 && list.keeps(shard, node(0)) ? 30L : 1L)
+                .mapToObj(shard -> shard > 0 && list.hasReplica(shard, node(0)) ? 30L : 1L)
                 .toList();
     }
 

@@ -57,6 +57,6 @@ final class GrowthRuleTest {
         assertThat(GrowthRule.shards(list(40, 3), List.of("n".repeat(NodeConfig.MAX_SHARD_CHARS)), Set.of()))
                 .hasSize(NodeConfig.MAX_SHARDS - 1)
                 .doesNotHaveDuplicates()
-                .allSatisfy(name -> assertThat(NodeConfig.faultOfName(name)).isEmpty());
+                .allSatisfy(name -> assertThat(NodeConfig.shardNameError(name)).isEmpty());
     }
 }

@@ -84,7 +84,7 @@ public final class AccessControl implements MessageAccess {
 
     /// Returns the users and policies currently in effect.
     public AccessTable table() {
-        return catalog.shown().access();
+        return catalog.published().access();
     }
 
     /// Returns the record of which secrets were used on this node by users whose secret is being rotated.
@@ -111,7 +111,7 @@ public final class AccessControl implements MessageAccess {
     /// its log is empty, in which case it does not know the level.
     private boolean knowsUsers() {
         boolean isAwaited = settings.mode() != AccessMode.DISABLED
-                && (level.rejection("users").isEmpty() || !catalog.showsAnyRecord());
+                && (level.rejection("users").isEmpty() || !catalog.hasAnyRecord());
         return catalog.isKnown() && (catalog.isCurrent() || !isAwaited);
     }
 
@@ -130,17 +130,17 @@ public final class AccessControl implements MessageAccess {
         var users = table();
         var name = frame.fields().get(RequestSignature.ACCESS_KEY);
         var user = name == null ? null : users.user(name);
-        var stranger = faultOfSender(name, user, on(frame));
+        var unauthenticated = authenticationFault(name, user, on(frame));
         // Reject an unauthenticated request before parsing it.
-        if (stranger.isPresent() && isTurnedAway(stranger.get(), frame, connection)) return Optional.empty();
+        if (unauthenticated.isPresent() && deny(unauthenticated.get(), frame, connection)) return Optional.empty();
         var request = frames.read(frame, connection);
-        if (request.isEmpty() || stranger.isPresent() || user == null) return request;
+        if (request.isEmpty() || unauthenticated.isPresent() || user == null) return request;
         var why = rejection(users, user, request.get(), settings.isAudited());
-        return why.isPresent() && isTurnedAway(why.get(), frame, connection) ? Optional.empty() : request;
+        return why.isPresent() && deny(why.get(), frame, connection) ? Optional.empty() : request;
     }
 
     /// Logs a denial and rejects the request. Returns false if permissive mode serves the request anyway.
-    private boolean isTurnedAway(String why, Frame frame, Connection connection) {
+    private boolean deny(String why, Frame frame, Connection connection) {
         meter.add(BrokerMetric.REQUESTS_DENIED, 1);
         boolean isServed = settings.mode() == AccessMode.PERMISSIVE && !isGuarded(table(), frame.code());
         log.denied(frame.fields().get(RequestSignature.ACCESS_KEY), frame.code(), connection.remote(), why, isServed);
@@ -164,8 +164,8 @@ public final class AccessControl implements MessageAccess {
         var name = request.user();
         var user = name == null ? null : users.user(name);
         var key = Optional.ofNullable(user)
-                .flatMap(known -> signatures.find(known, each -> each.isOn(proof.orElseThrow())));
-        var why = faultOfSender(name, user, each -> key.equals(Optional.of(each)));
+                .flatMap(known -> signatures.find(known, each -> each.matches(proof.orElseThrow())));
+        var why = authenticationFault(name, user, each -> key.equals(Optional.of(each)));
         if (why.isEmpty() && user != null) why = rejection(users, user, request, settings.isAudited());
         if (why.isPresent()) {
             meter.add(BrokerMetric.REQUESTS_DENIED, 1);
@@ -189,7 +189,7 @@ public final class AccessControl implements MessageAccess {
         var users = table();
         var name = proof.map(SignedText::user).orElse(null);
         var user = name == null ? null : users.user(name);
-        var why = faultOfSender(name, user, signature -> signature.isOn(proof.orElseThrow()));
+        var why = authenticationFault(name, user, signature -> signature.matches(proof.orElseThrow()));
         if (why.isEmpty() && user != null) why = rejection(users, user, needed, remote.host());
         if (why.isEmpty()) return why;
         meter.add(BrokerMetric.REQUESTS_DENIED, 1);
@@ -356,21 +356,21 @@ public final class AccessControl implements MessageAccess {
     private Optional<Response> denial(AccessTable users, ArrivedRequest request, boolean isAudited) {
         var name = request.user();
         var user = name == null ? null : users.user(name);
-        var why = faultOfSender(name, user, on(RequestFrames.write(request)));
+        var why = authenticationFault(name, user, on(RequestFrames.write(request)));
         if (why.isEmpty() && user != null) why = rejection(users, user, request, isAudited);
         return why.map(AccessControl::denied);
     }
 
     private static Predicate<RequestSignature> on(Frame request) {
-        return signature -> signature.isOn(request);
+        return signature -> signature.matches(request);
     }
 
     /// Returns the reason why the sender cannot be authenticated, or empty on success.
-    private Optional<String> faultOfSender(
-            @Nullable String name, @Nullable User user, Predicate<RequestSignature> isRight) {
+    private Optional<String> authenticationFault(
+            @Nullable String name, @Nullable User user, Predicate<RequestSignature> verifies) {
         if (name == null || name.isBlank())
             return Optional.of("username cannot be null: the request is not signed; give the client an access key");
-        return user == null ? Optional.of("User:" + name + " is not found.") : fault(user, isRight);
+        return user == null ? Optional.of("User:" + name + " is not found.") : fault(user, verifies);
     }
 
     /// Returns the reason why the authenticated user may not send this request, or empty if it is allowed.
@@ -383,12 +383,12 @@ public final class AccessControl implements MessageAccess {
     }
 
     /// Returns the reason why the request cannot be authenticated as this user, or empty on success.
-    private Optional<String> fault(User user, Predicate<RequestSignature> isRight) {
+    private Optional<String> fault(User user, Predicate<RequestSignature> verifies) {
         if (!user.isEnabled()) return Optional.of("User:" + user.name() + " is disabled.");
         if (!signatures.canOpen(user))
             return Optional.of("the secret of User:" + user.name() + " was stored under a different key: start the node"
                     + " with the secret-file used then, or set a new secret");
-        return signatures.find(user, isRight).isPresent() ? Optional.empty() : Optional.of("check signature failed.");
+        return signatures.find(user, verifies).isPresent() ? Optional.empty() : Optional.of("check signature failed.");
     }
 
     private static Optional<String> rejection(AccessTable users, User user, List<RequiredAccess> needed, String host) {

@@ -36,11 +36,11 @@ final class Signatures {
         return opened(user).newest.isPresent();
     }
 
-    /// Returns the user's current or previous signing key that satisfies `isRight`, or empty if neither does.
-    Optional<RequestSignature> find(User user, Predicate<RequestSignature> isRight) {
+    /// Returns the user's current or previous signing key that satisfies `verifies`, or empty if neither does.
+    Optional<RequestSignature> find(User user, Predicate<RequestSignature> verifies) {
         var opened = opened(user);
-        var newest = opened.newest.filter(isRight);
-        var found = newest.isPresent() ? newest : opened.former.filter(isRight);
+        var newest = opened.newest.filter(verifies);
+        var found = newest.isPresent() ? newest : opened.former.filter(verifies);
         if (found.isPresent()) uses.used(user, newest.isEmpty());
         return found;
     }
@@ -48,12 +48,12 @@ final class Signatures {
     /// Returns which of the user's secrets signed the request, or `Signer.NOBODY` if none did.
     Signer signer(User user, ArrivedRequest request) {
         var proof = request.principal().flatMap(Principal::proof);
-        Predicate<RequestSignature> isRight =
-                key -> proof.isPresent() ? key.isOn(proof.get()) : key.isOn(RequestFrames.write(request));
+        Predicate<RequestSignature> verifies =
+                key -> proof.isPresent() ? key.matches(proof.get()) : key.matches(RequestFrames.write(request));
         var opened = opened(user);
-        if (opened.newest.filter(isRight).isPresent()) return Signer.of(user, user.sealedSecret());
+        if (opened.newest.filter(verifies).isPresent()) return Signer.of(user, user.sealedSecret());
         return opened.former
-                .filter(isRight)
+                .filter(verifies)
                 .map(_ -> Signer.of(user, user.rotation().orElseThrow().formerSealed()))
                 .orElse(Signer.NOBODY);
     }

@@ -64,9 +64,9 @@ public final class ClientRegistry {
 
     /// A client's registration on one connection, with the time of its latest heartbeat. Entries are numbered in
     /// registration order.
-    public record Entry(long number, Client client, long lastHeardNanos) {
+    public record Entry(long number, Client client, long lastHeartbeatNanos) {
         Entry with(Client newClient) {
-            return new Entry(number, newClient, lastHeardNanos);
+            return new Entry(number, newClient, lastHeartbeatNanos);
         }
     }
 
@@ -80,7 +80,7 @@ public final class ClientRegistry {
     private final TreeMap<String, Set<Connection>> producers = new TreeMap<>();
     /// Subscriptions of each group's members by topic: built at the first pull, dropped when the group
     /// changes.
-    private final Map<String, SortedMap<String, Subscription>> wanted = new HashMap<>();
+    private final Map<String, SortedMap<String, Subscription>> subscriptionCache = new HashMap<>();
 
     private BiConsumer<Connection, @Nullable Client> listener = (_, _) -> {};
     /// The estimated total size of all registrations.
@@ -98,11 +98,11 @@ public final class ClientRegistry {
 
     /// Registers or updates a client from its heartbeat. If `withoutSubscriptions` is set, the client has omitted
     /// its subscriptions because they are unchanged (RocketMQ: heartbeat V2).
-    public Registration heartbeat(Connection connection, Client said, boolean withoutSubscriptions, long nowNanos) {
-        var excess = excess(connection, said);
+    public Registration heartbeat(Connection connection, Client reported, boolean withoutSubscriptions, long nowNanos) {
+        var excess = excess(connection, reported);
         if (excess != null) return new Registration.TooMany(excess);
         var before = client(connection);
-        var client = withoutSubscriptions ? withKnownMemberships(before, said) : said;
+        var client = withoutSubscriptions ? withKnownMemberships(before, reported) : reported;
         long grown = bytes + roughBytes(client) - roughBytes(before);
         if (grown > limits.get().bytes && grown > bytes)
             return new Registration.TooMany(
@@ -114,7 +114,7 @@ public final class ClientRegistry {
         var known = entries.get(connection);
         put(connection, new Entry(known == null ? count++ : known.number, client, nowNanos));
         return new Registration.Registered(
-                changed, client.memberships().size() == said.memberships().size());
+                changed, client.memberships().size() == reported.memberships().size());
     }
 
     /// Removes the registration of a closed connection.
@@ -148,7 +148,7 @@ public final class ClientRegistry {
     public SortedSet<String> expire(long nowNanos) {
         var silent = new ArrayList<Connection>();
         entries.forEach((connection, entry) -> {
-            if (nowNanos - entry.lastHeardNanos >= limits.get().expiryNanos) silent.add(connection);
+            if (nowNanos - entry.lastHeartbeatNanos >= limits.get().expiryNanos) silent.add(connection);
         });
         var changed = new TreeSet<String>();
         for (var connection : silent) changed.addAll(closed(connection));
@@ -158,7 +158,7 @@ public final class ClientRegistry {
     /// Returns the time until the next client expires, assuming that it sends no heartbeat.
     public long untilExpiryNanos(long nowNanos) {
         long silent = entries.values().stream()
-                .mapToLong(entry -> nowNanos - entry.lastHeardNanos)
+                .mapToLong(entry -> nowNanos - entry.lastHeartbeatNanos)
                 .max()
                 .orElse(0);
         return limits.get().expiryNanos - silent;
@@ -206,7 +206,7 @@ public final class ClientRegistry {
     /// Returns the time since the client's latest heartbeat, or `Long.MAX_VALUE` if it is not registered.
     public long silentNanos(Connection connection, long nowNanos) {
         var entry = entries.get(connection);
-        return entry == null ? Long.MAX_VALUE : nowNanos - entry.lastHeardNanos;
+        return entry == null ? Long.MAX_VALUE : nowNanos - entry.lastHeartbeatNanos;
     }
 
     /// Returns the registration of the group's earliest member, or null if the group has none.
@@ -219,7 +219,7 @@ public final class ClientRegistry {
     public SortedMap<String, Subscription> subscriptions(String group) {
         var connections = consumers.get(group);
         if (connections == null) return Collections.emptySortedMap();
-        return wanted.computeIfAbsent(group, _ -> merged(group, connections));
+        return subscriptionCache.computeIfAbsent(group, _ -> merged(group, connections));
     }
 
     private SortedMap<String, Subscription> merged(String group, Set<Connection> connections) {
@@ -271,14 +271,14 @@ public final class ClientRegistry {
 
     /// Fills in omitted subscriptions from the previous registration. Groups that were not registered before are
     /// dropped; the client will be asked for a full heartbeat.
-    private static Client withKnownMemberships(@Nullable Client before, Client said) {
+    private static Client withKnownMemberships(@Nullable Client before, Client reported) {
         var known = new TreeMap<String, ConsumerRegistration>();
         if (before != null) {
             before.memberships().forEach((group, membership) -> {
-                if (said.memberships().containsKey(group)) known.put(group, membership);
+                if (reported.memberships().containsKey(group)) known.put(group, membership);
             });
         }
-        return said.withMemberships(known);
+        return reported.withMemberships(known);
     }
 
     /// Updates the group indexes, and returns the consumer groups that changed. The connection keeps its position
@@ -298,7 +298,7 @@ public final class ClientRegistry {
             var membership = old.get(group);
             return membership != null && membership.equals(now.get(group));
         });
-        changed.forEach(wanted::remove);
+        changed.forEach(subscriptionCache::remove);
         bytes += roughBytes(after) - roughBytes(before);
         memory.release(before);
         boolean isGone = after == null || after.isIdle();

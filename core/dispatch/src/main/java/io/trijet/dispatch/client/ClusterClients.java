@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the first shard's lane.
 public final class ClusterClients {
     private final ClientRegistry registry;
-    private final RemoteClients far;
+    private final RemoteClients remote;
 
-    public ClusterClients(ClientRegistry registry, RemoteClients far) {
+    public ClusterClients(ClientRegistry registry, RemoteClients remote) {
         this.registry = registry;
-        this.far = far;
+        this.remote = remote;
     }
 
     /// Returns the client ids of the consumer group's members.
@@ -41,44 +41,44 @@ public final class ClusterClients {
     public Collection<Client> consumersOf(String group) {
         var byId = new LinkedHashMap<String, Client>();
         for (var connection : registry.consumersOf(group)) add(byId, registry.client(connection));
-        for (var client : far.consumersOf(group)) add(byId, client);
+        for (var client : remote.consumersOf(group)) add(byId, client);
         return byId.values();
     }
 
     /// Returns the members of a consumer group, one per connection.
     public List<Client> connectionsOf(String group) {
         var here = registry.consumersOf(group).stream().map(registry::client).filter(Objects::nonNull);
-        return Stream.concat(here, far.consumersOf(group).stream()).toList();
+        return Stream.concat(here, remote.consumersOf(group).stream()).toList();
     }
 
     /// Returns the members of a producer group, one per client id.
     public Collection<Client> producersOf(String group) {
         var byId = new LinkedHashMap<String, Client>();
         for (var connection : registry.producersOf(group)) add(byId, registry.client(connection));
-        for (var client : far.producersOf(group)) add(byId, client);
+        for (var client : remote.producersOf(group)) add(byId, client);
         return byId.values();
     }
 
     /// Returns the producer groups that have a member.
     public Set<String> producerGroups() {
         var groups = new TreeSet<>(registry.producerGroups());
-        groups.addAll(far.producerGroups());
+        groups.addAll(remote.producerGroups());
         return groups;
     }
 
     /// Returns every registration of a producer group's members, local ones first.
     public Stream<ClientLocation> locateProducers(String group) {
-        return Stream.concat(local(registry.producersOf(group)), far.locateProducers(group));
+        return Stream.concat(local(registry.producersOf(group)), remote.locateProducers(group));
     }
 
     /// Returns every registration of a consumer group's members, local ones first.
     public Stream<ClientLocation> locateConsumers(String group) {
-        return Stream.concat(local(registry.consumersOf(group)), far.locateConsumers(group));
+        return Stream.concat(local(registry.consumersOf(group)), remote.locateConsumers(group));
     }
 
     /// Returns every registration with this client id, local ones first.
     public Stream<ClientLocation> locate(String clientId) {
-        return Stream.concat(local(registry.connectionsOf(clientId)), far.locate(clientId));
+        return Stream.concat(local(registry.connectionsOf(clientId)), remote.locate(clientId));
     }
 
     private Stream<ClientLocation> local(List<Connection> connections) {
@@ -91,14 +91,14 @@ public final class ClusterClients {
     public ConsumerRegistration firstMembership(String group) {
         var here = registry.firstMembership(group);
         if (here != null) return here;
-        for (var client : far.consumersOf(group)) return client.memberships().get(group);
+        for (var client : remote.consumersOf(group)) return client.memberships().get(group);
         return null;
     }
 
     /// Returns the group's subscriptions by topic. Where members differ, the newest subscription wins.
     public SortedMap<String, Subscription> subscriptions(String group) {
         var byTopic = new TreeMap<>(registry.subscriptions(group));
-        for (var client : far.consumersOf(group)) {
+        for (var client : remote.consumersOf(group)) {
             var membership = client.memberships().get(group);
             var wanted = membership == null ? List.<Subscription>of() : membership.subscriptions();
             for (var subscription : wanted) byTopic.merge(subscription.topic(), subscription, ClusterClients::newer);

@@ -28,29 +28,29 @@ public final class SharedMemberships {
         }
     }
 
-    private final Map<String, Members> shown = new ConcurrentHashMap<>();
+    private final Map<String, Members> published = new ConcurrentHashMap<>();
     private volatile boolean complete;
 
     /// Returns the group's members, or null if it has none.
     public @Nullable Members of(String group) {
-        return shown.get(group);
+        return published.get(group);
     }
 
     /// Returns the group's subscriptions by topic.
     public SortedMap<String, Subscription> subscriptions(String group) {
-        var members = shown.get(group);
+        var members = published.get(group);
         return members == null ? Collections.emptySortedMap() : members.subscriptions;
     }
 
     /// Returns whether the group consumes in broadcasting mode; false if it has no members.
     public boolean isBroadcasting(String group) {
-        var members = shown.get(group);
+        var members = published.get(group);
         return members != null && members.first.model() == MessageModel.BROADCASTING;
     }
 
     /// Returns the groups that have members.
     public SortedSet<String> groups() {
-        return new TreeSet<>(shown.keySet());
+        return new TreeSet<>(published.keySet());
     }
 
     /// Returns false while registrations of another live node may be missing. A group that appears empty may then
@@ -60,11 +60,11 @@ public final class SharedMemberships {
     }
 
     /// Publishes the group's current members, and returns whether anything changed.
-    public boolean show(String group, ClusterClients known) {
+    public boolean publish(String group, ClusterClients known) {
         var first = known.firstMembership(group);
-        if (first == null) return shown.remove(group) != null;
+        if (first == null) return published.remove(group) != null;
         var members = new Members(known.idsOf(group), first, known.subscriptions(group));
-        return !members.equals(shown.put(group, members));
+        return !members.equals(published.put(group, members));
     }
 
     public void complete(boolean isComplete) {

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class Forwarder {
     private static final String CHANNEL = NodeConfig.FORWARD_CHANNEL;
 
-    private static final long LOOK_NANOS = 10_000_000L;
+    private static final long POLL_NANOS = 10_000_000L;
     private static final long QUIET_NANOS = 1_000_000_000L;
     /// The remaining timeout of requests to a former leader. A live node responds or returns the request much
     /// sooner, and a hung one never does.
@@ -44,12 +44,12 @@ public final class Forwarder {
 
     /// A request to forward, which counts `bytes` against the limits until it ends. If `isForLeader` is set, it may
     /// be redirected to the next leader; otherwise only the target node can serve it.
-    private record Handed(ArrivedRequest request, int shard, NodeId leader, boolean isForLeader, long bytes) {}
+    private record Outgoing(ArrivedRequest request, int shard, NodeId leader, boolean isForLeader, long bytes) {}
 
     /// A forwarded request that awaits its response until `endNanos`.
-    private record Waiting(Handed handed, long endNanos, Lane.Timer timer) {
-        boolean isAskedOf(NodeId member) {
-            return handed.leader.equals(member);
+    private record Waiting(Outgoing outgoing, long endNanos, Lane.Timer timer) {
+        boolean wasSentTo(NodeId member) {
+            return outgoing.leader.equals(member);
         }
     }
 
@@ -111,7 +111,7 @@ public final class Forwarder {
 
     /// Sends a request to a specific member's replica of the shard. Closes the sender's connection if the member
     /// does not respond. Thread-safe.
-    public void ask(ArrivedRequest request, int shard, NodeId member) {
+    public void sendToMember(ArrivedRequest request, int shard, NodeId member) {
         forward(request, shard, member, false);
     }
 
@@ -120,46 +120,46 @@ public final class Forwarder {
 
         var own =
                 request.withBody(bytes.asSlice(bytes.byteSize() - request.body().byteSize()));
-        var rejection = room.take(own, bytes.byteSize());
+        var rejection = room.tryAcquire(own, bytes.byteSize());
         if (rejection.isPresent()) {
             meter.add(BrokerMetric.REQUESTS_NOT_FORWARDED, 1);
             if (!request.isOneWay()) request.connection().close(rejection.get());
             return;
         }
-        var handed = new Handed(own, shard, leader, isForLeader, bytes.byteSize());
+        var outgoing = new Outgoing(own, shard, leader, isForLeader, bytes.byteSize());
         lane.post(() -> {
             if (connected.contains(leader)) {
-                send(handed, bytes);
+                send(outgoing, bytes);
             } else {
-                release(handed);
+                release(outgoing);
                 if (isForLeader) shards.get(shard).unsent(own, leader);
                 else own.connection().close("member " + leader + " is not connected");
             }
         });
     }
 
-    private void send(Handed handed, MemorySegment bytes) {
-        var request = handed.request;
+    private void send(Outgoing outgoing, MemorySegment bytes) {
+        var request = outgoing.request;
         long deadlineNanos = request.arrivedNanos() + budgetNanos;
         int leftMillis = (int) (Math.max(0, deadlineNanos - clock.nanos()) / 1_000_000);
         long id = nextId++;
         var head =
-                new ForwardedMessage.Request(boot, id, handed.shard, leftMillis, request.remote(), MemorySegment.NULL);
-        if (request.isOneWay()) release(handed);
-        else await(id, handed, deadlineNanos);
-        network.send(handed.leader, CHANNEL, head.head(), bytes);
+                new ForwardedMessage.Request(boot, id, outgoing.shard, leftMillis, request.remote(), MemorySegment.NULL);
+        if (request.isOneWay()) release(outgoing);
+        else await(id, outgoing, deadlineNanos);
+        network.send(outgoing.leader, CHANNEL, head.head(), bytes);
         // Console requests to a specific member do not count as client traffic.
-        if (!handed.isForLeader) return;
+        if (!outgoing.isForLeader) return;
         busyNanos = clock.nanos();
         meter.add(BrokerMetric.REQUESTS_FORWARDED, 1);
     }
 
-    private void release(Handed handed) {
-        room.give(handed.request, handed.bytes);
+    private void release(Outgoing outgoing) {
+        room.release(outgoing.request, outgoing.bytes);
     }
 
-    private void await(long id, Handed handed, long deadlineNanos) {
-        waiting.put(id, new Waiting(handed, deadlineNanos, giveUpAt(deadlineNanos, id)));
+    private void await(long id, Outgoing outgoing, long deadlineNanos) {
+        waiting.put(id, new Waiting(outgoing, deadlineNanos, giveUpAt(deadlineNanos, id)));
         meter.set(BrokerMetric.FORWARDED_WAITING, waiting.size());
     }
 
@@ -170,7 +170,7 @@ public final class Forwarder {
         oneWay.close();
         lane.post(() -> {
             if (waiting.isEmpty() && oneWay.isEmpty()) then.run();
-            else lane.at(clock.nanos() + LOOK_NANOS, () -> whenAnswered(then));
+            else lane.at(clock.nanos() + POLL_NANOS, () -> whenAnswered(then));
         });
     }
 
@@ -187,7 +187,7 @@ public final class Forwarder {
         long now = clock.nanos();
         if (!isUnused.getAsBoolean()) busyNanos = now;
         if (now - busyNanos >= QUIET_NANOS || now - endNanos >= 0) then.run();
-        else lane.at(now + LOOK_NANOS, () -> awaitQuiet(isUnused, endNanos, then));
+        else lane.at(now + POLL_NANOS, () -> awaitQuiet(isUnused, endNanos, then));
     }
 
     private Lane.Timer giveUpAt(long nanos, long id) {
@@ -196,25 +196,25 @@ public final class Forwarder {
 
     /// Called when the shard has a new leader. Shortens the timeout of requests in flight to former leaders.
     /// Thread-safe.
-    public void leads(int shard, NodeId leader) {
+    public void onNewLeader(int shard, NodeId leader) {
         lane.post(() -> {
             long end = clock.nanos() + FORMER_LEADER_NANOS;
             waiting.replaceAll((id, one) -> {
-                boolean isAsked = one.handed.shard != shard || !one.handed.isForLeader || one.isAskedOf(leader);
-                if (isAsked || one.endNanos - end <= 0) return one;
+                boolean isUnaffected = one.outgoing.shard != shard || !one.outgoing.isForLeader || one.wasSentTo(leader);
+                if (isUnaffected || one.endNanos - end <= 0) return one;
                 one.timer.cancel();
-                return new Waiting(one.handed, end, giveUpAt(end, id));
+                return new Waiting(one.outgoing, end, giveUpAt(end, id));
             });
         });
     }
 
-    private @Nullable Handed take(long id) {
+    private @Nullable Outgoing take(long id) {
         var one = waiting.remove(id);
         if (one == null) return null;
         one.timer.cancel();
-        release(one.handed);
+        release(one.outgoing);
         meter.set(BrokerMetric.FORWARDED_WAITING, waiting.size());
-        return one.handed;
+        return one.outgoing;
     }
 
     private void giveUp(long id) {
@@ -225,7 +225,7 @@ public final class Forwarder {
 
     /// Handles a request whose outcome is unknown: retries it at the next leader if that is safe and time remains,
     /// and otherwise closes the client's connection.
-    private void unknown(Handed one, String why) {
+    private void unknown(Outgoing one, String why) {
         if (one.isForLeader) meter.add(BrokerMetric.FORWARDED_UNKNOWN, 1);
         boolean hasTime = clock.nanos() - one.request.arrivedNanos() < budgetNanos;
         if (electsLeaders && one.isForLeader && one.request.isRepeatable() && hasTime)
@@ -234,17 +234,17 @@ public final class Forwarder {
     }
 
     private void answered(NodeId from, ForwardedMessage.Answer answer) {
-        var one = mine(from, answer);
+        var one = takeMatching(from, answer);
         if (one != null) one.request.relay(answer.frame(), frameLimits);
     }
 
     private void closed(NodeId from, ForwardedMessage.Closed closed) {
-        var one = mine(from, closed);
+        var one = takeMatching(from, closed);
         if (one != null) unknown(one, "the leader on " + from + " does not know the outcome of a request");
     }
 
     private void givenBack(NodeId from, ForwardedMessage.GivenBack back) {
-        var one = mine(from, back);
+        var one = takeMatching(from, back);
         if (one == null) return;
         meter.add(BrokerMetric.FORWARDED_BACK, 1);
         if (one.isForLeader) shards.get(one.shard).givenBack(one.request, from);
@@ -253,9 +253,9 @@ public final class Forwarder {
 
     /// Removes and returns the request that a response belongs to. Returns null unless this process sent that
     /// request to `from`.
-    private @Nullable Handed mine(NodeId from, ForwardedMessage envelope) {
+    private @Nullable Outgoing takeMatching(NodeId from, ForwardedMessage envelope) {
         var one = waiting.get(envelope.id());
-        boolean isMine = one != null && envelope.boot() == boot && one.isAskedOf(from);
+        boolean isMine = one != null && envelope.boot() == boot && one.wasSentTo(from);
         return isMine ? take(envelope.id()) : null;
     }
 
@@ -287,7 +287,7 @@ public final class Forwarder {
             connected.remove(member);
             var lost = new ArrayList<Long>();
             waiting.forEach((id, one) -> {
-                if (one.isAskedOf(member)) lost.add(id);
+                if (one.wasSentTo(member)) lost.add(id);
             });
             for (long id : lost) giveUp(id);
             served.lost(member);

@@ -44,8 +44,8 @@ public final class OneWayRequests {
         var command = request.command();
         boolean isEligible = request.isOneWay() && command.needsLeader() && command.by() != By.PRESENT_LEADER;
         long bytes = request.body().byteSize();
-        if (!isEligible || isClosed || !room.take(bytes)) return request;
-        return request.askedBy(new Adoption(request.connection(), bytes, request.content() instanceof Request.Send));
+        if (!isEligible || isClosed || !room.tryAcquire(bytes)) return request;
+        return request.replyingTo(new Adoption(request.connection(), bytes, request.content() instanceof Request.Send));
     }
 
     /// Returns whether the sender does not wait for a response, and so would not notice a rejection.
@@ -127,7 +127,7 @@ public final class OneWayRequests {
         /// Marks the request as ended. Returns true only for the first call.
         private boolean end() {
             if (hasEnded.getAndSet(true)) return false;
-            room.give(bytes);
+            room.release(bytes);
             closings.end();
             return true;
         }

@@ -38,7 +38,7 @@ final class OneWayBacklog {
         mark(opaque, bornMillis);
         long lagMillis = nowNanos / 1_000_000 - bornMillis;
         // If dropping every send has not helped, the lag may be clock skew.
-        boolean isFutile = nowNanos - keptNanos > SendBacklog.PATIENCE_NANOS;
+        boolean isFutile = nowNanos - keptNanos > SendBacklog.TIMEOUT_NANOS;
         if (!isBehind || isFutile || lagMillis < leastLagMillis) leastLagMillis = lagMillis;
         long maxWaitMillis = maxWaitMillis(bornMillis);
         boolean isExcess = maxWaitMillis > 0 && lagMillis - leastLagMillis > maxWaitMillis;

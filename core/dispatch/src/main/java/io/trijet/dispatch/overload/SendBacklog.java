@@ -13,14 +13,14 @@ public final class SendBacklog {
 
     /// The time after which a backlog is considered over if the node has not paused reading. Also applies if every
     /// send has seemed late for this long and the client's timestamps are implausible.
-    static final long PATIENCE_NANOS = 3_000_000_000L;
+    static final long TIMEOUT_NANOS = 3_000_000_000L;
 
     /// The time after which the backlog estimate is reset if every send has seemed late, even with plausible
     /// timestamps, because clock drift may be the cause.
     static final long MAX_ALL_LATE_NANOS = 30_000_000_000L;
 
     /// The tolerance for out-of-order timestamps from a client's threads. A real clock advances by more than this
-    /// during `PATIENCE_NANOS`.
+    /// during `TIMEOUT_NANOS`.
     static final long SLACK_MILLIS = 500;
 
     /// The number of further sends that are rejected without parsing, within `UNREAD_NANOS` after one is rejected
@@ -66,7 +66,7 @@ public final class SendBacklog {
 
     /// Called when the node pauses reading although a request is available.
     public void paused(long nowNanos) {
-        if (state == State.NONE || nowNanos - pausedNanos > PATIENCE_NANOS) {
+        if (state == State.NONE || nowNanos - pausedNanos > TIMEOUT_NANOS) {
             state = State.GROWING;
             beganNanos = nowNanos;
             leastLagMillis = UNKNOWN;
@@ -128,7 +128,7 @@ public final class SendBacklog {
     /// Records a one-way send of a client that ignores backpressure, and returns whether to drop it.
     boolean isExcess(int opaque, long bornMillis, long nowNanos) {
         if (oneWay == null) oneWay = new OneWayBacklog();
-        return oneWay.isExcess(opaque, bornMillis, nowNanos, hasPaused && nowNanos - pausedNanos <= PATIENCE_NANOS);
+        return oneWay.isExcess(opaque, bornMillis, nowNanos, hasPaused && nowNanos - pausedNanos <= TIMEOUT_NANOS);
     }
 
     private void updateShedding(boolean isLate, long nowNanos, long graceNanos) {
@@ -151,7 +151,7 @@ public final class SendBacklog {
     /// early would hide the delay accumulated so far.
     private boolean isOver(long bornMillis, long nowNanos) {
         boolean isDoubtful = hasGoneBack || bornMillis < inTimeBornMillis + SLACK_MILLIS;
-        return nowNanos - pausedNanos > PATIENCE_NANOS
-                || nowNanos - inTimeNanos > (isDoubtful ? PATIENCE_NANOS : MAX_ALL_LATE_NANOS);
+        return nowNanos - pausedNanos > TIMEOUT_NANOS
+                || nowNanos - inTimeNanos > (isDoubtful ? TIMEOUT_NANOS : MAX_ALL_LATE_NANOS);
     }
 }

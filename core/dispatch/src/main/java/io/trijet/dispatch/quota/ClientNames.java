@@ -20,9 +20,9 @@ final class ClientNames {
         this.lane = lane;
     }
 
-    void heard(String id, Connection connection) {
+    void onHeartbeat(String id, Connection connection) {
         // Ignore an invalid id: the heartbeat will be rejected, and the id could be as large as a frame.
-        if (NameRules.clientIdFault(id).isPresent()) return;
+        if (NameRules.validateClientId(id).isPresent()) return;
         var address = connection.remote();
         var before = known.put(address, new Named(id, connection));
         if (before == null || !before.connection.equals(connection))

@@ -24,12 +24,12 @@ final class OpenConnections {
     }
 
     /// Records activity on a connection, and returns whether it is known, new, or would exceed `max` connections.
-    Received heard(Address client, long max, long nowNanos) {
+    Received touch(Address client, long max, long nowNanos) {
         if (lastContactNanos.replace(client, nowNanos) != null) return Received.KNOWN;
         boolean isSweepDue = lastContactNanos.size() >= max && nowNanos - sweptNanos >= RateLimit.SECOND;
         if (isSweepDue) {
             sweptNanos = nowNanos;
-            lastContactNanos.values().removeIf(heard -> isSilent(heard, nowNanos));
+            lastContactNanos.values().removeIf(lastNanos -> isSilent(lastNanos, nowNanos));
         }
         // Insert before checking, so that two threads cannot both take the last slot.
         lastContactNanos.put(client, nowNanos);
@@ -43,10 +43,10 @@ final class OpenConnections {
     }
 
     boolean isIdle(long nowNanos) {
-        return lastContactNanos.values().stream().allMatch(heard -> isSilent(heard, nowNanos));
+        return lastContactNanos.values().stream().allMatch(lastNanos -> isSilent(lastNanos, nowNanos));
     }
 
-    private static boolean isSilent(long heard, long nowNanos) {
-        return nowNanos - heard >= SILENCE_NANOS;
+    private static boolean isSilent(long lastNanos, long nowNanos) {
+        return nowNanos - lastNanos >= SILENCE_NANOS;
     }
 }

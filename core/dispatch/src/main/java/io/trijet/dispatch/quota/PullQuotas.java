@@ -16,11 +16,11 @@ import java.util.List;
 /// quota again. Thread-safe.
 final class PullQuotas {
     /// The maximum delay of a long-polling pull. Its client polls for 15 s and times out after 30 s.
-    static final long LONGEST_PULL_NANOS = 5 * RateLimit.SECOND;
+    static final long MAX_PULL_DELAY_NANOS = 5 * RateLimit.SECOND;
     /// The maximum delay of a long-polling pop. Its client times out a few seconds after the polling time.
-    static final long LONGEST_POP_NANOS = 2 * RateLimit.SECOND;
+    static final long MAX_POP_DELAY_NANOS = 2 * RateLimit.SECOND;
 
-    static final long LONGEST_NANOS = RateLimit.SECOND;
+    static final long MAX_DELAY_NANOS = RateLimit.SECOND;
     /// The estimated heap size of a delayed pull, excluding its frame.
     private static final int BYTES = 1000;
 
@@ -32,7 +32,7 @@ final class PullQuotas {
         void serve(ArrivedRequest counted);
 
         /// Called on the lane when a throttled pull's delay is over and its quotas must be checked again.
-        void judgeAgain();
+        void recheck();
 
         void reject(QuotaEntities.Violation violation);
     }
@@ -49,15 +49,15 @@ final class PullQuotas {
 
     /// Returns the latest time until which the pull may be delayed.
     long deadlineNanos(Request.Pull pull) {
-        boolean isPatient = PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUSPEND);
-        return clock.nanos() + (isPatient ? LONGEST_PULL_NANOS : LONGEST_NANOS);
+        boolean isLongPoll = PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUSPEND);
+        return clock.nanos() + (isLongPoll ? MAX_PULL_DELAY_NANOS : MAX_DELAY_NANOS);
     }
 
     long deadlineNanos(Request.Pop pop) {
-        return clock.nanos() + (pop.pollMillis() > 0 ? LONGEST_POP_NANOS : LONGEST_NANOS);
+        return clock.nanos() + (pop.pollMillis() > 0 ? MAX_POP_DELAY_NANOS : MAX_DELAY_NANOS);
     }
 
-    void judge(QuotaEntities entities, ArrivedRequest request, long deadlineNanos, Outcome outcome) {
+    void check(QuotaEntities entities, ArrivedRequest request, long deadlineNanos, Outcome outcome) {
         long now = clock.nanos();
         var violation = entities.worst(RATES, now);
         if (violation.isEmpty()) {
@@ -72,7 +72,7 @@ final class PullQuotas {
         }
         long until = now + violation.get().waitNanos();
         long bytes = BYTES + request.fields().bytes() + request.body().byteSize();
-        boolean waits = deadlineNanos - until >= 0 && held.hold(until, bytes, outcome::judgeAgain);
+        boolean waits = deadlineNanos - until >= 0 && held.hold(until, bytes, outcome::recheck);
         if (waits) violations.slowed(violation.get(), now);
         else outcome.reject(violation.get());
     }
@@ -80,13 +80,13 @@ final class PullQuotas {
     /// Wraps the request so that its response is charged to the quotas. An empty response counts as one message, so
     /// that a client that polls in a tight loop is throttled too.
     private ArrivedRequest counted(QuotaEntities entities, ArrivedRequest request) {
-        CountedAnswer.Counter counter = (messages, bytes) -> {
+        CountedResponse.Counter counter = (messages, bytes) -> {
             long now = clock.nanos();
             entities.take(MESSAGES_OUT, Math.max(1, messages), now);
             entities.take(BYTES_OUT, bytes, now);
         };
         var sender = request.submission();
-        if (sender == null) return request.answeredOver(new CountedAnswer(request.connection(), counter));
+        if (sender == null) return request.withResponsePath(new CountedResponse(request.connection(), counter));
         return request.with(sender.replying(result -> {
             if (result instanceof Result.Popped popped)
                 counter.count(popped.messages().size(), popped.bytes());

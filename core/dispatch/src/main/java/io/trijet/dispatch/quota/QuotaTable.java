@@ -48,7 +48,7 @@ final class QuotaTable {
         var found = new HashMap<>(inherited);
         for (var kind : QuotaKind.values()) {
             var text = texts.get(kind.key());
-            if (text != null && kind.fault(text).isEmpty()) found.put(kind, kind.parse(text));
+            if (text != null && kind.validate(text).isEmpty()) found.put(kind, kind.parse(text));
         }
         return new Limits(found);
     }

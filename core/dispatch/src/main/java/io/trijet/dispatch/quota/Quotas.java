@@ -47,7 +47,7 @@ public final class Quotas {
     private @Nullable SettingsTable read;
 
     /// A request whose quotas are being checked, with its target shard. `group` is null for a send.
-    private record Asked(
+    private record Candidate(
             ArrivedRequest request, String topic, @Nullable String group, int shard) {}
 
     /// Creates an instance without quotas. Throttled requests and responses resume on `lane`.
@@ -65,7 +65,7 @@ public final class Quotas {
 
     /// Subscribes to the quotas in the replicated settings. Must be called before the node starts.
     public void follow(SharedCatalog catalog) {
-        catalog.listen(() -> set(catalog.shown().settings()));
+        catalog.listen(() -> set(catalog.published().settings()));
     }
 
     /// Applies new quotas immediately, including to requests delayed by the old ones. Called on the lane.
@@ -85,7 +85,7 @@ public final class Quotas {
 
     /// Records the client id of a connection.
     public void heartbeat(String clientId, Connection connection) {
-        clients.heard(clientId, connection);
+        clients.onHeartbeat(clientId, connection);
     }
 
     /// Returns the quota violations since this node started.
@@ -103,16 +103,16 @@ public final class Quotas {
     public void admit(
             ArrivedRequest request, int shard, Consumer<ArrivedRequest> onward, Consumer<ArrivedRequest> later) {
         switch (request.content()) {
-            case Request.Send send -> send(send, new Asked(request, send.topic(), null, shard), onward);
+            case Request.Send send -> send(send, new Candidate(request, send.topic(), null, shard), onward);
             case Request.Pull pull ->
                 pull(
-                        new Asked(request.own(), pull.topic(), pull.group(), shard),
+                        new Candidate(request.own(), pull.topic(), pull.group(), shard),
                         pulls.deadlineNanos(pull),
                         onward,
                         later);
             case Request.Pop pop ->
                 pull(
-                        new Asked(request.own(), pop.topic(), pop.group(), shard),
+                        new Candidate(request.own(), pop.topic(), pop.group(), shard),
                         pulls.deadlineNanos(pop),
                         onward,
                         later);
@@ -120,26 +120,26 @@ public final class Quotas {
         }
     }
 
-    private void send(Request.Send send, Asked asked, Consumer<ArrivedRequest> onward) {
-        var entities = entities(asked);
-        var rejection = tooManyConnections(entities, asked.request).or(() -> sends.take(entities, send));
-        if (rejection.isPresent()) rejections.reject(asked.request, asked.shard, rejection.get());
-        else onward.accept(sends.slowed(entities, asked.request));
+    private void send(Request.Send send, Candidate candidate, Consumer<ArrivedRequest> onward) {
+        var entities = entities(candidate);
+        var rejection = tooManyConnections(entities, candidate.request).or(() -> sends.take(entities, send));
+        if (rejection.isPresent()) rejections.reject(candidate.request, candidate.shard, rejection.get());
+        else onward.accept(sends.slowed(entities, candidate.request));
     }
 
     private void pull(
-            Asked asked, long deadlineNanos, Consumer<ArrivedRequest> onward, Consumer<ArrivedRequest> later) {
-        var entities = entities(asked);
-        var rejection = tooManyConnections(entities, asked.request);
+            Candidate candidate, long deadlineNanos, Consumer<ArrivedRequest> onward, Consumer<ArrivedRequest> later) {
+        var entities = entities(candidate);
+        var rejection = tooManyConnections(entities, candidate.request);
         if (rejection.isPresent()) {
-            rejections.reject(asked.request, asked.shard, rejection.get());
+            rejections.reject(candidate.request, candidate.shard, rejection.get());
             return;
         }
         if (entities.isEmpty()) {
-            onward.accept(asked.request);
+            onward.accept(candidate.request);
             return;
         }
-        pulls.judge(entities, asked.request, deadlineNanos, new PullQuotas.Outcome() {
+        pulls.check(entities, candidate.request, deadlineNanos, new PullQuotas.Outcome() {
             @Override
             public void serve(ArrivedRequest counted) {
                 onward.accept(counted);
@@ -147,26 +147,26 @@ public final class Quotas {
 
             // Checks the pull against the current quotas, as if it had just arrived.
             @Override
-            public void judgeAgain() {
-                var again = new Asked(asked.request.heldUntil(clock.nanos()), asked.topic, asked.group, asked.shard);
+            public void recheck() {
+                var again = new Candidate(candidate.request.heldUntil(clock.nanos()), candidate.topic, candidate.group, candidate.shard);
                 pull(again, deadlineNanos, later, later);
             }
 
             @Override
             public void reject(Violation violation) {
-                rejections.reject(asked.request, asked.shard, violation);
+                rejections.reject(candidate.request, candidate.shard, violation);
             }
         });
     }
 
-    private QuotaEntities entities(Asked asked) {
+    private QuotaEntities entities(Candidate candidate) {
         var quotas = table;
         var entities = new ArrayList<Entity>(4);
-        add(entities, quotas, Kind.USER, asked.request.user(), asked.shard);
-        add(entities, quotas, Kind.CLIENT, clientId(asked.request), asked.shard);
-        add(entities, quotas, Kind.TOPIC, asked.topic, asked.shard);
-        add(entities, quotas, Kind.GROUP, asked.group, asked.shard);
-        return new QuotaEntities(entities, asked.group);
+        add(entities, quotas, Kind.USER, candidate.request.user(), candidate.shard);
+        add(entities, quotas, Kind.CLIENT, clientId(candidate.request), candidate.shard);
+        add(entities, quotas, Kind.TOPIC, candidate.topic, candidate.shard);
+        add(entities, quotas, Kind.GROUP, candidate.group, candidate.shard);
+        return new QuotaEntities(entities, candidate.group);
     }
 
     private @Nullable String clientId(ArrivedRequest request) {
@@ -193,7 +193,7 @@ public final class Quotas {
         long now = clock.nanos();
         var open = usages.of(entity.who(), NODE, now).connections();
         var address = request.remote();
-        return switch (open.heard(address, entity.limits().of(QuotaKind.CONNECTIONS), now)) {
+        return switch (open.touch(address, entity.limits().of(QuotaKind.CONNECTIONS), now)) {
             case KNOWN -> true;
             case TOO_MANY -> false;
             case NEW -> {

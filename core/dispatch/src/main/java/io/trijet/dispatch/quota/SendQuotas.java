@@ -18,7 +18,7 @@ import java.util.Optional;
 /// One that does not wait is soon rejected.
 final class SendQuotas {
     /// The maximum delay of a response. Official clients time out after 3 s and resend the message.
-    static final long LONGEST_NANOS = RateLimit.SECOND;
+    static final long MAX_DELAY_NANOS = RateLimit.SECOND;
 
     private static final int RESULT_BYTES = 200;
 
@@ -38,7 +38,7 @@ final class SendQuotas {
     Optional<QuotaEntities.Violation> take(QuotaEntities entities, Request.Send send) {
         long now = clock.nanos();
         var violation = entities.worst(RATES, now);
-        if (violation.isPresent() && violation.get().waitNanos() > LONGEST_NANOS) return violation;
+        if (violation.isPresent() && violation.get().waitNanos() > MAX_DELAY_NANOS) return violation;
         entities.take(MESSAGES_IN, send.isBatch() ? MessageCounts.count(send.body()) : 1, now);
         entities.take(BYTES_IN, send.body().byteSize(), now);
         return Optional.empty();
@@ -50,9 +50,9 @@ final class SendQuotas {
         var violation = entities.worst(RATES, now);
         if (violation.isEmpty() || request.isOneWay()) return request;
         violations.slowed(violation.get(), now);
-        long until = now + Math.min(violation.get().waitNanos(), LONGEST_NANOS);
+        long until = now + Math.min(violation.get().waitNanos(), MAX_DELAY_NANOS);
         var sender = request.submission();
-        if (sender == null) return request.answeredOver(new ThrottledResponse(request.connection(), held, until));
+        if (sender == null) return request.withResponsePath(new ThrottledResponse(request.connection(), held, until));
         return request.with(sender.replying(result -> {
             if (!held.hold(until, RESULT_BYTES, () -> sender.reply().accept(result)))
                 sender.reply().accept(result);

@@ -52,7 +52,7 @@ final class ThrottleQueue {
     /// the queue is full or closed.
     boolean hold(long untilNanos, long bytes, Runnable task) {
         boolean fits = memory.heldBytes() + bytes <= ASSURED_BYTES || memory.hasRoom(bytes);
-        if (isClosed || !fits || !room.take(bytes)) return false;
+        if (isClosed || !fits || !room.tryAcquire(bytes)) return false;
         memory.reserve(TASK_BYTES + bytes);
         lane.post(() -> {
             var one = new Held(task, bytes);
@@ -66,7 +66,7 @@ final class ThrottleQueue {
     private void end(Held one) {
         if (!held.remove(one)) return;
         one.timer.cancel();
-        room.give(one.bytes);
+        room.release(one.bytes);
         memory.release(TASK_BYTES + one.bytes);
         one.task.run();
     }

@@ -6,7 +6,7 @@ import io.trijet.protocol.HeapBytes;
 import java.lang.foreign.MemorySegment;
 
 /// Delays a client's response until a given time.
-final class ThrottledResponse extends AnswerPath {
+final class ThrottledResponse extends QuotaConnection {
     private final ThrottleQueue held;
     private final long untilNanos;
 

@@ -34,7 +34,7 @@ public final class ClientAddresses {
     /// Returns whether the address at which a request arrives identifies its shard, because every member has one
     /// address per shard. Members that are down do not count, since they route no clients. Always true behind a
     /// load balancer: a request may arrive at any node, so the shards that this node leads are no hint.
-    public boolean isEveryShardReached() {
+    public boolean addressIdentifiesShard() {
         return sharing.isEmpty() || config.publicAddress().isPresent();
     }
 

@@ -73,7 +73,7 @@ public final class ClientMoves {
         return connections.values().stream().anyMatch(known -> known.isProducer && !known.hasLeft);
     }
 
-    void heard(Heartbeat heartbeat, Connection connection) {
+    void onHeartbeat(Heartbeat heartbeat, Connection connection) {
         boolean isProducer = heartbeat.producerGroups().stream().anyMatch(group -> !group.equals(INNER_PRODUCER));
         if (connections.putIfAbsent(connection, new Known(environment.clock().nanos(), isProducer, false)) == null)
             connection.onClosed(lane, () -> connections.remove(connection));
@@ -98,7 +98,7 @@ public final class ClientMoves {
     }
 
     private static boolean canMove(Frame frame) {
-        return frame.language() == Language.JAVA && frame.replyFormat().knowsGoAway();
+        return frame.language() == Language.JAVA && frame.replyFormat().supportsGoAway();
     }
 
     /// Returns whether the frame is a heartbeat and the shard's leader is on another node. Such a move is not

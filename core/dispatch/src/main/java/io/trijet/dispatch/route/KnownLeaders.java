@@ -40,7 +40,7 @@ public final class KnownLeaders {
     /// Returns the leader of the shard with this number, if one is known.
     public Optional<NodeId> of(int shard) {
         var own = leads.of(shard);
-        if (own.leader().isPresent()) return own.leader().filter(this::isHeard);
+        if (own.leader().isPresent()) return own.leader().filter(this::isReachable);
         boolean counts = clock.nanos() - own.sinceNanos() >= noticeNanos;
         return counts ? reported(shard, own) : Optional.empty();
     }
@@ -60,12 +60,12 @@ public final class KnownLeaders {
         var claims = new ArrayList<LeaderClaim>();
         for (int shard = 0; shard < config.shards().size(); shard++) {
             var lead = leads.of(shard);
-            claims.add(new LeaderClaim(lead.term(), lead.leader().filter(this::isHeard)));
+            claims.add(new LeaderClaim(lead.term(), lead.leader().filter(this::isReachable)));
         }
         return claims;
     }
 
-    public boolean isHeard(NodeId node) {
+    public boolean isReachable(NodeId node) {
         return node.equals(self) || detector.health(node).state() != MemberHealth.State.DOWN;
     }
 

@@ -37,27 +37,27 @@ public final class OperatorRequests {
     }
 
     /// Sends a request to a shard, which forwards it to its leader if necessary. `remote` is the sender's address.
-    public void ask(
+    public void send(
             String shard,
             int code,
             Fields fields,
             MemorySegment body,
             Address remote,
             Consumer<Optional<Frame>> whenKnown) {
-        router.ask(number(shard), RequestRouter.requestFrame(code, fields, body), remote, lane, whenKnown);
+        router.send(number(shard), RequestRouter.requestFrame(code, fields, body), remote, lane, whenKnown);
     }
 
     /// Submits a call to a shard, which forwards it to its leader if necessary. `remote` is the sender's address.
     public void submit(String shard, OperatorCall<?> call, Address remote, Consumer<Result> reply) {
-        router.ask(number(shard), router.request(call, remote, onLane(reply)));
+        router.send(number(shard), router.request(call, remote, onLane(reply)));
     }
 
     /// Submits a call to one member's replica of the shard. The member may be this node.
     public void submitTo(NodeId member, String shard, OperatorCall<?> call, Consumer<Result> reply) {
         int number = number(shard);
         var request = router.request(call, config.own().broker(), onLane(reply));
-        if (!member.equals(config.self())) forwarder.ask(request, number, member);
-        else if (config.nodes().keeps(number, member)) router.ask(number, request);
+        if (!member.equals(config.self())) forwarder.sendToMember(request, number, member);
+        else if (config.nodes().hasReplica(number, member)) router.send(number, request);
         else request.answer(new Result.Unknown("node " + member + " has no replica of " + shard));
     }
 

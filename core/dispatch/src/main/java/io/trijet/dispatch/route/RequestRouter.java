@@ -104,11 +104,11 @@ public final class RequestRouter {
             request.answer(RequestGuard.FAILED);
     }
 
-    /// Submits an internal request of this node. The result is delivered on the lane `asker`, within the request
+    /// Submits an internal request of this node. The result is delivered on the lane `caller`, within the request
     /// budget.
-    public void submit(Request.Encodable content, int shard, Lane asker, Consumer<Result> reply) {
-        var pending = new PendingResult(config.own().broker(), result -> asker.post(() -> reply.accept(result)));
-        ask(shard, frames.submitted(content, new Submission(Optional.empty(), Optional.empty(), pending), pending));
+    public void submit(Request.Encodable content, int shard, Lane caller, Consumer<Result> reply) {
+        var pending = new PendingResult(config.own().broker(), result -> caller.post(() -> reply.accept(result)));
+        send(shard, frames.submitted(content, new Submission(Optional.empty(), Optional.empty(), pending), pending));
     }
 
     /// Returns a rejection for edits while the leader may run a version that does not know them.
@@ -127,23 +127,23 @@ public final class RequestRouter {
 
     private void route(ArrivedRequest request, int address) {
         if (address >= shards.size()
-                || ShardSelector.names(request, config.added().lacking())) {
+                || ShardSelector.names(request, config.added().unopened())) {
             request.connection().close(NOT_YET);
             return;
         }
         switch (request.command().scope()) {
             case BROKER -> {
-                if (halfMessages.admit(request)) askWithinQuotas(addressing.shardOf(request, address), request);
+                if (halfMessages.admit(request)) dispatchWithinQuotas(addressing.shardOf(request, address), request);
             }
             case NODE -> {
                 if (request.submission() == null
                         && request.content() instanceof ConsumerRequest.SendHeartbeat(var heartbeat)) {
                     quotas.heartbeat(heartbeat.clientId(), request.connection());
-                    moves.heard(heartbeat, request.connection());
+                    moves.onHeartbeat(heartbeat, request.connection());
                 }
-                levelFault(request).ifPresentOrElse(request::answer, () -> ask(ShardSelector.FIRST, request));
+                levelFault(request).ifPresentOrElse(request::answer, () -> send(ShardSelector.FIRST, request));
             }
-            case CATALOG, CATALOG_AND_BROKER -> askCatalog(request, address);
+            case CATALOG, CATALOG_AND_BROKER -> dispatchCatalogRequest(request, address);
             case MEMBERS ->
                 request.reject(
                         ResponseCode.REQUEST_CODE_NOT_SUPPORTED,
@@ -153,22 +153,22 @@ public final class RequestRouter {
 
     /// Applies the quotas, and passes the request to its shard. A throttled pull is authorized again after its
     /// delay, because its sender's permissions may have been revoked.
-    private void askWithinQuotas(int shard, ArrivedRequest request) {
+    private void dispatchWithinQuotas(int shard, ArrivedRequest request) {
         if (quotas.isEmpty()) {
-            ask(shard, request);
+            send(shard, request);
             return;
         }
         var users = access.table();
         quotas.admit(
                 request,
                 shard,
-                admitted -> ask(shard, admitted),
-                late -> access.revoked(users, late).ifPresentOrElse(late::answer, () -> ask(shard, late)));
+                admitted -> send(shard, admitted),
+                late -> access.revoked(users, late).ifPresentOrElse(late::answer, () -> send(shard, late)));
     }
 
     /// Passes the request to its shard, or closes the connection if the shard is not open. A new shard's name is
     /// known shortly before the shard opens.
-    void ask(int shard, ArrivedRequest request) {
+    void send(int shard, ArrivedRequest request) {
         var open = shards;
         if (shard < open.size()) open.get(shard).handle(request);
         else request.connection().close(NOT_YET);
@@ -177,54 +177,54 @@ public final class RequestRouter {
     /// Sends a topic or group request to the first shard, which holds the catalog, and then to any other shards
     /// that it affects. In a deletion, a shard thus removes its data only after the catalog has stopped new writes.
     /// From feature level 5 on, the controller contacts the other shards itself.
-    private void askCatalog(ArrivedRequest request, int address) {
+    private void dispatchCatalogRequest(ArrivedRequest request, int address) {
         var meant = addressing.shardsOf(request, address);
         var named = meant.size() == 1 ? addressing.naming(request, meant.getFirst()) : request;
         var others =
                 meant.stream().filter(shard -> shard != ShardSelector.FIRST).toList();
         if (request.command().scope() == Scope.CATALOG || others.isEmpty() || level.current() >= FeatureLevel.ACCOUNTS)
-            ask(ShardSelector.FIRST, named);
-        else askInTurn(ShardSelector.FIRST, others, named.own());
+            send(ShardSelector.FIRST, named);
+        else dispatchInTurn(ShardSelector.FIRST, others, named.own());
     }
 
     /// Sends the request to one shard after another. The client receives the first failure; repeating the whole
     /// request is harmless.
-    private void askInTurn(int shard, List<Integer> others, ArrivedRequest own) {
+    private void dispatchInTurn(int shard, List<Integer> others, ArrivedRequest own) {
         if (others.isEmpty()) {
-            ask(shard, own);
+            send(shard, own);
             return;
         }
         // Intercept the response, to continue with the next shard when this one is done.
-        var catcher = catcher(own.remote(), lane, answer -> {
+        var replyTo = replyConnection(own.remote(), lane, answer -> {
             if (answer.isEmpty()) own.connection().close("unknown outcome of " + own.command());
             else if (answer.get().code() == ResponseCode.SUCCESS
                     && answer.get().fields().get(DELETION_COMPLETE) == null)
-                askInTurn(others.getFirst(), others.subList(1, others.size()), own);
+                dispatchInTurn(others.getFirst(), others.subList(1, others.size()), own);
             else own.answer(Response.of(answer.get()));
         });
-        ask(shard, own.askedBy(catcher));
+        send(shard, own.replyingTo(replyTo));
     }
 
     /// Sends a request to one shard of the cluster, wherever its leader is, on behalf of a client. Delivers the
-    /// response, or the fact that the outcome is unknown, on `asker` within the request budget.
-    public void ask(
-            int shard, int code, Fields fields, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
-        ask(shard, requestFrame(code, fields, Response.NO_BODY), onBehalfOf, asker, whenKnown);
+    /// response, or the fact that the outcome is unknown, on `caller` within the request budget.
+    public void send(
+            int shard, int code, Fields fields, Address onBehalfOf, Lane caller, Consumer<Optional<Frame>> whenKnown) {
+        send(shard, requestFrame(code, fields, Response.NO_BODY), onBehalfOf, caller, whenKnown);
     }
 
-    /// Sends an arbitrary request frame to a shard. Delivers the response on `asker`, or empty if the outcome is
+    /// Sends an arbitrary request frame to a shard. Delivers the response on `caller`, or empty if the outcome is
     /// unknown.
-    public void ask(int shard, Frame wanted, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
-        frames.read(wanted, catcher(onBehalfOf, asker, whenKnown)).ifPresent(request -> ask(shard, request));
+    public void send(int shard, Frame wanted, Address onBehalfOf, Lane caller, Consumer<Optional<Frame>> whenKnown) {
+        frames.read(wanted, replyConnection(onBehalfOf, caller, whenKnown)).ifPresent(request -> send(shard, request));
     }
 
-    /// Sends an internal request to the shard `asker`; `whenKnown` is called on that shard's lane.
-    public void askOwnShard(ShardContext asker, int code, Fields fields, Consumer<Optional<Frame>> whenKnown) {
-        askOwnShard(asker, requestFrame(code, fields, Response.NO_BODY), whenKnown);
+    /// Sends an internal request to the shard `caller`; `whenKnown` is called on that shard's lane.
+    public void sendToOwnShard(ShardContext caller, int code, Fields fields, Consumer<Optional<Frame>> whenKnown) {
+        sendToOwnShard(caller, requestFrame(code, fields, Response.NO_BODY), whenKnown);
     }
 
-    public void askOwnShard(ShardContext asker, Frame wanted, Consumer<Optional<Frame>> whenKnown) {
-        ask(asker.number(), wanted, config.own().broker(), asker.lane(), whenKnown);
+    public void sendToOwnShard(ShardContext caller, Frame wanted, Consumer<Optional<Frame>> whenKnown) {
+        send(caller.number(), wanted, config.own().broker(), caller.lane(), whenKnown);
     }
 
     /// Builds the request for an operator's call. `reply` receives its result once, on any thread.
@@ -234,9 +234,9 @@ public final class RequestRouter {
                 .withFields(call.header());
     }
 
-    private Connection catcher(Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
+    private Connection replyConnection(Address onBehalfOf, Lane caller, Consumer<Optional<Frame>> whenKnown) {
         return new InternalConnection(
-                onBehalfOf, config.settings().protocol(), answer -> asker.post(() -> whenKnown.accept(answer)));
+                onBehalfOf, config.settings().protocol(), answer -> caller.post(() -> whenKnown.accept(answer)));
     }
 
     /// Builds the frame of an internal request.
@@ -244,9 +244,9 @@ public final class RequestRouter {
         return new Frame(HeaderEncoding.ROCKETMQ, code, Language.JAVA, FrameCodec.VERSION, 0, 0, null, fields, body);
     }
 
-    /// Looks up a message of any shard as `MessageFinder.find` does; `whenFound` is called on `asker`.
-    public void find(Request.OfMessage request, ArrivedRequest by, Lane asker, Consumer<Found> whenFound) {
+    /// Looks up a message of any shard as `MessageFinder.find` does; `whenFound` is called on `caller`.
+    public void find(Request.OfMessage request, ArrivedRequest by, Lane caller, Consumer<Found> whenFound) {
         int shard = addressing.shardAt(request.physicalOffset());
-        shards.get(shard < shards.size() ? shard : ShardSelector.FIRST).find(request, by, asker, whenFound);
+        shards.get(shard < shards.size() ? shard : ShardSelector.FIRST).find(request, by, caller, whenFound);
     }
 }

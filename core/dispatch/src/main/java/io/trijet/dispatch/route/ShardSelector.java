@@ -63,7 +63,7 @@ public final class ShardSelector {
     /// Returns the shards whose topics and subscription groups the request refers to. While some member has one
     /// address for all shards, a request without a broker name is ambiguous, and applies to all shards.
     List<Integer> shardsOf(ArrivedRequest request, int address) {
-        boolean isOne = isNamed(request) || addresses.isEveryShardReached();
+        boolean isOne = isNamed(request) || addresses.addressIdentifiesShard();
         return isOne
                 ? List.of(shardOf(request, address))
                 : IntStream.range(0, config.shards().size()).boxed().toList();
@@ -99,7 +99,7 @@ public final class ShardSelector {
     private int named(Fields fields, String field) {
         int number = fields.indexOf(field, config.shards());
         if (number >= 0) return number;
-        return addresses.isEveryShardReached() ? FIRST : leads.firstHere();
+        return addresses.addressIdentifiesShard() ? FIRST : leads.firstHere();
     }
 
     /// Returns the shard of the request's queues. A client locks the queues of one broker name at a time.

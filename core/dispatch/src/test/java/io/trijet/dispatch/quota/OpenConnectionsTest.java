@@ -18,29 +18,29 @@ class OpenConnectionsTest {
 
     @Test
     void one_more_than_may_be_open_is_rejected_until_another_closes() {
-        assertThat(open.heard(port(1), 2, 0)).isEqualTo(NEW);
-        assertThat(open.heard(port(2), 2, 0)).isEqualTo(NEW);
-        assertThat(open.heard(port(3), 2, 0)).isEqualTo(TOO_MANY);
-        assertThat(open.heard(port(1), 2, 0)).isEqualTo(KNOWN);
+        assertThat(open.touch(port(1), 2, 0)).isEqualTo(NEW);
+        assertThat(open.touch(port(2), 2, 0)).isEqualTo(NEW);
+        assertThat(open.touch(port(3), 2, 0)).isEqualTo(TOO_MANY);
+        assertThat(open.touch(port(1), 2, 0)).isEqualTo(KNOWN);
         open.closed(port(1));
-        assertThat(open.heard(port(3), 2, 0)).isEqualTo(NEW);
+        assertThat(open.touch(port(3), 2, 0)).isEqualTo(NEW);
     }
 
     @Test
     void who_was_silent_for_long_makes_room() {
         long silent = OpenConnections.SILENCE_NANOS;
-        open.heard(port(1), 2, 0);
-        open.heard(port(2), 2, 1);
-        assertThat(open.heard(port(3), 2, silent - 1)).isEqualTo(TOO_MANY);
-        assertThat(open.heard(port(3), 2, silent + RateLimit.SECOND)).isEqualTo(NEW);
+        open.touch(port(1), 2, 0);
+        open.touch(port(2), 2, 1);
+        assertThat(open.touch(port(3), 2, silent - 1)).isEqualTo(TOO_MANY);
+        assertThat(open.touch(port(3), 2, silent + RateLimit.SECOND)).isEqualTo(NEW);
         assertThat(open.isIdle(2 * silent)).isFalse();
         assertThat(open.isIdle(3 * silent)).isTrue();
     }
 
     @Test
     void a_lower_limit_does_not_interrupt_who_is_connected() {
-        open.heard(port(1), 2, 0);
-        open.heard(port(2), 2, 0);
-        assertThat(open.heard(port(2), 1, 0)).isEqualTo(KNOWN);
+        open.touch(port(1), 2, 0);
+        open.touch(port(2), 2, 0);
+        assertThat(open.touch(port(2), 1, 0)).isEqualTo(KNOWN);
     }
 }

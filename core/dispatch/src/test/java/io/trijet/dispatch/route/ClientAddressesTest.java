@@ -39,12 +39,12 @@ class ClientAddressesTest {
     @Test
     void a_member_that_is_away_shares_no_address() {
         var addresses = addresses(OWN);
-        assertThat(addresses.isEveryShardReached()).isTrue();
+        assertThat(addresses.addressIdentifiesShard()).isTrue();
 
         addresses.connected(OTHER);
-        assertThat(addresses.isEveryShardReached()).isFalse();
+        assertThat(addresses.addressIdentifiesShard()).isFalse();
         addresses.lost(OTHER);
-        assertThat(addresses.isEveryShardReached()).isTrue();
+        assertThat(addresses.addressIdentifiesShard()).isTrue();
     }
 
     @Test
@@ -55,15 +55,15 @@ class ClientAddressesTest {
 
         addresses.report(OTHER, OF_OTHER);
         assertThat(addresses.of(OTHER, 1)).isEqualTo(OF_OTHER.getLast());
-        assertThat(addresses.isEveryShardReached()).isTrue();
+        assertThat(addresses.addressIdentifiesShard()).isTrue();
 
         addresses.report(OTHER, List.of());
         assertThat(addresses.of(OTHER, 1)).isEqualTo(OF_OTHER.getFirst());
-        assertThat(addresses.isEveryShardReached()).isFalse();
+        assertThat(addresses.addressIdentifiesShard()).isFalse();
     }
 
     @Test
     void a_node_without_further_addresses_shares_its_own() {
-        assertThat(addresses(List.of()).isEveryShardReached()).isFalse();
+        assertThat(addresses(List.of()).addressIdentifiesShard()).isFalse();
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// The permissions that an HTTP request requires: `onCluster`, or alternatively all of `instead`, if present. An empty
 /// list admits every authenticated user.
 public record OperatorAccess(Action onCluster, Optional<List<RequiredAccess.ToResource>> instead) {
-    public static final OperatorAccess KNOWN = new OperatorAccess(Action.GET, Optional.of(List.of()));
+    public static final OperatorAccess AUTHENTICATED = new OperatorAccess(Action.GET, Optional.of(List.of()));
 
     public static OperatorAccess toCluster(Action action) {
         return new OperatorAccess(action, Optional.empty());

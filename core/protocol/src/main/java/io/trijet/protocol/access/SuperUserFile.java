@@ -13,7 +13,7 @@ public sealed interface SuperUserFile {
     String NAME = "super-user";
 
     /// A request to make this user a super user with this secret.
-    record Wanted(Credentials user) implements SuperUserFile {
+    record Requested(Credentials user) implements SuperUserFile {
         @Override
         public String text() {
             return user.toLines();
@@ -29,10 +29,10 @@ public sealed interface SuperUserFile {
     }
 
     /// The request was rejected for the given reason.
-    record Rejected(String why) implements SuperUserFile {
+    record Rejected(String reason) implements SuperUserFile {
         @Override
         public String text() {
-            return REJECTED + why + "\n";
+            return REJECTED + reason + "\n";
         }
     }
 
@@ -46,7 +46,7 @@ public sealed interface SuperUserFile {
         if (line.equals(TAKEN)) return new Taken();
         if (line.startsWith(REJECTED)) return new Rejected(line.substring(REJECTED.length()));
         try {
-            return new Wanted(Credentials.parse(text));
+            return new Requested(Credentials.parse(text));
         } catch (IllegalArgumentException e) {
             return new Rejected(String.valueOf(e.getMessage()));
         }

@@ -21,7 +21,7 @@ public final class UserRules {
     private UserRules() {}
 
     /// Validates a user or role name, and returns an error message or empty.
-    public static Optional<String> nameFault(String name) {
+    public static Optional<String> validateName(String name) {
         boolean isName = !name.isEmpty()
                 && name.length() <= MAX_NAME_CHARS
                 && name.chars().allMatch(c -> c > ' ' && c < 127 && c != ':' && c != ',');
@@ -31,7 +31,7 @@ public final class UserRules {
                         + " printable ASCII characters other than space, comma and colon");
     }
 
-    public static Optional<String> secretFault(String secret) {
+    public static Optional<String> validateSecret(String secret) {
         return secret.length() > MAX_SECRET_CHARS
                 ? Optional.of("a password must have at most " + MAX_SECRET_CHARS + " characters")
                 : Optional.empty();

@@ -25,7 +25,7 @@ public record GroupConfig(
         Optional<GroupRetryPolicy> retryPolicy,
         SortedMap<String, String> attributes)
         implements NamedConfig<GroupConfig> {
-    private static final JsonObject USUAL_RETRIES =
+    private static final JsonObject DEFAULT_RETRY_POLICY =
             JsonObject.builder().put("type", "CUSTOMIZED").build();
 
     public GroupConfig {
@@ -101,7 +101,7 @@ public record GroupConfig(
                 .put("groupName", name)
                 .put(
                         "groupRetryPolicy",
-                        retryPolicy.map(GroupRetryPolicy::toJson).orElse(USUAL_RETRIES))
+                        retryPolicy.map(GroupRetryPolicy::toJson).orElse(DEFAULT_RETRY_POLICY))
                 .put("groupSysFlag", sysFlag)
                 .put("notifyConsumerIdsChangedEnable", notifiesChanges)
                 .put("retryMaxTimes", maxRetries)

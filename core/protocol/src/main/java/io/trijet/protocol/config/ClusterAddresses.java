@@ -21,7 +21,7 @@ import java.util.TreeMap;
 public record ClusterAddresses(List<Address> nameServers, String http, List<String> otherHttp) {
     /// The default configuration file, where the packages install it. It is read if it exists and no other is
     /// given.
-    public static final String USUAL_FILE = "/etc/trijet/trijet.conf";
+    public static final String DEFAULT_FILE = "/etc/trijet/trijet.conf";
 
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]", "*");
     private static final String LOOPBACK = "127.0.0.1";
@@ -53,7 +53,7 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
                 : elsewhere.values().stream()
                         .map(member -> scheme + member.host() + ":" + http.port())
                         .toList();
-        return new ClusterAddresses(nameServers(values, elsewhere), scheme + reached(http), others);
+        return new ClusterAddresses(nameServers(values, elsewhere), scheme + localAddress(http), others);
     }
 
     private static List<Address> nameServers(Map<String, String> values, Map<String, Address> members) {
@@ -65,7 +65,7 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
                 ? Address.parse(values.getOrDefault("broker-listen", "127.0.0.1:10911"))
                 : given.filter(text -> !text.isBlank()).map(Address::parse).orElse(new Address(LOOPBACK, 9876));
         var found = new LinkedHashSet<Address>();
-        if (members.isEmpty() || (given.isPresent() && !isNone && !isWildcard(listen))) found.add(reached(listen));
+        if (members.isEmpty() || (given.isPresent() && !isNone && !isWildcard(listen))) found.add(localAddress(listen));
         members.forEach((node, member) -> {
             var broker = brokers.getOrDefault(node, new Address(member.host(), Math.max(0, member.port() - 1)));
             found.add(isNone ? broker : new Address(broker.host(), listen.port()));
@@ -87,7 +87,7 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
     }
 
     /// Returns the address at which a program on the same machine can connect to a listener.
-    private static Address reached(Address listen) {
+    private static Address localAddress(Address listen) {
         return isWildcard(listen) ? new Address(LOOPBACK, listen.port()) : listen;
     }
 

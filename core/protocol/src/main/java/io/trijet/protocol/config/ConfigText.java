@@ -25,7 +25,7 @@ public record ConfigText(List<Line> lines) {
     public sealed interface Line {}
 
     /// A comment including its `#` or `!`, or an empty line.
-    public record Remark(String text) implements Line {}
+    public record Comment(String text) implements Line {}
 
     /// A name and its value as written, without surrounding whitespace.
     public record Setting(String name, String value) implements Line {}
@@ -40,11 +40,11 @@ public record ConfigText(List<Line> lines) {
         var whole = new StringBuilder();
         for (var line : text(bytes).split("\r\n|\r|\n", -1)) {
             whole.append(line);
-            boolean isRemark =
+            boolean isComment =
                     line.isBlank() || "#!".indexOf(line.stripLeading().charAt(0)) >= 0;
-            if (isRemark && whole.length() == line.length()) {
-                lines.add(new Remark(line.strip()));
-            } else if (goesOn(line)) {
+            if (isComment && whole.length() == line.length()) {
+                lines.add(new Comment(line.strip()));
+            } else if (isContinued(line)) {
                 whole.append('\n');
                 continue;
             } else {
@@ -53,12 +53,12 @@ public record ConfigText(List<Line> lines) {
             whole.setLength(0);
         }
         if (!whole.isEmpty()) lines.add(setting(whole.toString()));
-        if (!lines.isEmpty() && lines.getLast().equals(new Remark(""))) lines.removeLast();
+        if (!lines.isEmpty() && lines.getLast().equals(new Comment(""))) lines.removeLast();
         return new ConfigText(lines);
     }
 
     /// Returns whether the line is continued, that is, ends with an odd number of backslashes.
-    private static boolean goesOn(String line) {
+    private static boolean isContinued(String line) {
         int end = line.length();
         while (end > 0 && line.charAt(end - 1) == '\\') end--;
         return (line.length() - end) % 2 == 1;

@@ -95,7 +95,7 @@ public record ConfigPatch(SortedMap<String, JsonValue> fields, SettingsChange at
     }
 
     /// Returns why the patch cannot be applied to this kind of config: an unknown field, or a value of the wrong type.
-    public <C extends NamedConfig<C>> Optional<String> fault(C config) {
+    public <C extends NamedConfig<C>> Optional<String> validate(C config) {
         var known = new TreeSet<>(fieldsOf(config).keySet());
         if (config instanceof TopicConfig) known.addAll(List.of(QUEUES, READ_WRITE));
         for (var field : fields.entrySet()) {

@@ -22,7 +22,7 @@ final class Conversions {
             case Bool flag -> Boolean.toString(flag.value());
             case JsonObject object -> Json.write(object);
             case Array array -> Json.write(array);
-            case Null nothing -> throw wrong(name, "text", nothing);
+            case Null nothing -> throw typeError(name, "text", nothing);
         };
     }
 
@@ -35,7 +35,7 @@ final class Conversions {
         } catch (NumberFormatException _) {
             double number = asDouble(name, value);
             if (Math.abs(number) < Long.MAX_VALUE) return (long) number;
-            throw wrong(name, "a 64-bit number", value);
+            throw typeError(name, "a 64-bit number", value);
         }
     }
 
@@ -43,7 +43,7 @@ final class Conversions {
         try {
             return Double.parseDouble(numberText(name, value));
         } catch (NumberFormatException _) {
-            throw wrong(name, "a number", value);
+            throw typeError(name, "a number", value);
         }
     }
 
@@ -53,8 +53,8 @@ final class Conversions {
             case Text text -> numberText(text.value());
             case Bool flag -> flag.value() ? "1" : "0";
             case Null _ -> "0";
-            case JsonObject object -> throw wrong(name, "a number", object);
-            case Array array -> throw wrong(name, "a number", array);
+            case JsonObject object -> throw typeError(name, "a number", object);
+            case Array array -> throw typeError(name, "a number", array);
         };
     }
 
@@ -77,10 +77,10 @@ final class Conversions {
                 switch (text.toLowerCase(Locale.ROOT)) {
                     case "true", "1", "y" -> true;
                     case "false", "0", "n", "", "null" -> false;
-                    default -> throw wrong(name, "true or false", value);
+                    default -> throw typeError(name, "true or false", value);
                 };
-            case JsonObject object -> throw wrong(name, "true or false", object);
-            case Array array -> throw wrong(name, "true or false", array);
+            case JsonObject object -> throw typeError(name, "true or false", object);
+            case Array array -> throw typeError(name, "true or false", array);
         };
     }
 
@@ -89,9 +89,9 @@ final class Conversions {
     static <E extends Enum<E>> Optional<E> asConstant(String name, JsonValue value, Class<E> type) {
         var constants = type.getEnumConstants();
         if (value instanceof Numeric) {
-            long place = asLong(name, value);
-            if (place >= 0 && place < constants.length) return Optional.of(constants[(int) place]);
-            throw wrong(name, "one of " + Arrays.toString(constants) + " or its zero-based index", value);
+            long ordinal = asLong(name, value);
+            if (ordinal >= 0 && ordinal < constants.length) return Optional.of(constants[(int) ordinal]);
+            throw typeError(name, "one of " + Arrays.toString(constants) + " or its zero-based index", value);
         }
         var text = asText(name, value);
         var wanted = lettersOf(text);
@@ -106,7 +106,7 @@ final class Conversions {
         return name.replace("_", "").replace("-", "").toLowerCase(Locale.ROOT);
     }
 
-    static MalformedJsonException wrong(String name, String expected, JsonValue value) {
+    static MalformedJsonException typeError(String name, String expected, JsonValue value) {
         var found = Json.write(value);
         return new MalformedJsonException(name + " must be " + expected + ", was "
                 + (found.length() > 80 ? found.substring(0, 80) + "..." : found));

@@ -134,7 +134,7 @@ public record JsonObject(List<Member> members) implements JsonValue {
     /// Casts the value to an object. `name` is used in the error message.
     public static JsonObject asObject(String name, JsonValue value) {
         if (value instanceof JsonObject object) return object;
-        throw Conversions.wrong(name, "an object", value);
+        throw Conversions.typeError(name, "an object", value);
     }
 
     /// Returns a string value as it is, and any other value as its JSON text.

@@ -18,11 +18,11 @@ final class JsonReader {
     }
 
     JsonValue readDocument() {
-        skipBlanks();
+        skipWhitespace();
         var value = readValue();
-        skipBlanks();
+        skipWhitespace();
         while (at < bytes.length && bytes[at] == 0) at++;
-        if (at < bytes.length) throw wrong("the end");
+        if (at < bytes.length) throw syntaxError("the end");
         return value;
     }
 
@@ -46,7 +46,7 @@ final class JsonReader {
         while (!skipIf('}')) {
             var key = readKey();
             expect(':');
-            skipBlanks();
+            skipWhitespace();
             members.add(new JsonObject.Member(key, readValue()));
             expectCommaOr('}');
         }
@@ -60,13 +60,13 @@ final class JsonReader {
             case JsonValue.Text text -> text;
             case JsonValue.Numeric number -> new JsonValue.Text(number.text());
             case JsonObject object -> object;
-            case JsonValue.Array array -> throw wrongKey(array);
-            case JsonValue.Bool flag -> throw wrongKey(flag);
-            case JsonValue.Null nothing -> throw wrongKey(nothing);
+            case JsonValue.Array array -> throw invalidKey(array);
+            case JsonValue.Bool flag -> throw invalidKey(flag);
+            case JsonValue.Null nothing -> throw invalidKey(nothing);
         };
     }
 
-    private static MalformedJsonException wrongKey(JsonValue key) {
+    private static MalformedJsonException invalidKey(JsonValue key) {
         return new MalformedJsonException("a key must be a string, a number or an object, was " + Json.write(key));
     }
 
@@ -89,7 +89,7 @@ final class JsonReader {
 
     private JsonValue readWord(String word, JsonValue value) {
         for (int i = 0; i < word.length(); i++) {
-            if (peek() != word.charAt(i)) throw wrong(word);
+            if (peek() != word.charAt(i)) throw syntaxError(word);
             at++;
         }
         return value;
@@ -104,7 +104,7 @@ final class JsonReader {
             return text;
         } catch (NumberFormatException e) {
             at = start;
-            throw wrong("a value");
+            throw syntaxError("a value");
         }
     }
 
@@ -152,7 +152,7 @@ final class JsonReader {
             case '"', '\'', '\\', '/', '#', '&', '[', ']', '@', '(', ')', '_', ',', '~', ' ', '.' -> (char) escape;
             case 'u' -> readHex(4);
             case 'x' -> readHex(2);
-            default -> throw wrong("an escape");
+            default -> throw syntaxError("an escape");
         };
     }
 
@@ -160,7 +160,7 @@ final class JsonReader {
         int value = 0;
         for (int i = 0; i < digits; i++) {
             int digit = Character.digit(peek(), 16);
-            if (digit < 0) throw wrong("a hexadecimal digit");
+            if (digit < 0) throw syntaxError("a hexadecimal digit");
             value = value << 4 | digit;
             at++;
         }
@@ -168,22 +168,22 @@ final class JsonReader {
     }
 
     private void expect(char wanted) {
-        if (!skipIf(wanted)) throw wrong("'" + wanted + "'");
+        if (!skipIf(wanted)) throw syntaxError("'" + wanted + "'");
     }
 
     private void expectCommaOr(char end) {
-        skipBlanks();
+        skipWhitespace();
         if (peek() != end) expect(',');
     }
 
     private boolean skipIf(char wanted) {
-        skipBlanks();
+        skipWhitespace();
         if (peek() != wanted) return false;
         at++;
         return true;
     }
 
-    private void skipBlanks() {
+    private void skipWhitespace() {
         while (at < bytes.length && (bytes[at] == ' ' || bytes[at] == '\n' || bytes[at] == '\r' || bytes[at] == '\t'))
             at++;
     }
@@ -193,7 +193,7 @@ final class JsonReader {
         return bytes[at] & 0xff;
     }
 
-    private MalformedJsonException wrong(String expected) {
+    private MalformedJsonException syntaxError(String expected) {
         var found = at < bytes.length ? "'" + (char) (bytes[at] & 0xff) + "'" : "the end";
         return new MalformedJsonException("expected " + expected + " at byte " + at + ", found " + found);
     }

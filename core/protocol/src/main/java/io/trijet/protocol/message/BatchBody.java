@@ -81,7 +81,7 @@ public final class BatchBody {
         return batch;
     }
 
-    private static MalformedMessageException malformed(long at, String why) {
-        return new MalformedMessageException("malformed message batch at byte " + at + ": " + why);
+    private static MalformedMessageException malformed(long at, String reason) {
+        return new MalformedMessageException("malformed message batch at byte " + at + ": " + reason);
     }
 }

@@ -20,7 +20,7 @@ public sealed interface Delay {
     record Until(long dueMillis) implements Delay {}
 
     /// An invalid delay, with the reason.
-    record Illegal(String why) implements Delay {}
+    record Illegal(String reason) implements Delay {}
 
     /// Reads the delay from a message's properties. `nowMillis` is the broker's current time.
     static Delay of(MessageProperties properties, long nowMillis) {

@@ -264,8 +264,8 @@ public final class MessageCodec {
         return length;
     }
 
-    private static MalformedMessageException malformed(long at, String why) {
-        return new MalformedMessageException("malformed message at byte " + at + ": " + why);
+    private static MalformedMessageException malformed(long at, String reason) {
+        return new MalformedMessageException("malformed message at byte " + at + ": " + reason);
     }
 
     // ---- offsets of the parts

@@ -61,7 +61,7 @@ public enum QuotaKind {
     }
 
     /// Returns an error message if this quota does not apply to the scope, and otherwise empty.
-    public Optional<String> faultFor(SettingScope scope) {
+    public Optional<String> validateScope(SettingScope scope) {
         boolean isOfProducers = this == MESSAGES_IN || this == BYTES_IN;
         return isOfProducers && scope.kind() == SettingScope.Kind.GROUP
                 ? Optional.of("a consumer group does not send messages: limit it with out, out-bytes or connections")
@@ -73,7 +73,7 @@ public enum QuotaKind {
     }
 
     /// Validates a quota value. Returns an error message with the expected form, or empty if `parse` accepts it.
-    public Optional<String> fault(String text) {
+    public Optional<String> validate(String text) {
         try {
             var _ = parse(text);
             return Optional.empty();

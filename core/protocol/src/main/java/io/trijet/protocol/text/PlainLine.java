@@ -13,15 +13,15 @@ public final class PlainLine {
 
     /// Escapes text for display in one line. Returns the same object if there is nothing to escape.
     public static String of(String text) {
-        return shown(text, PlainLine::isPlain);
+        return escape(text, PlainLine::isPlain);
     }
 
     /// Escapes multi-line text, keeping its line feeds.
     public static String linesOf(String text) {
-        return shown(text, code -> code == '\n' || isPlain(code));
+        return escape(text, code -> code == '\n' || isPlain(code));
     }
 
-    private static String shown(String text, IntPredicate isAllowed) {
+    private static String escape(String text, IntPredicate isAllowed) {
         if (text.codePoints().allMatch(isAllowed)) return text;
         var plain = new StringBuilder();
         text.codePoints().forEach(code -> {

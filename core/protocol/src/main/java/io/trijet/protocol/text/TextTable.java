@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class TextTable {
     private static final String GAP = "  ";
     /// The maximum column width. A longer cell shifts only its own row.
-    private static final int WIDEST = 64;
+    private static final int MAX_COLUMN_WIDTH = 64;
 
     private static final Pattern NUMBER = Pattern.compile("-|[-+]?[0-9][0-9.,]*( ?[kMGT]?i?B)?");
 
@@ -43,7 +43,7 @@ public final class TextTable {
                 .toList();
         for (int column = 0; column < widths.length; column++) {
             var cell = cells.get(column);
-            widths[column] = Math.max(widths[column], Math.min(cell.length(), WIDEST));
+            widths[column] = Math.max(widths[column], Math.min(cell.length(), MAX_COLUMN_WIDTH));
             hasText[column] |= !NUMBER.matcher(cell).matches();
         }
         return cells;

@@ -3,7 +3,7 @@ package io.trijet.protocol.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.protocol.config.ConfigText.Remark;
+import io.trijet.protocol.config.ConfigText.Comment;
 import io.trijet.protocol.config.ConfigText.Setting;
 import java.io.IOException;
 import java.io.StringReader;
@@ -45,6 +45,6 @@ class ConfigTextTest {
     @Test
     void comments_and_empty_lines_keep_their_places() {
         assertThat(ConfigText.of("#a\n\nb=1\n".getBytes(StandardCharsets.UTF_8)).lines())
-                .containsExactly(new Remark("#a"), new Remark(""), new Setting("b", "1"));
+                .containsExactly(new Comment("#a"), new Comment(""), new Setting("b", "1"));
     }
 }

@@ -29,7 +29,7 @@ final class ClockExchange implements Network.Receiver {
     /// not enough, because a new leader sends many requests per second.
     private static final long MIN_SILENCE_NANOS = 2_000_000_000L;
 
-    private static final long SLOWEST_ANSWER_NANOS = 500_000_000L;
+    private static final long MAX_ROUND_TRIP_NANOS = 500_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final Clock clock;
@@ -86,17 +86,17 @@ final class ClockExchange implements Network.Receiver {
     }
 
     /// Returns true if at least one member is connected, and each has reported its clock or is unresponsive.
-    boolean haveAllAnswered() {
+    boolean haveAllResponded() {
         return !connected.isEmpty()
                 && connected.values().stream()
                         .allMatch(peer -> peer.originMillis.isPresent() || peer.isSilent(clock.nanos()));
     }
 
-    void askAll() {
-        for (var member : List.copyOf(connected.keySet())) ask(member);
+    void requestAll() {
+        for (var member : List.copyOf(connected.keySet())) request(member);
     }
 
-    private void ask(NodeId member) {
+    private void request(NodeId member) {
         var peer = connected.getOrDefault(member, Peer.NEW);
         if (peer.isSilent(clock.nanos())) return;
         connected.put(member, peer.asked(clock.nanos()));
@@ -114,27 +114,27 @@ final class ClockExchange implements Network.Receiver {
         if (message.isEmpty()) {
             meter.add(ReplicationMetric.MALFORMED, 1);
         } else if (message.get().isRequest()) {
-            send(from, false, message.get().askedNanos());
+            send(from, false, message.get().requestNanos());
             // The member supports this protocol; it may have missed earlier requests while it was starved of CPU
             // time.
             connected.computeIfPresent(from, (_, peer) -> peer.responsive());
         } else {
-            answered(from, message.get());
+            onResponse(from, message.get());
         }
     }
 
-    private void answered(NodeId from, ClockMessage answer) {
+    private void onResponse(NodeId from, ClockMessage response) {
         long now = clock.nanos();
-        long tookNanos = now - answer.askedNanos();
+        long tookNanos = now - response.requestNanos();
         var peer = connected.get(from);
         if (peer == null || tookNanos < 0) return;
-        boolean isExact = tookNanos <= SLOWEST_ANSWER_NANOS;
+        boolean isExact = tookNanos <= MAX_ROUND_TRIP_NANOS;
         long sentMillis = (now - tookNanos / 2) / NANOS_PER_MILLI;
-        var known = answer.knownMillis();
+        var known = response.knownMillis();
         var reported = new Peer(
                 0,
                 0,
-                Optional.of(answer.wallMillis() - sentMillis),
+                Optional.of(response.wallMillis() - sentMillis),
                 known.isPresent() ? Optional.of(known.getAsLong() - sentMillis) : Optional.empty());
         connected.put(from, isExact ? reported : peer.responsive());
         if (isExact) whenAnswered.run();
@@ -144,7 +144,7 @@ final class ClockExchange implements Network.Receiver {
     @Override
     public void connected(NodeId member) {
         connected.put(member, Peer.NEW);
-        ask(member);
+        request(member);
     }
 
     @Override

@@ -16,18 +16,18 @@ import java.util.OptionalLong;
 /// `asked` is the requester's monotonic clock, which the response echoes; `wall` is the sender's wall clock in
 /// milliseconds since 1970, correct or not; `known` is the time that the sender has from a majority of members, or -1.
 /// Later versions may append fields.
-record ClockMessage(boolean isRequest, long askedNanos, long wallMillis, OptionalLong knownMillis) {
+record ClockMessage(boolean isRequest, long requestNanos, long wallMillis, OptionalLong knownMillis) {
     private static final int BYTES = 25;
     private static final long UNKNOWN = -1;
-    private static final byte REQUEST = 1, ANSWER = 2;
+    private static final byte REQUEST = 1, RESPONSE = 2;
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     /// The latest accepted timestamp, the end of the year 9999. Larger values could overflow in sums.
     private static final long LATEST_MILLIS = 253_402_300_799_999L;
 
     MemorySegment encode() {
         var bytes = MemorySegment.ofArray(new byte[BYTES]);
-        bytes.set(ValueLayout.JAVA_BYTE, 0, isRequest ? REQUEST : ANSWER);
-        bytes.set(LONG, 1, askedNanos);
+        bytes.set(ValueLayout.JAVA_BYTE, 0, isRequest ? REQUEST : RESPONSE);
+        bytes.set(LONG, 1, requestNanos);
         bytes.set(LONG, 9, wallMillis);
         bytes.set(LONG, 17, knownMillis.orElse(UNKNOWN));
         return bytes;
@@ -39,9 +39,9 @@ record ClockMessage(boolean isRequest, long askedNanos, long wallMillis, Optiona
         byte kind = bytes.get(ValueLayout.JAVA_BYTE, 0);
         long wallMillis = bytes.get(LONG, 9);
         long known = bytes.get(LONG, 17);
-        boolean isWhole =
-                (kind == REQUEST || kind == ANSWER) && isTime(wallMillis) && (known == UNKNOWN || isTime(known));
-        if (!isWhole) return Optional.empty();
+        boolean isValid =
+                (kind == REQUEST || kind == RESPONSE) && isTime(wallMillis) && (known == UNKNOWN || isTime(known));
+        if (!isValid) return Optional.empty();
         var knownMillis = known == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(known);
         return Optional.of(new ClockMessage(kind == REQUEST, bytes.get(LONG, 1), wallMillis, knownMillis));
     }

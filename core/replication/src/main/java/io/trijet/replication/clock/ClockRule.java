@@ -13,7 +13,7 @@ final class ClockRule {
     static final long CORRECTION_MILLIS = 500;
     /// The delay after which a wall-clock jump is accepted if there are no other clocks to compare with. A jump
     /// that persists this long means that the earlier time was wrong, or that the machine was suspended.
-    static final Duration BELIEVED_AFTER = Duration.ofMinutes(10);
+    static final Duration JUMP_ACCEPTED_AFTER = Duration.ofMinutes(10);
     /// How far a clock may be behind this node's stored time before it is considered wrong.
     static final long BEHIND_MILLIS = 60_000;
 
@@ -56,10 +56,10 @@ final class ClockRule {
         if (isNear(seen.own, before.used)) return Choice.of(seen.own, seen);
         // The wall clock is still wrong by the same amount.
         if (isNear(seen.own, before.judged)) return Choice.of(before.used, seen);
-        boolean isPutRight = !seen.isKnown && seen.isBehind(before.judged) && !seen.isBehind(seen.own);
-        if (isPutRight) return Choice.of(seen.own, seen);
+        boolean isCorrected = !seen.isKnown && seen.isBehind(before.judged) && !seen.isBehind(seen.own);
+        if (isCorrected) return Choice.of(seen.own, seen);
         if (!isNear(seen.own, before.jumped)) return new Choice(before.used, before.judged, seen.own, seen.nanos);
-        if (seen.nanos - before.jumpedAtNanos < BELIEVED_AFTER.toNanos())
+        if (seen.nanos - before.jumpedAtNanos < JUMP_ACCEPTED_AFTER.toNanos())
             return new Choice(before.used, before.judged, seen.own, before.jumpedAtNanos);
         return Choice.of(seen.isBehind(seen.own) ? before.used : seen.own, seen);
     }

@@ -64,21 +64,21 @@ public final class NodeClock implements Clock {
         file = new TwoSlotFile(environment.disk(), FILE, ClockMemory.MAX_BYTES, SLOT_DISTANCE);
         long nanos = wall.nanos();
         long own = ownOrigin(nanos);
-        var memory = file.found().map(ClockMemory::decode);
-        var goesOn = memory.flatMap(before -> before.choice(own, nanos));
-        isKnown = goesOn.isPresent();
+        var memory = file.initialValue().map(ClockMemory::decode);
+        var resumed = memory.flatMap(before -> before.choice(own, nanos));
+        isKnown = resumed.isPresent();
         isCompared = isKnown;
         var before = memory.map(ClockMemory::observed).orElseGet(() -> ObservedTime.whole(wall.wallMillis()));
         boolean wasKnown = memory.map(ClockMemory::isKnown).orElse(true);
-        time = goesOn.map(choice -> TimeInUse.known(choice, before.gaps(), nanos))
+        time = resumed.map(choice -> TimeInUse.known(choice, before.gaps(), nanos))
                 .orElseGet(() -> TimeInUse.begin(before, wasKnown, own, nanos));
         saved = memory();
     }
 
     /// Returns true if the data directory has no saved clock state, because it is new or was used by an earlier
     /// version.
-    public boolean remembersNothing() {
-        return file.found().isEmpty();
+    public boolean hasNoSavedState() {
+        return file.initialValue().isEmpty();
     }
 
     /// Uses a stored message's timestamp as the time at which the data was last in use. Call before `start`, and
@@ -112,7 +112,7 @@ public final class NodeClock implements Clock {
 
     private void tick() {
         if (isClosed) return;
-        if (seconds % SECONDS_PER_REQUEST == 0) exchange.askAll();
+        if (seconds % SECONDS_PER_REQUEST == 0) exchange.requestAll();
         decide();
         warn();
         if (seconds % SECONDS_PER_SAVE == 0) save();
@@ -133,7 +133,7 @@ public final class NodeClock implements Clock {
         isAgreed = agreed.isPresent();
         isKnown = right.isPresent() || (isKnown && ClockRule.isNear(choice.used(), before));
         boolean isDisputed = ClockAgreement.isDisputed(choice.used(), exchange.origins(), members.getAsInt());
-        if (isKnown || (exchange.haveAllAnswered() && !isDisputed)) isCompared = true;
+        if (isKnown || (exchange.haveAllResponded() && !isDisputed)) isCompared = true;
         if (!memory().isLike(saved)) save();
     }
 
@@ -148,7 +148,7 @@ public final class NodeClock implements Clock {
         lane.post(() -> {
             if (isClosed) return;
             decide();
-            exchange.askAll();
+            exchange.requestAll();
         });
     }
 

@@ -52,8 +52,8 @@ public final class FailureDetector {
     private final List<Subscription> subscriptions = new ArrayList<>();
     private final TreeMap<String, String> troubles = new TreeMap<>();
     private final TreeMap<String, String> unfit = new TreeMap<>();
-    private final List<Runnable> afterLook = new ArrayList<>();
-    private volatile SequencedMap<NodeId, MemberHealth> picture = Collections.emptySortedMap();
+    private final List<Runnable> afterCheck = new ArrayList<>();
+    private volatile SequencedMap<NodeId, MemberHealth> healthByMember = Collections.emptySortedMap();
     private volatile Map<NodeId, List<LeaderClaim>> claims = Map.of();
     private volatile Map<NodeId, String> yielding = Map.of();
     private volatile Supplier<List<LeaderClaim>> ownClaims = List::of;
@@ -89,16 +89,16 @@ public final class FailureDetector {
     /// Returns the health of a member; for this node, whether its disk and lanes keep up. A removed or unknown
     /// member is DOWN, with a silence of zero. Thread-safe.
     public MemberHealth health(NodeId member) {
-        var known = picture.get(member);
+        var known = healthByMember.get(member);
         if (known != null) return known;
         long now = environment.clock().nanos();
         return new MemberHealth(State.DOWN, "it is not a member of the cluster", now);
     }
 
-    /// Updates the monitored members (see `Membership.become`). Thread-safe.
-    public void become(List<Optional<NodeId>> numbered, NodeId leader) {
+    /// Updates the monitored members (see `Membership.update`). Thread-safe.
+    public void updateMembers(List<Optional<NodeId>> numbered, NodeId leader) {
         lane.post(() -> {
-            membership.become(numbered, leader);
+            membership.update(numbered, leader);
             long now = environment.clock().nanos();
             var others = membership.others();
             watched.keySet().removeIf(member -> !others.contains(member));
@@ -111,7 +111,7 @@ public final class FailureDetector {
 
     /// Returns the health of all members including this node, in member order. Thread-safe.
     public SequencedMap<NodeId, MemberHealth> all() {
-        return picture;
+        return healthByMember;
     }
 
     /// Returns the leaders that `member` last reported, indexed by shard number; empty unless the member is ALIVE.
@@ -144,8 +144,8 @@ public final class FailureDetector {
 
     /// Registers a task that runs on the lane `node` after each health check, twice per heartbeat, until this node
     /// shuts down. Thread-safe.
-    public void afterLook(Runnable task) {
-        lane.post(() -> afterLook.add(task));
+    public void afterCheck(Runnable task) {
+        lane.post(() -> afterCheck.add(task));
     }
 
     /// Returns how late the last health check started. Must be called on the lane `node`.
@@ -185,7 +185,7 @@ public final class FailureDetector {
     }
 
     /// Cancels `yieldLeads`, because no other node could take over. Thread-safe.
-    public void stay() {
+    public void cancelYield() {
         intend(NodeHeartbeat.Intent.STAYS);
     }
 
@@ -210,11 +210,11 @@ public final class FailureDetector {
         lagNanos = late;
         laneLags.report("detector", late);
         if (intent == NodeHeartbeat.Intent.LEAVES) return;
-        for (var member : watched.values()) member.asleepNanos += late;
+        for (var member : watched.values()) member.pausedNanos += late;
         heartbeatIfDue(now);
-        judge(now);
+        updateHealth(now);
         publish();
-        afterLook.forEach(Runnable::run);
+        afterCheck.forEach(Runnable::run);
         long next =
                 HeartbeatSchedule.after(now, Duration.ofNanos(config.heartbeat().toNanos() / 2));
         lane.at(next, () -> tick(next));
@@ -252,21 +252,21 @@ public final class FailureDetector {
         return troubles.isEmpty() ? "" : troubles.firstEntry().getValue();
     }
 
-    private void judge(long now) {
-        boolean isNews = false;
+    private void updateHealth(long now) {
+        boolean hasChanged = false;
         for (var entry : watched.entrySet()) {
             var member = entry.getValue();
-            var judgement = HealthRule.judge(member.signs(now), config, member.patience.factor());
+            var judgement = HealthRule.evaluate(member.signs(now), config, member.timeoutScale.factor());
             boolean isDownStill =
                     judgement.state() == State.DOWN && member.judgement.state() == State.DOWN && !member.hasLeft();
             // A member that stays DOWN keeps its first reason, which is the most informative.
             if (isDownStill || judgement.equals(member.judgement)) continue;
             var before = member.judgement;
             member.judgement = judgement;
-            isNews = true;
+            hasChanged = true;
             announce(entry.getKey(), before.state(), judgement, member);
         }
-        if (isNews) publish();
+        if (hasChanged) publish();
     }
 
     private void announce(NodeId member, State before, HealthRule.Judgement judgement, Watched about) {
@@ -297,22 +297,22 @@ public final class FailureDetector {
                         member,
                         new MemberHealth(about.judgement.state(), about.judgement.reason(), about.lastContactNanos));
         }
-        picture = Collections.unmodifiableSequencedMap(next);
-        var said = new HashMap<NodeId, List<LeaderClaim>>();
+        healthByMember = Collections.unmodifiableSequencedMap(next);
+        var reportedClaims = new HashMap<NodeId, List<LeaderClaim>>();
         watched.forEach((member, about) -> {
-            if (about.judgement.state() == State.ALIVE) said.put(member, about.claims);
+            if (about.judgement.state() == State.ALIVE) reportedClaims.put(member, about.claims);
         });
-        claims = said;
-        var leadNothing = new HashMap<NodeId, String>();
+        claims = reportedClaims;
+        var yieldReasons = new HashMap<NodeId, String>();
         if (reported() == NodeHeartbeat.Intent.YIELDS)
-            leadNothing.put(
+            yieldReasons.put(
                     membership.self(),
                     unfit.isEmpty() ? STOPPED_SOON : unfit.firstEntry().getValue());
         watched.forEach((member, about) -> {
             if (about.intent == NodeHeartbeat.Intent.YIELDS)
-                leadNothing.put(member, STOPPED_SOON + ", or unfit to lead");
+                yieldReasons.put(member, STOPPED_SOON + ", or unfit to lead");
         });
-        yielding = Map.copyOf(leadNothing);
+        yielding = Map.copyOf(yieldReasons);
     }
 
     private List<LeaderClaim> claims(NodeHeartbeat heartbeat) {
@@ -338,10 +338,10 @@ public final class FailureDetector {
     /// Observations of one member.
     private static final class Watched {
         long lastContactNanos;
-        long asleepNanos;
+        long pausedNanos;
         long brokenNanos;
         boolean broken;
-        boolean everHeard;
+        boolean hasHeartbeat;
         NodeHeartbeat.Intent intent = NodeHeartbeat.Intent.STAYS;
         long boot;
         long sequence;
@@ -349,23 +349,23 @@ public final class FailureDetector {
         List<LeaderClaim> claims = List.of();
         HealthRule.Judgement judgement = new HealthRule.Judgement(State.SUSPECT, "never heard");
 
-        private final TimeoutScale patience;
+        private final TimeoutScale timeoutScale;
         private final long downNanos;
 
         Watched(long now, long downNanos) {
             lastContactNanos = now;
             this.downNanos = downNanos;
-            patience = new TimeoutScale(downNanos);
+            timeoutScale = new TimeoutScale(downNanos);
         }
 
         HealthRule.Signs signs(long now) {
             long silent = silentNanos(now);
             long brokenFor = broken ? Math.max(0, now - brokenNanos) : -1;
-            return new HealthRule.Signs(everHeard, hasLeft(), silent, brokenFor, trouble);
+            return new HealthRule.Signs(hasHeartbeat, hasLeft(), silent, brokenFor, trouble);
         }
 
         private long silentNanos(long now) {
-            return Math.max(0, now - lastContactNanos - asleepNanos);
+            return Math.max(0, now - lastContactNanos - pausedNanos);
         }
 
         boolean hasLeft() {
@@ -374,16 +374,16 @@ public final class FailureDetector {
 
         /// Records a heartbeat. Returns false, and ignores it, unless it is newer than those already received.
         boolean receive(NodeHeartbeat heartbeat, long now) {
-            boolean late = everHeard && heartbeat.boot() == boot && heartbeat.sequence() <= sequence;
+            boolean late = hasHeartbeat && heartbeat.boot() == boot && heartbeat.sequence() <= sequence;
             if (late) return false;
             // The process and the connection are unchanged, so the member was alive throughout the silence.
-            if (everHeard && heartbeat.boot() == boot && !broken)
-                patience.silenceEnded(silentNanos(now), downNanos, now);
+            if (hasHeartbeat && heartbeat.boot() == boot && !broken)
+                timeoutScale.silenceEnded(silentNanos(now), downNanos, now);
             boot = heartbeat.boot();
             sequence = heartbeat.sequence();
-            everHeard = true;
+            hasHeartbeat = true;
             lastContactNanos = now;
-            asleepNanos = 0;
+            pausedNanos = 0;
             broken = false;
             intent = heartbeat.intent();
             trouble = heartbeat.trouble();
@@ -409,7 +409,7 @@ public final class FailureDetector {
                 var before = member.intent;
                 if (member.receive(heartbeat.get(), now)) {
                     member.claims = claims(heartbeat.get());
-                    judge(now);
+                    updateHealth(now);
                     if (member.intent != before) publish();
                 }
             }
@@ -422,7 +422,7 @@ public final class FailureDetector {
             long now = environment.clock().nanos();
             about.broken = true;
             about.brokenNanos = now;
-            judge(now);
+            updateHealth(now);
         }
     }
 }

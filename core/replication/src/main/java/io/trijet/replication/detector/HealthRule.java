@@ -10,15 +10,15 @@ public final class HealthRule {
     /// Observations of one member. `silentNanos` is the time without a heartbeat, counted only while this node was
     /// running. `brokenNanos` is the time since the connection broke; -1 if it is intact or a heartbeat has arrived
     /// since.
-    public record Signs(boolean everHeard, boolean left, long silentNanos, long brokenNanos, String trouble) {}
+    public record Signs(boolean hasHeartbeat, boolean left, long silentNanos, long brokenNanos, String trouble) {}
 
     public record Judgement(State state, String reason) {}
 
-    /// Returns the member's health. `patience` multiplies the configured timeouts for silence, but not the timeout
+    /// Returns the member's health. `timeoutFactor` multiplies the configured timeouts for silence, but not the timeout
     /// for a lost connection.
-    public static Judgement judge(Signs signs, DetectorConfig config, int patience) {
+    public static Judgement evaluate(Signs signs, DetectorConfig config, int timeoutFactor) {
         if (signs.left()) return new Judgement(State.DOWN, "left");
-        var silence = bySilence(signs, config, patience);
+        var silence = bySilence(signs, config, timeoutFactor);
         if (silence.state() == State.DOWN) return silence;
         if (signs.brokenNanos() >= config.lost().toNanos()) return new Judgement(State.DOWN, "connection closed");
         if (signs.brokenNanos() >= 0) return new Judgement(State.SUSPECT, "connection closed");
@@ -27,10 +27,10 @@ public final class HealthRule {
         return silence;
     }
 
-    private static Judgement bySilence(Signs signs, DetectorConfig config, int patience) {
-        var silent = signs.everHeard() ? "silent" : "never heard";
-        if (signs.silentNanos() >= config.down().toNanos() * patience) return new Judgement(State.DOWN, silent);
-        if (signs.silentNanos() >= config.suspect().toNanos() * patience || !signs.everHeard())
+    private static Judgement bySilence(Signs signs, DetectorConfig config, int timeoutFactor) {
+        var silent = signs.hasHeartbeat() ? "silent" : "never heard";
+        if (signs.silentNanos() >= config.down().toNanos() * timeoutFactor) return new Judgement(State.DOWN, silent);
+        if (signs.silentNanos() >= config.suspect().toNanos() * timeoutFactor || !signs.hasHeartbeat())
             return new Judgement(State.SUSPECT, silent);
         return new Judgement(State.ALIVE, "heard");
     }

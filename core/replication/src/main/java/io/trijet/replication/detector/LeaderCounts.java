@@ -8,7 +8,7 @@ import io.trijet.environment.NodeId;
 /// Clients that fetch a route while one node leads every shard have no alternative broker when that node dies.
 public interface LeaderCounts {
     /// Returns true if this node leads too many shards, and this shard is the one to transfer.
-    boolean isTooMuch();
+    boolean shouldTransfer();
 
     /// Returns the number of shards that the member leads.
     int of(NodeId member);

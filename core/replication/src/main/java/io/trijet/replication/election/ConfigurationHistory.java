@@ -56,11 +56,11 @@ public final class ConfigurationHistory {
         this.isListed = isListed;
         this.membership = membership;
         file = DuplicatedValue.open(memory, FILE);
-        settled = formedWith(membership);
+        settled = initialConfiguration(membership);
         if (file.value().isPresent()) read(file.value().get());
         // Allocate the file now, because the disk may be full when the voters change.
         else save();
-        var _ = cutTo(logEnd);
+        var _ = truncateTo(logEnd);
     }
 
     /// Initializes the voting configuration of a new member whose log was copied from another cluster. That log
@@ -76,7 +76,7 @@ public final class ConfigurationHistory {
 
     /// Returns the initial configuration, which applies until another is logged. It is marked as unknown for a
     /// directory that was created after the bootstrap.
-    private static LoggedConfiguration formedWith(Membership membership) {
+    private static LoggedConfiguration initialConfiguration(Membership membership) {
         var formed = membership.initialMembers().keySet();
         boolean isKnown = !formed.isEmpty() && membership.members().containsAll(formed);
         if (!isKnown) {
@@ -133,7 +133,7 @@ public final class ConfigurationHistory {
     /// empty if there are no such voters.
     public Optional<MemberSet> withoutReassigned() {
         var now = voting();
-        var remaining = now.voters().only(number -> !isReassigned(number));
+        var remaining = now.voters().filter(number -> !isReassigned(number));
         if (remaining.isEmpty() || remaining.equals(now.voters())) return Optional.empty();
         return Optional.of(now.isJoint() ? now.next() : remaining);
     }
@@ -200,7 +200,7 @@ public final class ConfigurationHistory {
     }
 
     /// Reverts the latest configuration if its record ends beyond `logEnd`. Returns true if it was reverted.
-    public boolean cutTo(long logEnd) throws IOException {
+    public boolean truncateTo(long logEnd) throws IOException {
         if (latest.isEmpty() || latest.get().voting().end() <= logEnd) return false;
         latest = Optional.empty();
         save();

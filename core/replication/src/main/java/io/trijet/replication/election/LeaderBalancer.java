@@ -38,29 +38,29 @@ public final class LeaderBalancer {
         this.leaderCounts = leaderCounts;
     }
 
-    /// Returns the leadership transfer that is due, if any. `isCalm` means that no leader was recently replaced
+    /// Returns the leadership transfer that is due, if any. `isStable` means that no leader was recently replaced
     /// soon after its election; if it is false, leadership moves only off a node that is giving up all leadership.
     /// `changedNanos` is the time of the last leadership change or attempt; `Long.MIN_VALUE` if there was none.
-    public Optional<Transfer> due(LeaderRole leading, boolean isCalm, long changedNanos, long nowNanos) {
+    public Optional<Transfer> due(LeaderRole leading, boolean isStable, long changedNanos, long nowNanos) {
         if (changedNanos != Long.MIN_VALUE && nowNanos - changedNanos < PAUSE_NANOS) return Optional.empty();
         var self = membership.self();
         if (detector.yields(self))
-            return heir(leading, Integer.MAX_VALUE, true)
-                    .or(() -> heir(leading, Integer.MAX_VALUE, false))
+            return chooseTarget(leading, Integer.MAX_VALUE, true)
+                    .or(() -> chooseTarget(leading, Integer.MAX_VALUE, false))
                     .map(to -> new Transfer(to, self + " is yielding all leadership: " + detector.whyYields(self)));
-        if (!isCalm) return Optional.empty();
+        if (!isStable) return Optional.empty();
         boolean isInLeaderZone = sites.isInLeaderZone(self);
-        var nearer = isInLeaderZone ? Optional.<NodeId>empty() : heir(leading, Integer.MAX_VALUE, true);
+        var nearer = isInLeaderZone ? Optional.<NodeId>empty() : chooseTarget(leading, Integer.MAX_VALUE, true);
         if (nearer.isPresent()) return Optional.of(new Transfer(nearer.get(), self + " is not in leader-zones"));
         // After the transfer, the target must still lead fewer shards than this node does now.
-        if (leaderCounts.isTooMuch())
-            return heir(leading, leaderCounts.of(self) - 1, isInLeaderZone)
+        if (leaderCounts.shouldTransfer())
+            return chooseTarget(leading, leaderCounts.of(self) - 1, isInLeaderZone)
                     .map(to -> new Transfer(to, self + " led too many broker names"));
         return Optional.empty();
     }
 
     /// Returns the in-sync voter that leads the fewest shards, provided that it leads fewer than `bound`.
-    private Optional<NodeId> heir(LeaderRole leading, int bound, boolean needsLeaderZone) {
+    private Optional<NodeId> chooseTarget(LeaderRole leading, int bound, boolean needsLeaderZone) {
         int fewest = bound;
         Optional<NodeId> best = Optional.empty();
         for (var member : membership.others()) {

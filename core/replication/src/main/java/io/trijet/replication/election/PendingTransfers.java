@@ -12,35 +12,35 @@ import java.util.function.Consumer;
 /// The consensus core performs the transfer; this class tracks it until the new leader is known.
 public final class PendingTransfers {
     private final ReplicatedLog local;
-    private final long patienceNanos;
-    private Optional<Wanted> wanted = Optional.empty();
+    private final long timeoutNanos;
+    private Optional<Pending> pending = Optional.empty();
     private boolean isFenced;
     private long lastNanos = Long.MIN_VALUE;
 
-    private record Wanted(NodeId to, String why, long deadlineNanos, Consumer<TransferOutcome> outcome) {
-        Wanted alsoReporting(Consumer<TransferOutcome> another) {
-            return new Wanted(to, why, deadlineNanos, outcome.andThen(another));
+    private record Pending(NodeId to, String why, long deadlineNanos, Consumer<TransferOutcome> outcome) {
+        Pending alsoReporting(Consumer<TransferOutcome> another) {
+            return new Pending(to, why, deadlineNanos, outcome.andThen(another));
         }
     }
 
-    /// Creates a tracker that waits up to `patienceNanos` for the new leader to become known.
-    public PendingTransfers(ReplicatedLog local, long patienceNanos) {
+    /// Creates a tracker that waits up to `timeoutNanos` for the new leader to become known.
+    public PendingTransfers(ReplicatedLog local, long timeoutNanos) {
         this.local = local;
-        this.patienceNanos = patienceNanos;
+        this.timeoutNanos = timeoutNanos;
     }
 
-    public boolean isUnderWay() {
-        return wanted.isPresent();
+    public boolean isInProgress() {
+        return pending.isPresent();
     }
 
     /// Returns the target of the transfer in progress, if any.
     public Optional<NodeId> to() {
-        return wanted.map(Wanted::to);
+        return pending.map(Pending::to);
     }
 
     /// Adds a caller that also receives the outcome of the transfer in progress.
     public void join(Consumer<TransferOutcome> outcome) {
-        wanted = wanted.map(one -> one.alsoReporting(outcome));
+        pending = pending.map(one -> one.alsoReporting(outcome));
     }
 
     /// Called when this member becomes the leader. Restarts the pause between automatic transfers, since a caller
@@ -60,10 +60,10 @@ public final class PendingTransfers {
     /// Starts tracking a transfer. Call before notifying the consensus core, which may immediately ask the target
     /// to take over. `why` is a human-readable reason.
     public void begin(NodeId to, String why, long nowNanos, Consumer<TransferOutcome> outcome) {
-        assert wanted.isEmpty() : "a transfer to " + to + " starts during one to " + to();
-        local.listener().handsOver();
+        assert pending.isEmpty() : "a transfer to " + to + " starts during one to " + to();
+        local.listener().beforeTransfer();
         lastNanos = nowNanos;
-        wanted = Optional.of(new Wanted(to, why, nowNanos + patienceNanos, outcome));
+        pending = Optional.of(new Pending(to, why, nowNanos + timeoutNanos, outcome));
     }
 
     public void fenced() {
@@ -73,18 +73,18 @@ public final class PendingTransfers {
 
     /// Called when a transfer was rejected or has failed. Resumes appends and reports the reason.
     public void unfenced(String why) {
-        lift();
+        resumeAppends();
         finish(new TransferOutcome.Rejected(why));
     }
 
     /// Called when this member is no longer the leader. Completes the pending transfer if the new `leader` is
     /// known.
-    public void stoodDown(Optional<NodeId> leader, long term) {
-        lift();
-        if (leader.isEmpty() || wanted.isEmpty()) return;
-        var to = wanted.get().to();
+    public void steppedDown(Optional<NodeId> leader, long term) {
+        resumeAppends();
+        if (leader.isEmpty() || pending.isEmpty()) return;
+        var to = pending.get().to();
         if (leader.get().equals(to)) {
-            local.handedOver(term, to, wanted.get().why());
+            local.handedOver(term, to, pending.get().why());
             finish(new TransferOutcome.Transferred(to, term));
         } else {
             finish(new TransferOutcome.Rejected(leader.get() + " was elected instead"));
@@ -92,20 +92,20 @@ public final class PendingTransfers {
     }
 
     public void tick(long nowNanos, boolean isLeader) {
-        if (wanted.isEmpty() || isLeader || nowNanos < wanted.get().deadlineNanos()) return;
+        if (pending.isEmpty() || isLeader || nowNanos < pending.get().deadlineNanos()) return;
         finish(new TransferOutcome.Rejected("this member stepped down, and no new leader is known yet"));
     }
 
-    private void lift() {
+    private void resumeAppends() {
         if (!isFenced) return;
         isFenced = false;
         local.listener().fenced(false);
     }
 
     private void finish(TransferOutcome outcome) {
-        if (wanted.isEmpty()) return;
-        var reported = wanted.get().outcome();
-        wanted = Optional.empty();
+        if (pending.isEmpty()) return;
+        var reported = pending.get().outcome();
+        pending = Optional.empty();
         reported.accept(outcome);
     }
 }

@@ -86,11 +86,11 @@ public final class VoterAdmission {
 
     /// Revokes the voting rights of all data directories after a forced recovery. The local directory keeps its
     /// right if this member performed the recovery (`isFounder`). Durable on return.
-    public void beginAnew(boolean isFounder) throws IOException {
+    public void reset(boolean isFounder) throws IOException {
         int own = membership.numberOf(membership.self());
         voters = isFounder ? Voters.UNKNOWN.with(own, parts.channel().identity().directoryId(), 0) : Voters.UNKNOWN;
         parts.store().saveVoters(voters);
-        forget();
+        dropProposal();
     }
 
     /// Proposes voting rights for one member's data directory, once it has replicated everything that the member
@@ -123,7 +123,7 @@ public final class VoterAdmission {
 
     /// Grants the proposed voting rights to a member's data directory once the proposal is committed. Returns true
     /// if they were granted.
-    public boolean settle(long safeEnd) throws IOException {
+    public boolean completeAdmission(long safeEnd) throws IOException {
         if (proposed.isEmpty() || proposed.get().end() > safeEnd) return false;
         var admitted = proposed.get();
         proposed = Optional.empty();
@@ -134,7 +134,7 @@ public final class VoterAdmission {
 
     /// Drops the pending proposal when leadership ends. Its record may or may not be committed; the next leader
     /// proposes it again.
-    public void forget() {
+    public void dropProposal() {
         proposed = Optional.empty();
     }
 }

@@ -40,23 +40,23 @@ public final class VoterChange {
 
     /// Returns the next voter set while the voters are being restored after a forced recovery. Each desired member
     /// is added as soon as it is in sync, because the few remaining voters hold the only replicas.
-    public MemberSet regrown(LeaderRole leading, VotingConfiguration now) {
+    public MemberSet targetAfterRecovery(LeaderRole leading, VotingConfiguration now) {
         if (now.isJoint()) return now.next();
-        var target = toVote();
+        var target = desiredVoters();
         if (!target.isEmpty() && areReady(leading, now, target)) return target;
         var more = now.voters()
-                .with(target.only(
+                .with(target.filter(
                         number -> isReady(leading, membership.member(number).orElseThrow())));
         return more.size() <= VotingConfiguration.MAX_VOTERS ? more : now.voters();
     }
 
     /// Returns true if all desired members are voters, and no change is in progress.
     public boolean isComplete(VotingConfiguration now) {
-        var target = toVote();
+        var target = desiredVoters();
         return !now.isJoint() && !target.isEmpty() && target.countIn(now.voters()) == target.size();
     }
 
-    private MemberSet toVote() {
+    private MemberSet desiredVoters() {
         return numbers(wanted.wanted().isEmpty() ? Set.copyOf(membership.members()) : wanted.wanted());
     }
 

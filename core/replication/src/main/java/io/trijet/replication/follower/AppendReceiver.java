@@ -11,11 +11,11 @@ import io.trijet.replication.wire.MemberMessage.Align;
 import io.trijet.replication.wire.MemberMessage.Aligned;
 import io.trijet.replication.wire.MemberMessage.Append;
 import io.trijet.replication.wire.MemberMessage.Appended;
-import io.trijet.replication.wire.MemberMessage.GiveUp;
+import io.trijet.replication.wire.MemberMessage.DeleteReplica;
 import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.replication.wire.MemberMessage.Outcome;
 import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
-import io.trijet.replication.wire.MemberMessage.Unsound;
+import io.trijet.replication.wire.MemberMessage.CorruptionReport;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.Spool;
@@ -81,7 +81,7 @@ public final class AppendReceiver {
         if (isOldLink(align.link())) return;
         boolean isRepeated = isAligned && align.link() == link;
         if (isRepeated) {
-            answer(Outcome.DONE);
+            respond(Outcome.DONE);
             return;
         }
         var log = parts.local().log();
@@ -91,13 +91,13 @@ public final class AppendReceiver {
         isAligned = false;
         long position = align.common().position();
         boolean isHeld = position >= log.startPosition() && position <= log.end();
-        boolean isAsThought = isHeld && align.last().equals(log.lastPoint());
-        if (!isAsThought) {
-            answer(Outcome.AGAIN);
+        boolean isAsExpected = isHeld && align.last().equals(log.lastPoint());
+        if (!isAsExpected) {
+            respond(Outcome.AGAIN);
             return;
         }
         if (isWithinCorruptRange(position)) {
-            if (mayDiscard(position, align.lossy())) fetchAgain(align.common());
+            if (mayDiscard(position, align.lossy())) stopForRefetch(align.common());
             return;
         }
         if (!isSame(align.common())) return;
@@ -106,15 +106,15 @@ public final class AppendReceiver {
         if (changes && mustWaitForRoom(log.end() - position)) return;
         if (parts.local().mustWaitForReaders(position)) return;
         if (!isRebuildable) {
-            askForSnapshot(align);
+            requestSnapshot(align);
             return;
         }
-        if (position < log.end() && !cut(align)) return;
+        if (position < log.end() && !truncate(align)) return;
         isAligned = true;
         reported = 0;
-        parts.local().agrees();
+        parts.local().clearSuperseded();
         learn(align.lossy());
-        answer(Outcome.DONE);
+        respond(Outcome.DONE);
         learnSafeEnd(align.safeEnd());
     }
 
@@ -128,16 +128,16 @@ public final class AppendReceiver {
 
     /// Requests a snapshot from the leader, because the broker's state cannot be rebuilt at the last position that
     /// both logs share. A divergent tail is still truncated and saved.
-    private void askForSnapshot(Align align) throws IOException {
+    private void requestSnapshot(Align align) throws IOException {
         long position = align.common().position();
         if (!mayDiscard(position, align.lossy())) return;
         if (position < parts.local().log().end()) {
             cutBytes = parts.local().log().end() - position;
-            cutMessages = parts.local().cutQuietly(position);
+            cutMessages = parts.local().truncateQuietly(position);
         }
         parts.local().state().emptyState();
         awaitsSnapshot = true;
-        answer(Outcome.SEED);
+        respond(Outcome.SEED);
     }
 
     private boolean isWithinCorruptRange(long position) {
@@ -148,8 +148,8 @@ public final class AppendReceiver {
 
     /// Stops the node so that it refetches its log from before a corrupt range. The range ends in records that only
     /// this member had, so no other member can repair it.
-    private void fetchAgain(LogPoint common) throws IOException {
-        parts.local().log().giveUpCorruptRanges(common.position());
+    private void stopForRefetch(LogPoint common) throws IOException {
+        parts.local().log().abandonRepair(common.position());
         context.fail(new IOException("the log is damaged around " + common + ", where it diverges from the log of "
                 + from + ": this node stops, and when restarted refetches its log from before the damage"));
     }
@@ -165,11 +165,11 @@ public final class AppendReceiver {
         return false;
     }
 
-    private boolean cut(Align align) throws IOException {
+    private boolean truncate(Align align) throws IOException {
         long position = align.common().position();
         if (!mayDiscard(position, align.lossy())) return false;
         long bytes = parts.local().log().end() - position;
-        cutMessages = parts.local().cutTo(position);
+        cutMessages = parts.local().truncateTo(position);
         cutBytes = bytes;
         return true;
     }
@@ -254,7 +254,7 @@ public final class AppendReceiver {
             if (!isCorruptReported)
                 logger.error("broker={} from={} damaged=\"{}\" term={}", parts.shard(), from, e.getMessage(), term);
             isCorruptReported = true;
-            context.send(from, new Unsound(term, link, e.position()));
+            context.send(from, new CorruptionReport(term, link, e.position()));
             return;
         }
         isFull = false;
@@ -268,7 +268,7 @@ public final class AppendReceiver {
 
     /// Called when more of the log is durable. Reports the progress to the leader.
     public void progressed() {
-        judgeCatchUp();
+        checkCaughtUp();
         if (isAligned && parts.local().progress() > reported) report(false);
     }
 
@@ -282,7 +282,7 @@ public final class AppendReceiver {
                 new Appended(term, link, written, echoNanos, isGap, context.confirms(), local.safeEnd(), reported));
     }
 
-    private void answer(Outcome outcome) {
+    private void respond(Outcome outcome) {
         context.send(from, new Aligned(term, link, outcome, parts.local().progress(), cutBytes, cutMessages));
     }
 
@@ -292,7 +292,7 @@ public final class AppendReceiver {
         leaderEnd = Math.max(leaderEnd, leaderSafeEnd);
         if (!isAligned) return;
         parts.local().raiseSafe(Math.min(leaderSafeEnd, parts.local().log().writtenEnd()));
-        judgeCatchUp();
+        checkCaughtUp();
     }
 
     /// Returns true if this log has every record that this member helped to commit before it restarted. It suffices
@@ -302,7 +302,7 @@ public final class AppendReceiver {
         return isAligned && parts.local().log().persistedEnd() >= leaderSafeEnd && termBefore(leaderSafeEnd) == term;
     }
 
-    private void judgeCatchUp() {
+    private void checkCaughtUp() {
         if (parts.local().log().damage().isPresent() && hasAllAcknowledged())
             parts.local().log().refetched();
         if (!isAligned || parts.local().hasCaughtUp() || !context.confirms()) return;
@@ -314,7 +314,7 @@ public final class AppendReceiver {
     public void snapshot(InstallSnapshot piece) throws IOException {
         if (isOldLink(piece.link())) return;
         if (isAligned && piece.link() == link) {
-            answer(Outcome.DONE);
+            respond(Outcome.DONE);
             return;
         }
         if (mustWaitForRoom(piece.total() + Spool.diskBytes(piece.total(), parts.tuning()))) return;
@@ -330,7 +330,7 @@ public final class AppendReceiver {
             case SnapshotReceiver.Taken.Rejected(var why) -> reject(why);
             case SnapshotReceiver.Taken.Whole(var whole) -> {
                 if (isOvertaken(whole.at())) {
-                    answer(Outcome.AGAIN);
+                    respond(Outcome.AGAIN);
                     return;
                 }
                 if (!mayDiscard(whole.at().position(), piece.lossy())) return;
@@ -340,10 +340,10 @@ public final class AppendReceiver {
                     return;
                 }
                 parts.local().state().adopt(whole);
-                parts.local().agrees();
+                parts.local().clearSuperseded();
                 isAligned = true;
                 reported = 0;
-                answer(Outcome.DONE);
+                respond(Outcome.DONE);
             }
         }
     }
@@ -357,18 +357,18 @@ public final class AppendReceiver {
         }
     }
 
-    private boolean keepsUnshared(LogPoint goesOnAt) throws IOException {
-        return parts.local().log().lastPoint().equals(goesOnAt) || parts.local().keepUnshared();
+    private boolean keepsUnshared(LogPoint resumeAt) throws IOException {
+        return parts.local().log().lastPoint().equals(resumeAt) || parts.local().keepUnshared();
     }
 
     /// Deletes this replica as the leader requests. Ignores a stale request, because the leader may have resumed
     /// replication since.
-    void giveUp(GiveUp order) throws IOException {
+    void deleteReplica(DeleteReplica order) throws IOException {
         if (isOldLink(order.link())) return;
         discardSnapshot();
         link = order.link();
         isAligned = false;
-        context.giveUpCopy();
+        context.deleteReplica();
     }
 
     /// Returns true if a snapshot that starts at `at` is obsolete because the committed part of this log already

@@ -14,14 +14,14 @@ import io.trijet.replication.wire.MemberMessage.Align;
 import io.trijet.replication.wire.MemberMessage.Aligned;
 import io.trijet.replication.wire.MemberMessage.Append;
 import io.trijet.replication.wire.MemberMessage.Appended;
-import io.trijet.replication.wire.MemberMessage.Donate;
+import io.trijet.replication.wire.MemberMessage.FetchTail;
 import io.trijet.replication.wire.MemberMessage.Election;
-import io.trijet.replication.wire.MemberMessage.GiveUp;
+import io.trijet.replication.wire.MemberMessage.DeleteReplica;
 import io.trijet.replication.wire.MemberMessage.Hello;
 import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.replication.wire.MemberMessage.OpenTerm;
 import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
-import io.trijet.replication.wire.MemberMessage.TermAnswer;
+import io.trijet.replication.wire.MemberMessage.OpenTermResponse;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -66,8 +66,8 @@ public final class FollowerRole implements ReplicaRole {
     }
 
     /// Returns true if this role follows `leader` in the given term. An empty `leader` matches any leader.
-    public boolean isOf(long asked, Optional<NodeId> leader) {
-        return term == asked && (leader.isEmpty() || leader.equals(opener));
+    public boolean isOf(long otherTerm, Optional<NodeId> leader) {
+        return term == otherTerm && (leader.isEmpty() || leader.equals(opener));
     }
 
     /// Returns true if no leader has replicated to this member since it became a follower. A former leader that has
@@ -110,8 +110,8 @@ public final class FollowerRole implements ReplicaRole {
             case Append append -> leader(from).append(append);
             case Align align -> leader(from).align(align);
             case InstallSnapshot snapshot -> leader(from).snapshot(snapshot);
-            case GiveUp giveUp -> leader(from).giveUp(giveUp);
-            case Donate donate -> donate(donate);
+            case DeleteReplica giveUp -> leader(from).deleteReplica(giveUp);
+            case FetchTail donate -> donate(donate);
             case Appended appended -> {
                 if (donation != null) donation.appended(appended);
             }
@@ -121,7 +121,7 @@ public final class FollowerRole implements ReplicaRole {
             case SnapshotReceived installed -> {
                 if (donation != null) donation.installed(installed);
             }
-            case OpenTerm _, TermAnswer _, Hello _, Election _, MemberMessage.Upkeep _ -> {}
+            case OpenTerm _, OpenTermResponse _, Hello _, Election _, MemberMessage.Upkeep _ -> {}
         }
     }
 
@@ -142,13 +142,13 @@ public final class FollowerRole implements ReplicaRole {
         return donation != null && donation.to().equals(member);
     }
 
-    private void donate(Donate donate) {
+    private void donate(FetchTail donate) {
         // A member that is already the leader needs no tail, so its request is stale.
         boolean isLate = receiver != null || donate.link() <= donatedLink;
         if (isLate) return;
         donatedLink = donate.link();
         donation = new FollowerReplicator(opener.orElseThrow(), term, parts, context, OptionalLong.of(donate.link()));
-        donation.greet();
+        donation.startHandshake();
     }
 
     @Override

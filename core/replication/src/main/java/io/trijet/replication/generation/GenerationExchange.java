@@ -99,16 +99,16 @@ public final class GenerationExchange {
         return rivals;
     }
 
-    public void metRival(NodeId member, Generation its) {
+    public void recordRival(NodeId member, Generation its) {
         parts.meter().add(ReplicationMetric.RIVAL_GENERATIONS, 1);
-        met(member, new Conflict(its, true, parts.clock().nanos()));
+        recordConflict(member, new Conflict(its, true, parts.clock().nanos()));
     }
 
     public void lacksRoom(NodeId member, Generation its) {
-        met(member, new Conflict(its, false, parts.clock().nanos()));
+        recordConflict(member, new Conflict(its, false, parts.clock().nanos()));
     }
 
-    private void met(NodeId member, Conflict conflict) {
+    private void recordConflict(NodeId member, Conflict conflict) {
         if (conflicts.put(member, conflict) == null)
             logger.error("broker={} stopped=\"{}\" node={}", parts.shard(), conflict(), membership.self());
     }

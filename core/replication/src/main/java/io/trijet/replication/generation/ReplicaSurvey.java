@@ -21,21 +21,21 @@ import java.util.random.RandomGenerator;
 /// It ends when all members that are not known to be down have responded, or after a second. One survey runs at a time;
 /// a caller that arrives meanwhile gets the next one.
 public final class ReplicaSurvey {
-    private static final long PATIENCE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
 
     /// Receives the responses of the other members.
     public interface Caller {
-        void answered(SortedMap<NodeId, RecoveryRule.Survivor> answers) throws IOException;
+        void completed(SortedMap<NodeId, RecoveryRule.Survivor> answers) throws IOException;
     }
 
     private final Membership membership;
     private final MemberParts parts;
     private final ReplicaContext context;
-    private final SortedMap<NodeId, RecoveryRule.Survivor> answers = new TreeMap<>();
+    private final SortedMap<NodeId, RecoveryRule.Survivor> responses = new TreeMap<>();
     private final Deque<Caller> callers = new ArrayDeque<>();
     private final RandomGenerator randomness;
     private long requestNumber;
-    private long begunNanos;
+    private long startNanos;
 
     public ReplicaSurvey(Membership membership, MemberParts parts, ReplicaContext context, RandomGenerator randomness) {
         this.membership = membership;
@@ -48,43 +48,43 @@ public final class ReplicaSurvey {
         return callers.size() > 1;
     }
 
-    public void ask(Caller caller) throws IOException {
+    public void request(Caller caller) throws IOException {
         callers.add(caller);
         if (callers.size() == 1) begin();
     }
 
     private void begin() throws IOException {
-        answers.clear();
+        responses.clear();
         requestNumber = randomness.nextLong();
-        begunNanos = parts.clock().nanos();
-        tick(begunNanos);
+        startNanos = parts.clock().nanos();
+        tick(startNanos);
     }
 
     public void tick(long nowNanos) throws IOException {
         if (callers.isEmpty()) return;
         var awaited = awaited();
-        if (awaited.isEmpty() || nowNanos - begunNanos >= PATIENCE_NANOS) {
+        if (awaited.isEmpty() || nowNanos - startNanos >= TIMEOUT_NANOS) {
             end();
             return;
         }
         long term = parts.store().remembered().term();
-        for (var member : awaited) context.send(member, new MemberMessage.AskStanding(term, requestNumber));
+        for (var member : awaited) context.send(member, new MemberMessage.SurveyRequest(term, requestNumber));
     }
 
-    public void received(NodeId from, MemberMessage.Standing standing) throws IOException {
+    public void received(NodeId from, MemberMessage.SurveyResponse standing) throws IOException {
         if (callers.isEmpty() || standing.link() != requestNumber) return;
-        answers.put(from, standing.survivor());
+        responses.put(from, standing.survivor());
         if (awaited().isEmpty()) end();
     }
 
     private List<NodeId> awaited() {
         return membership.others().stream()
-                .filter(member -> context.isReachable(member) && !answers.containsKey(member))
+                .filter(member -> context.isReachable(member) && !responses.containsKey(member))
                 .toList();
     }
 
     private void end() throws IOException {
-        callers.remove().answered(new TreeMap<>(answers));
+        callers.remove().completed(new TreeMap<>(responses));
         if (!callers.isEmpty()) begin();
     }
 }

@@ -10,54 +10,54 @@ import java.time.Duration;
 /// replica would never catch up.
 final class CatchUpThrottle {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
-    private static final long SHORTEST_LOOK = Duration.ofMillis(100).toNanos();
-    private static final long LONGEST_LOOK = Duration.ofMinutes(1).toNanos();
+    private static final long MIN_SAMPLE_NANOS = Duration.ofMillis(100).toNanos();
+    private static final long MAX_SAMPLE_NANOS = Duration.ofMinutes(1).toNanos();
     /// The write rate, in bytes per second, below which catch-up is not throttled. Offset commits alone can write
     /// this much, and a catch-up does not disturb them.
     private static final long QUIET_PER_SECOND = 16 * 1024;
 
     private final long bytesPerSecond;
-    private long lookedNanos;
-    private long lookedEnd;
+    private long sampledNanos;
+    private long sampledEnd;
     private long newPerSecond = QUIET_PER_SECOND;
     private boolean hasWholeSecond;
-    private long restsUntil;
+    private long pausedUntil;
 
     /// Creates a throttle for a log that currently ends at `end`. A `bytesPerSecond` of 0 means unlimited.
     CatchUpThrottle(long bytesPerSecond, long nowNanos, long end) {
         this.bytesPerSecond = bytesPerSecond;
-        lookedNanos = nowNanos;
-        lookedEnd = end;
-        restsUntil = nowNanos;
+        sampledNanos = nowNanos;
+        sampledEnd = end;
+        pausedUntil = nowNanos;
     }
 
     /// Updates the measured write rate from the log's current `end`, and returns true if sending must pause.
-    boolean rests(long nowNanos, long end) {
-        long passed = Math.min(nowNanos - lookedNanos, LONGEST_LOOK);
+    boolean isPaused(long nowNanos, long end) {
+        long passed = Math.min(nowNanos - sampledNanos, MAX_SAMPLE_NANOS);
         if (passed >= SECOND) {
             newPerSecond = writeRate(end, passed);
-            lookedNanos = nowNanos;
-            lookedEnd = end;
+            sampledNanos = nowNanos;
+            sampledEnd = end;
             hasWholeSecond = true;
-        } else if (!hasWholeSecond && passed >= SHORTEST_LOOK) {
+        } else if (!hasWholeSecond && passed >= MIN_SAMPLE_NANOS) {
             // Estimate the rate early: retention could overtake the replica in its first second, and each new
             // attempt gets a new throttle.
             newPerSecond = Math.max(QUIET_PER_SECOND, writeRate(end, passed));
         }
-        return nowNanos < restsUntil;
+        return nowNanos < pausedUntil;
     }
 
     private long writeRate(long end, long passedNanos) {
-        return (end - lookedEnd) * 1_000 / (passedNanos / 1_000_000);
+        return (end - sampledEnd) * 1_000 / (passedNanos / 1_000_000);
     }
 
     void sent(long bytes, long nowNanos) {
         if (bytesPerSecond == 0 || newPerSecond < QUIET_PER_SECOND) return;
         long speed = Math.max(bytesPerSecond, 2 * newPerSecond);
-        restsUntil = Math.max(nowNanos, restsUntil) + bytes * 1_000_000 / speed * 1_000;
+        pausedUntil = Math.max(nowNanos, pausedUntil) + bytes * 1_000_000 / speed * 1_000;
     }
 
-    long restsUntil() {
-        return restsUntil;
+    long pausedUntil() {
+        return pausedUntil;
     }
 }

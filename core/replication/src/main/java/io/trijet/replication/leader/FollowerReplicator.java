@@ -13,7 +13,7 @@ import io.trijet.replication.wire.MemberMessage;
 import io.trijet.replication.wire.MemberMessage.Align;
 import io.trijet.replication.wire.MemberMessage.Aligned;
 import io.trijet.replication.wire.MemberMessage.Appended;
-import io.trijet.replication.wire.MemberMessage.GiveUp;
+import io.trijet.replication.wire.MemberMessage.DeleteReplica;
 import io.trijet.replication.wire.MemberMessage.Hello;
 import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
 import io.trijet.storage.TermStart;
@@ -38,16 +38,16 @@ public final class FollowerReplicator {
     private final MemberParts parts;
     private final ReplicaContext context;
     private final OptionalLong givenLink;
-    private Progress progress = new Resting();
-    private long saidNanos;
+    private Progress progress = new Idle();
+    private long sentNanos;
     private boolean isResuming;
     private boolean isTimed;
     private boolean isStopped;
     private boolean trails;
     /// The end of the log when the current replication stream started.
-    private long owedEnd;
+    private long logEndAtStreamStart;
     /// The follower's directory id when the current replication stream started.
-    private Optional<String> fedDirectory = Optional.empty();
+    private Optional<String> streamDirectory = Optional.empty();
 
     private sealed interface Progress {
         default long link() {
@@ -56,10 +56,10 @@ public final class FollowerReplicator {
     }
 
     /// Nothing is in progress.
-    private record Resting() implements Progress {}
+    private record Idle() implements Progress {}
 
     /// Waiting for the response to a handshake with this nonce or a later one.
-    private record Greeting(long nonce) implements Progress {}
+    private record Handshaking(long nonce) implements Progress {}
 
     /// Waiting for the response to an `Align` request. `start` is the start of the follower's log.
     private record Aligning(Align message, long start, int attempts) implements Progress {
@@ -69,7 +69,7 @@ public final class FollowerReplicator {
         }
     }
 
-    private record Seeding(SnapshotSender snapshot) implements Progress {
+    private record SendingSnapshot(SnapshotSender snapshot) implements Progress {
         @Override
         public long link() {
             return snapshot.link();
@@ -98,54 +98,54 @@ public final class FollowerReplicator {
     }
 
     /// Starts or restarts the replication session with a handshake.
-    public void greet() {
-        saidNanos = parts.clock().nanos();
-        progress = new Greeting(context.greet(to));
+    public void startHandshake() {
+        sentNanos = parts.clock().nanos();
+        progress = new Handshaking(context.sendHello(to));
     }
 
     /// Called with every heartbeat.
     public void tick(long nowNanos) throws IOException {
-        if (!isFed()) {
+        if (!holdsReplica()) {
             // The member still receives handshakes, from which it learns the leader.
-            progress = new Resting();
+            progress = new Idle();
             return;
         }
         switch (progress) {
-            case Resting _ -> greet();
-            case Greeting greeting -> greetAgain(greeting, nowNanos);
+            case Idle _ -> startHandshake();
+            case Handshaking greeting -> retryHandshake(greeting, nowNanos);
             case Aligning aligning -> alignAgain(aligning, nowNanos);
-            case Seeding installing -> installing.snapshot().tick(nowNanos);
-            case Streaming streaming when streaming.stream().isCutOff() || hasOtherDirectory() -> greet();
+            case SendingSnapshot installing -> installing.snapshot().tick(nowNanos);
+            case Streaming streaming when streaming.stream().isBehindLogStart() || hasOtherDirectory() -> startHandshake();
             case Streaming streaming -> streaming.stream().tick(nowNanos);
         }
     }
 
-    private void greetAgain(Greeting greeting, long nowNanos) {
-        saidNanos = nowNanos;
+    private void retryHandshake(Handshaking greeting, long nowNanos) {
+        sentNanos = nowNanos;
         // The first nonce stays valid, so a response to any of the handshakes is accepted.
-        context.greet(to);
+        context.sendHello(to);
         progress = greeting;
     }
 
     private void alignAgain(Aligning aligning, long nowNanos) {
-        if (nowNanos - saidNanos < parts.config().pace().retransmit().toNanos()) return;
+        if (nowNanos - sentNanos < parts.config().pace().retransmit().toNanos()) return;
         if (aligning.attempts() >= ALIGN_ATTEMPTS) {
-            greet();
+            startHandshake();
             return;
         }
-        saidNanos = nowNanos;
+        sentNanos = nowNanos;
         context.send(to, aligning.message());
         progress = new Aligning(aligning.message(), aligning.start(), aligning.attempts() + 1);
     }
 
     /// Returns true if the member should hold a replica.
-    boolean isFed() {
-        return context.feeds(to);
+    boolean holdsReplica() {
+        return context.replicatesTo(to);
     }
 
     /// Called when the follower reconnects. Retransmits, because in-flight messages may have been lost.
     public void connected(long nowNanos) throws IOException {
-        if (progress instanceof Streaming(var stream) && !stream.isCutOff()) stream.resend(nowNanos);
+        if (progress instanceof Streaming(var stream) && !stream.isBehindLogStart()) stream.resend(nowNanos);
         else tick(nowNanos);
     }
 
@@ -153,8 +153,8 @@ public final class FollowerReplicator {
     void ship(long nowNanos) throws IOException {
         assert !isStopped : "replicates to " + to + " after its role in term " + term + " has ended";
         if (!(progress instanceof Streaming(var stream))) return;
-        if (stream.isCutOff()) {
-            greet();
+        if (stream.isBehindLogStart()) {
+            startHandshake();
             return;
         }
         boolean hasMore = stream.ship(nowNanos);
@@ -197,14 +197,14 @@ public final class FollowerReplicator {
     }
 
     public void hello(Hello hello) throws IOException {
-        if (!isFed()) {
+        if (!holdsReplica()) {
             // Stop counting the replica before it is asked to delete its log.
-            progress = new Resting();
+            progress = new Idle();
             boolean isEmpty = hello.state().last().position() == 0;
-            if (!isEmpty && context.canGiveUp(to)) context.send(to, new GiveUp(term, context.nextLink()));
+            if (!isEmpty && context.canDeleteReplica(to)) context.send(to, new DeleteReplica(term, context.nextLink()));
             return;
         }
-        if (progress instanceof Greeting(long nonce) && hello.isAnswer() && hello.link() >= nonce) align(hello.state());
+        if (progress instanceof Handshaking(long nonce) && hello.isResponse() && hello.link() >= nonce) align(hello.state());
     }
 
     private void align(MemberMessage.State state) throws IOException {
@@ -218,7 +218,7 @@ public final class FollowerReplicator {
         // impossible without it.
         if (common.isPresent()) parts.local().raiseSafe(Math.min(common.getAsLong(), state.safeEnd()));
         long link = givenLink.orElseGet(context::nextLink);
-        saidNanos = parts.clock().nanos();
+        sentNanos = parts.clock().nanos();
         if (common.isEmpty()) {
             snapshot(link, SnapshotSender.ofWholeLog(parts, state));
             return;
@@ -249,7 +249,7 @@ public final class FollowerReplicator {
                     to,
                     parts.local().log().startPosition(),
                     term);
-            progress = new Resting();
+            progress = new Idle();
             return;
         }
         logger.info(
@@ -260,12 +260,12 @@ public final class FollowerReplicator {
                 term);
         parts.meter().add(ReplicationMetric.SEEDS_SENT, 1);
         var feed = new SnapshotSender(to, term, link, parts, context, snapshot.get());
-        progress = new Seeding(feed);
-        feed.tick(saidNanos);
+        progress = new SendingSnapshot(feed);
+        feed.tick(sentNanos);
     }
 
     public void installed(SnapshotReceived installed) {
-        if (progress instanceof Seeding(var snapshot) && snapshot.link() == installed.link())
+        if (progress instanceof SendingSnapshot(var snapshot) && snapshot.link() == installed.link())
             snapshot.installed(installed);
         else parts.meter().add(ReplicationMetric.STALE_LINK, 1);
     }
@@ -276,7 +276,7 @@ public final class FollowerReplicator {
             return;
         }
         switch (aligned.outcome()) {
-            case AGAIN -> greet();
+            case AGAIN -> startHandshake();
             case SEED -> snapshotState();
             case DONE -> startStreaming(aligned);
         }
@@ -291,23 +291,23 @@ public final class FollowerReplicator {
     private void startStreaming(Aligned aligned) throws IOException {
         var from = switch (progress) {
             case Aligning aligning -> aligning.message().common();
-            case Seeding installing -> installing.snapshot().at();
-            case Resting _, Greeting _, Streaming _ -> null;
+            case SendingSnapshot installing -> installing.snapshot().at();
+            case Idle _, Handshaking _, Streaming _ -> null;
         };
         if (from == null) return;
-        if (aligned.cutBytes() > 0) reportCut(aligned);
+        if (aligned.cutBytes() > 0) reportTruncation(aligned);
         logger.info("broker={} member={} streaming from={} term={}", parts.shard(), to, from, term);
         long onDisk = Math.min(aligned.progress(), from.position());
         var stream = new ReplicationProgress(to, term, aligned.link(), from, onDisk, parts);
         stream.trail(trails);
         progress = new Streaming(stream);
-        owedEnd = parts.local().log().end();
-        fedDirectory = parts.channel().directoryIdOf(to);
+        logEndAtStreamStart = parts.local().log().end();
+        streamDirectory = parts.channel().directoryIdOf(to);
         ship(parts.clock().nanos());
     }
 
-    private void reportCut(Aligned aligned) {
-        parts.local().countCut(aligned.cutBytes(), aligned.cutMessages());
+    private void reportTruncation(Aligned aligned) {
+        parts.local().countTruncation(aligned.cutBytes(), aligned.cutMessages());
         logger.warn(
                 "broker={} member={} rejoined with a divergent tail: bytes={} messages={} kept=diverged/ term={}",
                 parts.shard(),
@@ -323,7 +323,7 @@ public final class FollowerReplicator {
             return;
         }
         long now = parts.clock().nanos();
-        if (!stream.isCutOff()) stream.appended(appended, now);
+        if (!stream.isBehindLogStart()) stream.appended(appended, now);
         ship(now);
     }
 
@@ -363,13 +363,13 @@ public final class FollowerReplicator {
     /// may have acknowledged. That is the log as of the start of this replication session, when the old directory
     /// was already gone. Later records are not required, because writes may never pause.
     public boolean hasAllOwed() {
-        return progress instanceof Streaming(var stream) && stream.onDisk() >= owedEnd && !hasOtherDirectory();
+        return progress instanceof Streaming(var stream) && stream.onDisk() >= logEndAtStreamStart && !hasOtherDirectory();
     }
 
     /// Returns true if the follower's directory id has changed, so that the tracked progress is that of its
     /// previous disk.
     private boolean hasOtherDirectory() {
-        return !fedDirectory.equals(parts.channel().directoryIdOf(to));
+        return !streamDirectory.equals(parts.channel().directoryIdOf(to));
     }
 
     public boolean isStreaming() {
@@ -402,11 +402,11 @@ public final class FollowerReplicator {
             case Streaming streaming ->
                 OptionalLong.of(
                         Math.min(streaming.stream().onDisk(), streaming.stream().writtenThere()));
-            case Seeding installing ->
+            case SendingSnapshot installing ->
                 OptionalLong.of(installing.snapshot().at().position());
             case Aligning aligning ->
                 OptionalLong.of(aligning.message().common().position());
-            case Resting _, Greeting _ -> OptionalLong.empty();
+            case Idle _, Handshaking _ -> OptionalLong.empty();
         };
     }
 }

@@ -12,12 +12,12 @@ import io.trijet.replication.member.ReplicaRole;
 import io.trijet.replication.wire.MemberMessage;
 import io.trijet.replication.wire.MemberMessage.Aligned;
 import io.trijet.replication.wire.MemberMessage.Appended;
-import io.trijet.replication.wire.MemberMessage.Donate;
+import io.trijet.replication.wire.MemberMessage.FetchTail;
 import io.trijet.replication.wire.MemberMessage.Election;
 import io.trijet.replication.wire.MemberMessage.Hello;
 import io.trijet.replication.wire.MemberMessage.OpenTerm;
 import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
-import io.trijet.replication.wire.MemberMessage.TermAnswer;
+import io.trijet.replication.wire.MemberMessage.OpenTermResponse;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class LeaderRole implements ReplicaRole {
     }
 
     public void begin() {
-        for (var replicator : replicators.values()) replicator.greet();
+        for (var replicator : replicators.values()) replicator.startHandshake();
     }
 
     @Override
@@ -108,7 +108,7 @@ public final class LeaderRole implements ReplicaRole {
         long before = parts.local().safeEnd();
         if (safeEnd >= openingEnd) parts.local().raiseSafe(safeEnd);
         if (parts.local().safeEnd() > before) reportSoon();
-        judgeAcknowledgement();
+        updateAcknowledgement();
     }
 
     /// Returns true in `sync` mode, where a leader without an in-sync replica cannot commit, but stays leader until
@@ -134,7 +134,7 @@ public final class LeaderRole implements ReplicaRole {
         for (var replicator : replicators.values()) replicator.reportSafeEndIfNew();
     }
 
-    private void judgeAcknowledgement() {
+    private void updateAcknowledgement() {
         boolean isWaitedFor = !needsReplica();
         for (var replicator : replicators.values()) isWaitedFor |= replicator.isInSync();
         var next = isWaitedFor ? Acknowledgement.WHEN_SAFE : Acknowledgement.STORED_ONLY;
@@ -162,8 +162,8 @@ public final class LeaderRole implements ReplicaRole {
             }
             case SnapshotReceived installed -> replicator(from).installed(installed);
             // No other member replicates in this leader's term. Late responses to `OpenTerm` are ignored.
-            case MemberMessage.ToFollower _, Donate _ -> parts.meter().add(ReplicationMetric.MALFORMED, 1);
-            case OpenTerm _, TermAnswer _, Hello _, Election _, MemberMessage.Upkeep _ -> {}
+            case MemberMessage.ToFollower _, FetchTail _ -> parts.meter().add(ReplicationMetric.MALFORMED, 1);
+            case OpenTerm _, OpenTermResponse _, Hello _, Election _, MemberMessage.Upkeep _ -> {}
         }
     }
 
@@ -180,7 +180,7 @@ public final class LeaderRole implements ReplicaRole {
         long furthestLag = 0;
         int inSync = 0;
         for (var replicator : replicators.values()) {
-            if (!replicator.isFed()) continue;
+            if (!replicator.holdsReplica()) continue;
             furthestLag = Math.max(furthestLag, end - replicator.onDisk());
             if (replicator.isInSync()) inSync++;
         }
@@ -196,12 +196,12 @@ public final class LeaderRole implements ReplicaRole {
 
     @Override
     public void healthChanged(NodeId member) {
-        trailing.beCautious(parts.clock().nanos());
+        trailing.suspend(parts.clock().nanos());
         progressed();
     }
 
     @Override
-    public void othersAre(List<NodeId> others) {
+    public void membersChanged(List<NodeId> others) {
         replicators.values().removeIf(replicator -> {
             boolean hasLeft = !others.contains(replicator.to());
             if (hasLeft) replicator.stop();
@@ -211,9 +211,9 @@ public final class LeaderRole implements ReplicaRole {
             if (!replicators.containsKey(member)) {
                 var replicator = to(member);
                 replicators.put(member, replicator);
-                replicator.greet();
+                replicator.startHandshake();
             }
-        trailing.beCautious(parts.clock().nanos());
+        trailing.suspend(parts.clock().nanos());
     }
 
     @Override
@@ -241,7 +241,7 @@ public final class LeaderRole implements ReplicaRole {
         if (awaited.isEmpty()) return;
         long served = Long.MAX_VALUE;
         for (var replicator : replicators.values())
-            if (replicator.isFed() && replicator.isReachable()) served = Math.min(served, replicator.served());
+            if (replicator.holdsReplica() && replicator.isReachable()) served = Math.min(served, replicator.served());
         awaited.release(served, parts.clock().nanos());
     }
 
@@ -250,7 +250,7 @@ public final class LeaderRole implements ReplicaRole {
         long end = parts.local().log().end();
         long lowest = parts.local().safeEnd();
         for (var replicator : replicators.values())
-            if (replicator.isFed())
+            if (replicator.holdsReplica())
                 lowest = Math.min(lowest, replicator.needed().orElse(0));
         return Math.max(
                 lowest,

@@ -29,7 +29,7 @@ final class ReplicationProgress {
     private final long link;
     private final MemberParts parts;
     private final ReplicationConfig.Shipping shipping;
-    private final CatchUpThrottle copy;
+    private final CatchUpThrottle throttle;
     private LogPoint next;
     private long sentEnd;
     private long lastShipmentEnd;
@@ -60,7 +60,7 @@ final class ReplicationProgress {
         this.onDisk = onDisk;
         arrivedNanos = parts.clock().nanos();
         movedNanos = arrivedNanos;
-        copy = new CatchUpThrottle(
+        throttle = new CatchUpThrottle(
                 shipping.copyBytesPerSecond(), arrivedNanos, parts.local().log().writtenEnd());
     }
 
@@ -90,16 +90,16 @@ final class ReplicationProgress {
     }
 
     /// Returns true if retention has deleted records that the follower still needs.
-    boolean isCutOff() {
+    boolean isBehindLogStart() {
         return Math.min(next.position(), writtenThere) < parts.local().log().startPosition();
     }
 
     /// Sends up to `passBytes` of new records, unless they are delayed for batching or throttled. Returns true if
     /// that limit left records unsent.
     boolean ship(long nowNanos) throws IOException {
-        boolean isCopied = isCopied();
-        if (isCopied && copy.rests(nowNanos, parts.local().log().writtenEnd())) return false;
-        if (gathers(nowNanos)) return false;
+        boolean isThrottled = isThrottled();
+        if (isThrottled && throttle.isPaused(nowNanos, parts.local().log().writtenEnd())) return false;
+        if (isBatching(nowNanos)) return false;
         long before = next.position();
         boolean hasMore = shipPass(nowNanos);
         if (next.position() > before) {
@@ -107,7 +107,7 @@ final class ReplicationProgress {
             lastShipmentEnd = next.position();
             shippedNanos = nowNanos;
             shippedBytes = next.position() - before;
-            if (isCopied) copy.sent(shippedBytes, nowNanos);
+            if (isThrottled) throttle.sent(shippedBytes, nowNanos);
             parts.meter().add(ReplicationMetric.SHIPMENTS, 1);
         }
         return hasMore;
@@ -115,14 +115,14 @@ final class ReplicationProgress {
 
     /// Returns true if the follower is far behind and does not count toward the quorum, so that its catch-up may be
     /// throttled.
-    private boolean isCopied() {
+    private boolean isThrottled() {
         return !confirms && unsent() > parts.config().limits().inSyncLagBytes();
     }
 
     /// Returns true if unsent records should wait to form a larger batch, which lowers the cost per message at both
     /// ends. They wait for the leader's next fsync, and while two batches are in flight: the follower fsyncs one
     /// while the next is queued. A full chunk is always sent.
-    private boolean gathers(long nowNanos) {
+    private boolean isBatching(long nowNanos) {
         boolean isBusy =
                 onDisk < shipmentBeforeEnd || parts.local().isGathered(next.position()) || isHeldBack(nowNanos);
         return isBusy && unsent() < shipping.chunkBytes();
@@ -142,14 +142,14 @@ final class ReplicationProgress {
     /// or no commit waits for it. The latter applies only under load, so that otherwise a change of topics or users
     /// reaches all members immediately.
     boolean isHeldBack(long nowNanos) {
-        if (nowNanos < copy.restsUntil()) return unsent() > 0;
+        if (nowNanos < throttle.pausedUntil()) return unsent() > 0;
         boolean isUnderLoad = shippedBytes >= shipping.chunkBytes() / PARTS_OF_A_CHUNK;
         return trails && isUnderLoad && unsent() > 0 && nowNanos < heldUntil();
     }
 
     long heldUntil() {
         long trailing = shippedNanos + TrailingFollowers.INTERVAL_NANOS;
-        return trails ? Math.max(copy.restsUntil(), trailing) : copy.restsUntil();
+        return trails ? Math.max(throttle.pausedUntil(), trailing) : throttle.pausedUntil();
     }
 
     private boolean shipPass(long nowNanos) throws IOException {
@@ -167,9 +167,9 @@ final class ReplicationProgress {
     /// Sends one chunk and returns its size in bytes; 0 if the next record is corrupt in the local log.
     private int shipChunk(long nowNanos) throws IOException {
         var log = parts.local().log();
-        int max = soundBytes();
+        int max = intactBytes();
         if (max == 0) return 0;
-        try (var view = log.glance(next.position(), max)) {
+        try (var view = log.transientView(next.position(), max)) {
             var bytes = view.bytes();
             long end = next.position() + bytes.byteSize();
             var after = pointAt(end);
@@ -187,7 +187,7 @@ final class ReplicationProgress {
     }
 
     /// Returns the number of bytes that may be sent before the next known corrupt range, at most one chunk.
-    private int soundBytes() {
+    private int intactBytes() {
         long max = shipping.chunkBytes();
         for (var corruptRange : parts.local().log().corruptRanges()) {
             if (corruptRange.after().position() <= next.position()) continue;

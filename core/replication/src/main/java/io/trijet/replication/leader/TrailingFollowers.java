@@ -15,13 +15,13 @@ final class TrailingFollowers {
     /// for.
     static final long INTERVAL_NANOS = Duration.ofMillis(20).toNanos();
     /// How long all followers receive records without delay after a commit was late.
-    private static final long CAUTION_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long SUSPENSION_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Collection<FollowerReplicator> followers;
     private final CommitRule rule;
     private long checkedNanos;
     private long checkedEnd;
-    private long cautiousUntil;
+    private long suspendedUntil;
     private boolean isChosen;
 
     /// Creates an instance over a live view of the `followers`. `rule` determines how many of them an
@@ -40,17 +40,17 @@ final class TrailingFollowers {
     void written(long nowNanos, long safeEnd, long writtenEnd) {
         if (followers.size() <= needed()) return;
         if (nowNanos - checkedNanos >= INTERVAL_NANOS) {
-            if (safeEnd < checkedEnd) beCautious(nowNanos);
+            if (safeEnd < checkedEnd) suspend(nowNanos);
             checkedNanos = nowNanos;
             checkedEnd = writtenEnd;
         }
-        if (!isChosen && nowNanos >= cautiousUntil) choose();
+        if (!isChosen && nowNanos >= suspendedUntil) choose();
     }
 
     /// Temporarily sends records to all followers without delay. Called when a follower joins, leaves or is slow,
     /// because a commit may then need any of them.
-    void beCautious(long nowNanos) {
-        cautiousUntil = nowNanos + CAUTION_NANOS;
+    void suspend(long nowNanos) {
+        suspendedUntil = nowNanos + SUSPENSION_NANOS;
         isChosen = false;
         for (var follower : followers) follower.trail(false);
     }

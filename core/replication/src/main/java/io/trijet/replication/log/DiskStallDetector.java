@@ -9,7 +9,7 @@ public final class DiskStallDetector {
     private final long stallNanos;
     private final long heartbeatNanos;
     private long lastPersisted = -1;
-    private long lastLookNanos;
+    private long lastCheckNanos;
     private long waitedNanos;
 
     /// Creates a detector with the timeout `stallNanos`. `heartbeatNanos` is the normal interval between checks.
@@ -21,9 +21,9 @@ public final class DiskStallDetector {
     /// Returns true if written bytes have waited too long without any of them being fsynced.
     public boolean isStuck(long writtenEnd, long persistedEnd, long nowNanos) {
         boolean moves = persistedEnd >= writtenEnd || persistedEnd != lastPersisted;
-        waitedNanos = moves ? 0 : waitedNanos + Math.min(nowNanos - lastLookNanos, 2 * heartbeatNanos);
+        waitedNanos = moves ? 0 : waitedNanos + Math.min(nowNanos - lastCheckNanos, 2 * heartbeatNanos);
         lastPersisted = persistedEnd;
-        lastLookNanos = nowNanos;
+        lastCheckNanos = nowNanos;
         return waitedNanos >= stallNanos;
     }
 }

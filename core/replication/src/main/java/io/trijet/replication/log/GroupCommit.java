@@ -36,8 +36,8 @@ final class GroupCommit {
     private final BurstRule burst;
     private final int gatherFromBytes;
     private final int enoughBytes;
-    private long asked;
-    private long carried;
+    private long requestedEnd;
+    private long lastBatchBytes;
     private long beganNanos;
     private long dueNanos;
     private boolean isStopped;
@@ -63,7 +63,7 @@ final class GroupCommit {
         this.gatherNanos = gatherNanos;
         this.failed = failed;
         burst = new BurstRule(gatherNanos, tuning);
-        asked = log.end();
+        requestedEnd = log.end();
     }
 
     void appended() {
@@ -79,8 +79,8 @@ final class GroupCommit {
         if (isStopped) return;
         long now = clock.nanos();
         long due = burst.waitUntil(now);
-        if (carried >= gatherFromBytes) due = Math.max(due, beganNanos + gatherNanos);
-        if (!leads || log.end() - asked >= enoughBytes || due <= now) {
+        if (lastBatchBytes >= gatherFromBytes) due = Math.max(due, beganNanos + gatherNanos);
+        if (!leads || log.end() - requestedEnd >= enoughBytes || due <= now) {
             fsync();
         } else if (timer == null || due != dueNanos) {
             if (timer != null) timer.cancel();
@@ -90,8 +90,8 @@ final class GroupCommit {
     }
 
     /// Returns true if everything written from `position` on waits for a deferred fsync.
-    boolean isPutOff(long position) {
-        return timer != null && position >= asked;
+    boolean isDeferred(long position) {
+        return timer != null && position >= requestedEnd;
     }
 
     private void fsyncGathered() {
@@ -109,9 +109,9 @@ final class GroupCommit {
         if (timer != null) timer.cancel();
         timer = null;
         beganNanos = clock.nanos();
-        carried = log.end() - asked;
-        asked = log.end();
-        burst.fsyncBegins(asked, beganNanos);
+        lastBatchBytes = log.end() - requestedEnd;
+        requestedEnd = log.end();
+        burst.fsyncBegins(requestedEnd, beganNanos);
         log.persist();
     }
 

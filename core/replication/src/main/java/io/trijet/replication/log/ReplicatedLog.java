@@ -122,7 +122,7 @@ public final class ReplicatedLog {
         log.onPersisted(new Disk());
         log.startScrubbing();
         state.start(isAlone);
-        if (state.isHere())
+        if (state.isAvailable())
             raiseSafe(Math.max(Math.max(store.safeEndFile().marked(), checkpointed()), log.startPosition()));
     }
 
@@ -147,7 +147,7 @@ public final class ReplicatedLog {
     }
 
     /// Sets the safe end (high watermark) to that of a snapshot or a reset log, without notifying the listener.
-    void placeSafeEnd(long position) {
+    void setSafeEnd(long position) {
         safeEnd = position;
     }
 
@@ -165,7 +165,7 @@ public final class ReplicatedLog {
 
     /// Returns the high watermark that other members may rely on. It is 0 while this log may diverge from the log
     /// chosen by a forced recovery.
-    public long vouchedEnd() {
+    public long advertisedSafeEnd() {
         return isSuperseded() ? 0 : safeEnd;
     }
 
@@ -190,7 +190,7 @@ public final class ReplicatedLog {
 
     /// Records that this whole log matches the history chosen by the latest forced recovery, so that it is no
     /// longer treated as possibly divergent.
-    public void agrees() {
+    public void clearSuperseded() {
         sharedEnd = OptionalLong.empty();
     }
 
@@ -204,7 +204,7 @@ public final class ReplicatedLog {
             return false;
         }
         if (mustWaitForReaders(from)) return false;
-        cutQuietly(from);
+        truncateQuietly(from);
         state.emptyState();
         return true;
     }
@@ -276,7 +276,7 @@ public final class ReplicatedLog {
 
     /// Returns true if all records from `position` on wait for the next fsync. They are replicated when it starts.
     public boolean isGathered(long position) {
-        return commit.isPutOff(position);
+        return commit.isDeferred(position);
     }
 
     private void shipGathered() {
@@ -295,7 +295,7 @@ public final class ReplicatedLog {
     /// Advances the safe end (high watermark) to `end` and notifies the listener. Does nothing while the disk is
     /// stalled, the member is draining, or the broker state is missing.
     public void raiseSafe(long end) {
-        if (end <= safeEnd || isFrozen || !state.isHere() || !trouble.isEmpty()) return;
+        if (end <= safeEnd || isFrozen || !state.isAvailable() || !trouble.isEmpty()) return;
         assert end <= log.writtenEnd() : "safe end " + end + " past written end " + log.writtenEnd();
         safeEnd = end;
         commit.safe(end);
@@ -333,7 +333,7 @@ public final class ReplicatedLog {
     }
 
     public void tick(long nowNanos) throws IOException {
-        judgeDisk(nowNanos);
+        checkDiskStall(nowNanos);
         state.tick();
         boolean isFsyncDue = hasUnsynced
                 && nowNanos - fsyncedNanos >= config.pace().flushInterval().toNanos();
@@ -365,7 +365,7 @@ public final class ReplicatedLog {
         if (store.safeEndFile().marked() > position) store.safeEndFile().set(position);
     }
 
-    private void judgeDisk(long nowNanos) {
+    private void checkDiskStall(long nowNanos) {
         boolean isStuck = watch.isStuck(log.writtenEnd(), log.persistedEnd(), nowNanos);
         if (isStuck == !trouble.isEmpty()) return;
         trouble = isStuck ? "the disk is not completing writes" : "";
@@ -385,28 +385,28 @@ public final class ReplicatedLog {
     }
 
     /// Returns true if the log has no corrupt range, and no lost tail that remains to be fetched.
-    public boolean isWhole() {
+    public boolean isIntact() {
         return log.damage().isEmpty() && log.corruptRanges().isEmpty();
     }
 
     /// Truncates the log to `position`, saving the tail in `diverged/`. Returns the number of truncated messages.
-    public long cutTo(long position) throws IOException {
-        long messages = cutQuietly(position);
-        state.cutTo(position);
+    public long truncateTo(long position) throws IOException {
+        long messages = truncateQuietly(position);
+        state.onTruncated(position);
         return messages;
     }
 
-    /// Truncates the log like `cutTo`, but does not notify the broker, whose state will be replaced.
-    public long cutQuietly(long position) throws IOException {
+    /// Truncates the log like `truncateTo`, but does not notify the broker, whose state will be replaced.
+    public long truncateQuietly(long position) throws IOException {
         assert !leads : "the leader truncates its log from " + log.end() + " to " + position;
-        state.gone();
+        state.invalidate();
         log.write();
         long messages = messagesFrom(position);
         // Lower the saved safe end first, so that it never covers records that are written there later.
         lowerMark(position);
         long bytes = log.truncateTo(position);
         safeEnd = Math.min(safeEnd, position);
-        countCut(bytes, messages);
+        countTruncation(bytes, messages);
         logger.warn(
                 "broker={} cut={} bytes={} messages={} kept=diverged/ term={}",
                 shard,
@@ -418,7 +418,7 @@ public final class ReplicatedLog {
     }
 
     /// Counts a truncation of this log, or one that a rejoining member has reported.
-    public void countCut(long bytes, long messages) {
+    public void countTruncation(long bytes, long messages) {
         cutBytes += bytes;
         cutMessages += messages;
         meter.add(ReplicationMetric.CUT_BYTES, bytes);

@@ -20,7 +20,7 @@ public final class ReplicatedState {
     private final CheckpointSource checkpoints;
     private final KeptExchange kept;
     private final SnapshotInstall installing;
-    private boolean isHere;
+    private boolean isAvailable;
     private boolean isEmptied;
 
     ReplicatedState(ReplicatedLog owner, ReplicationParts parts, HardStateStore store) {
@@ -39,29 +39,29 @@ public final class ReplicatedState {
         // Positions below the saved safe end that a power failure lost may be rewritten with different records.
         owner.lowerMark(log.end());
         // Without an initial state nothing can be served until a leader sends a snapshot.
-        isHere = !installing.isUnderWay() && isRebuildable(log.end());
+        isAvailable = !installing.isInProgress() && isRebuildable(log.end());
         if (needsSnapshot() && !isAlone) emptyState();
     }
 
     void tick() throws IOException {
-        installing.takeWhenThere();
+        installing.applyIfReady();
     }
 
     /// Called whenever the safe end (high watermark) is saved periodically. Deletes the stored snapshot if it is no
     /// longer needed.
     void marked() throws IOException {
-        installing.forgetIfOver();
+        installing.deleteIfObsolete();
     }
 
     /// Marks the state as unavailable before a truncation, because it may derive from the truncated records.
-    void gone() {
-        isHere = false;
+    void invalidate() {
+        isAvailable = false;
     }
 
     /// Notifies the broker that the log was truncated to `position`, unless a snapshot is being installed.
-    void cutTo(long position) {
-        if (installing.isUnderWay()) return;
-        isHere = true;
+    void onTruncated(long position) {
+        if (installing.isInProgress()) return;
+        isAvailable = true;
         isEmptied = false;
         owner.listener().truncated(position);
     }
@@ -69,7 +69,7 @@ public final class ReplicatedState {
     /// Returns true if the broker's state at `position` can be rebuilt from a checkpoint, or from a log that starts
     /// at 0.
     public boolean isRebuildable(long position) throws IOException {
-        if (installing.isUnderWay()) return true;
+        if (installing.isInProgress()) return true;
         return !kept.isIncomplete() && hasCheckpoint(position);
     }
 
@@ -87,8 +87,8 @@ public final class ReplicatedState {
 
     /// Returns false while this member still has to receive the broker state from a leader, or kept messages (those
     /// retained beyond the commit log) from any member.
-    public boolean isHere() {
-        return isHere && !kept.isIncomplete();
+    public boolean isAvailable() {
+        return isAvailable && !kept.isIncomplete();
     }
 
     /// Returns true while a snapshot is being decoded, which needs nothing more from other members.
@@ -98,17 +98,17 @@ public final class ReplicatedState {
 
     /// Returns true if the state cannot be rebuilt locally, and no snapshot is being installed.
     public boolean needsSnapshot() {
-        return !isHere && !installing.isUnderWay();
+        return !isAvailable && !installing.isInProgress();
     }
 
     /// Discards the broker's state, which cannot be rebuilt locally. The broker has none until a leader sends a
     /// snapshot.
     public void emptyState() {
-        isHere = false;
+        isAvailable = false;
         if (isEmptied) return;
         isEmptied = true;
         // Retention deletes only committed records.
-        owner.placeSafeEnd(Math.max(owner.safeEnd(), log.startPosition()));
+        owner.setSafeEnd(Math.max(owner.safeEnd(), log.startPosition()));
         owner.listener().emptied(log.startPosition());
     }
 
@@ -116,26 +116,26 @@ public final class ReplicatedState {
     /// messages of that range that have a longer retention, which needs no leader. If the broker cannot retain its
     /// state, a leader must send a snapshot. Returns false if nothing was deleted, for example because a snapshot
     /// is being installed or `first` is above the high watermark.
-    public boolean giveUpBelow(LogPoint first) throws IOException {
-        if (first.position() > owner.safeEnd() || installing.isUnderWay()) return false;
+    public boolean deleteBelow(LogPoint first) throws IOException {
+        if (first.position() > owner.safeEnd() || installing.isInProgress()) return false;
         // Delete the stored snapshot first: resuming its install after a restart would reset the log.
         store.clearSnapshot();
         boolean wasWhole = !kept.isIncomplete();
-        kept.passedOver();
+        kept.markIncomplete();
         boolean begins = log.beginAt(first);
-        if (begins && !begun(first.position())) emptyState();
-        else if (wasWhole && (!begins || !owner.listener().mayKeepBelow(first.position()))) kept.complete();
+        if (begins && !retainsStateFrom(first.position())) emptyState();
+        else if (wasWhole && (!begins || !owner.listener().mayKeepBelow(first.position()))) kept.markComplete();
         return begins;
     }
 
     /// Returns true if the broker can retain its state without the records below `position`.
-    private boolean begun(long position) throws IOException {
-        return isHere && hasCheckpoint(log.end()) && owner.listener().begun(position);
+    private boolean retainsStateFrom(long position) throws IOException {
+        return isAvailable && hasCheckpoint(log.end()) && owner.listener().startAdvanced(position);
     }
 
     /// Deletes this member's replica by resetting the log to an empty one at `origin`. Call only after its
     /// directory has stopped counting toward the quorum.
-    public void giveUp(LogPoint origin) throws IOException {
+    public void deleteReplica(LogPoint origin) throws IOException {
         installing.adopt(new HardStateStore.Snapshot(origin, origin, MemorySegment.NULL));
     }
 
@@ -144,19 +144,19 @@ public final class ReplicatedState {
         installing.adopt(snapshot);
     }
 
-    private final class Installed implements SnapshotInstall.Taker {
+    private final class Installed implements SnapshotInstall.Listener {
         /// Lowers the saved high watermark before the log is reset to `position`, so that it is valid for both the
         /// old and the new log throughout the reset.
         @Override
-        public void beginsAnew(long position) throws IOException {
+        public void beforeReset(long position) throws IOException {
             owner.lowerMark(position);
         }
 
         @Override
         public void awaitsState(LogPoint begin, boolean isKept) {
-            isHere = false;
+            isAvailable = false;
             isEmptied = true;
-            if (!isKept) owner.placeSafeEnd(begin.position());
+            if (!isKept) owner.setSafeEnd(begin.position());
             owner.listener().emptied(begin.position());
         }
 
@@ -166,15 +166,15 @@ public final class ReplicatedState {
         }
 
         @Override
-        public void takesState(HardStateStore.Snapshot snapshot) {
+        public void applyState(HardStateStore.Snapshot snapshot) {
             long known = owner.safeEnd();
             long safeEnd = snapshot.stateAt().position();
             assert safeEnd <= log.persistedEnd()
                     : "snapshot state at " + safeEnd + " past persisted end " + log.persistedEnd();
-            owner.placeSafeEnd(safeEnd);
+            owner.setSafeEnd(safeEnd);
             if (safeEnd == 0) owner.listener().truncated(0);
             else owner.listener().restored(safeEnd, snapshot.state());
-            isHere = true;
+            isAvailable = true;
             isEmptied = false;
             owner.raiseSafe(known);
         }
@@ -182,9 +182,9 @@ public final class ReplicatedState {
         /// Rebuilds the state from local data if possible, for example from a log that starts at position 0.
         @Override
         public void losesState() throws IOException {
-            isHere = isRebuildable(log.end());
-            isEmptied = !isHere;
-            if (isHere) owner.listener().truncated(log.end());
+            isAvailable = isRebuildable(log.end());
+            isEmptied = !isAvailable;
+            if (isAvailable) owner.listener().truncated(log.end());
         }
     }
 }

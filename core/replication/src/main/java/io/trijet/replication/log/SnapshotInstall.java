@@ -29,17 +29,17 @@ public final class SnapshotInstall {
     private final CheckpointSource checkpoints;
     private final KeptExchange kept;
     private final Meter meter;
-    private final Taker taker;
+    private final Listener listener;
     // The point that the log must reach before the snapshot's state is applied; empty if no install is in progress.
     private Optional<LogPoint> awaited = Optional.empty();
     // The stored snapshot while it is being decoded, after the log has reached `awaited`.
     private Optional<HardStateStore.Snapshot> loading = Optional.empty();
 
     /// Receives the steps of a snapshot install.
-    public interface Taker {
+    public interface Listener {
         /// Called before the log is reset to `position`. All metadata on disk must then be valid for both the old
         /// and the new log.
-        void beginsAnew(long position) throws IOException;
+        void beforeReset(long position) throws IOException;
 
         /// Called when the broker state becomes unavailable. If `isKept`, the log is unchanged; otherwise it is
         /// empty and starts at `begin`.
@@ -48,24 +48,24 @@ public final class SnapshotInstall {
         /// Continues decoding the state, and returns true when done. See `Replication.Listener.load`.
         boolean load(MemorySegment state);
 
-        void takesState(HardStateStore.Snapshot snapshot);
+        void applyState(HardStateStore.Snapshot snapshot);
 
         /// Called when the snapshot is discarded because the log has diverged from it.
         void losesState() throws IOException;
     }
 
-    public SnapshotInstall(ReplicationParts parts, HardStateStore store, Taker taker) {
+    public SnapshotInstall(ReplicationParts parts, HardStateStore store, Listener listener) {
         shard = parts.shard();
         log = parts.log();
         this.store = store;
         checkpoints = parts.checkpoints();
         kept = parts.kept();
         meter = parts.environment().meter();
-        this.taker = taker;
+        this.listener = listener;
     }
 
     /// Returns true if a snapshot is stored whose state has not been applied yet.
-    public boolean isUnderWay() {
+    public boolean isInProgress() {
         return awaited.isPresent();
     }
 
@@ -86,16 +86,16 @@ public final class SnapshotInstall {
                 isKept,
                 log.end());
         meter.add(ReplicationMetric.RESEEDED, 1);
-        if (!isKept) taker.beginsAnew(snapshot.at().position());
+        if (!isKept) listener.beforeReset(snapshot.at().position());
         var begin = isKept ? log.pointAt(log.startPosition()) : snapshot.at();
         store.saveSnapshot(new HardStateStore.Snapshot(begin, snapshot.stateAt(), snapshot.state()));
-        if (!isKept) beginAnew(begin);
+        if (!isKept) resetLog(begin);
         await(begin, snapshot.stateAt(), isKept);
-        takeWhenThere();
+        applyIfReady();
     }
 
-    private void beginAnew(LogPoint begin) throws IOException {
-        if (begin.position() > 0) kept.passedOver();
+    private void resetLog(LogPoint begin) throws IOException {
+        if (begin.position() > 0) kept.markIncomplete();
         log.resetTo(begin);
         if (begin.position() == 0) keepNothing();
     }
@@ -104,13 +104,13 @@ public final class SnapshotInstall {
     /// or will contain, every message.
     private void keepNothing() throws IOException {
         kept.clear();
-        kept.complete();
+        kept.markComplete();
     }
 
     private void await(LogPoint begin, LogPoint stateAt, boolean isKept) {
         awaited = Optional.of(stateAt);
         loading = Optional.empty();
-        taker.awaitsState(begin, isKept);
+        listener.awaitsState(begin, isKept);
     }
 
     /// Continues an installation that a crash interrupted.
@@ -125,19 +125,19 @@ public final class SnapshotInstall {
             return;
         }
         boolean wasReset = log.startPosition() == at.position();
-        if (!wasReset) beginAnew(at);
+        if (!wasReset) resetLog(at);
         logger.info("broker={} snapshot={} state={} again=true reset={}", shard, at, stateAt, !wasReset);
         await(at, stateAt, false);
-        takeWhenThere(_ -> true);
+        applyIfReady(_ -> true);
     }
 
     /// Applies the snapshot's state once the log is durable up to the snapshot's position, and all messages
     /// retained beyond the log have been fetched. Discards the snapshot if the log does not match it.
-    public void takeWhenThere() throws IOException {
-        takeWhenThere(taker::load);
+    public void applyIfReady() throws IOException {
+        applyIfReady(listener::load);
     }
 
-    private void takeWhenThere(Predicate<MemorySegment> isLoaded) throws IOException {
+    private void applyIfReady(Predicate<MemorySegment> isLoaded) throws IOException {
         if (awaited.isEmpty()) return;
         var stateAt = awaited.get();
         if (log.persistedEnd() < stateAt.position() || kept.isIncomplete()) {
@@ -149,12 +149,12 @@ public final class SnapshotInstall {
             var snapshot = loading.orElseThrow();
             if (!isLoaded.test(snapshot.state())) return;
             end();
-            taker.takesState(snapshot);
+            listener.applyState(snapshot);
         } else {
             end();
             logger.warn("broker={} state={} void=\"the log diverged\"", shard, stateAt);
             store.clearSnapshot();
-            taker.losesState();
+            listener.losesState();
         }
     }
 
@@ -178,7 +178,7 @@ public final class SnapshotInstall {
 
     /// Deletes the stored snapshot once the broker has a checkpoint that is at least as recent. Called
     /// periodically.
-    public void forgetIfOver() throws IOException {
+    public void deleteIfObsolete() throws IOException {
         var snapshot = store.snapshotStateAt();
         if (awaited.isEmpty()
                 && snapshot.isPresent()

@@ -34,8 +34,8 @@ public final class PeerHandshakes {
     private final ReplicatedLog local;
     private final MemberChannel channel;
     private final Self self;
-    private final SequencedMap<NodeId, Hello> heard = new TreeMap<>();
-    private final TreeSet<NodeId> answered = new TreeSet<>();
+    private final SequencedMap<NodeId, Hello> received = new TreeMap<>();
+    private final TreeSet<NodeId> responded = new TreeSet<>();
     private final long firstNonce;
     private long lastNonce;
 
@@ -68,14 +68,14 @@ public final class PeerHandshakes {
     }
 
     /// Returns the last handshake received from each member.
-    public SequencedMap<NodeId, Hello> heard() {
-        return Collections.unmodifiableSequencedMap(heard);
+    public SequencedMap<NodeId, Hello> received() {
+        return Collections.unmodifiableSequencedMap(received);
     }
 
     /// Returns the start of the current leader's log, as of its last handshake.
     public Optional<LogPoint> leadersStart() {
         long term = store.remembered().term();
-        return heard.values().stream()
+        return received.values().stream()
                 .filter(hello -> hello.state().leads() && hello.term() == term)
                 .map(hello -> hello.state().start())
                 .max(Comparator.comparingLong(LogPoint::position));
@@ -84,7 +84,7 @@ public final class PeerHandshakes {
     /// Returns the highest log start among the other members (`raft`). The records below it are no longer needed: a
     /// leader committed that decision before any member deleted them.
     public Optional<LogPoint> furthestStart() {
-        return heard.values().stream()
+        return received.values().stream()
                 .filter(hello -> hello.identity().mode() == ReplicationMode.RAFT)
                 // A log that a forced recovery has superseded may begin in records that no longer count.
                 .filter(hello ->
@@ -95,17 +95,17 @@ public final class PeerHandshakes {
 
     /// Discards the received handshakes, which a forced recovery makes obsolete.
     public void forget() {
-        heard.clear();
+        received.clear();
     }
 
     /// Sends a handshake request, and returns the nonce that the response will carry.
-    public long ask(NodeId to) throws IOException {
+    public long request(NodeId to) throws IOException {
         lastNonce++;
         channel.send(to, hello(lastNonce, false));
         return lastNonce;
     }
 
-    public void answer(NodeId to, Hello asked) throws IOException {
+    public void respond(NodeId to, Hello asked) throws IOException {
         channel.send(to, hello(asked.link(), true));
     }
 
@@ -120,7 +120,7 @@ public final class PeerHandshakes {
                 remembered.lossy(),
                 log.pointAt(log.startPosition()),
                 log.lastPoint(),
-                local.vouchedEnd(),
+                local.advertisedSafeEnd(),
                 MemberCodec.latest(log.terms()),
                 self.voters());
         return new Hello(remembered.term(), nonce, isAnswer, channel.identity(), state);
@@ -128,10 +128,10 @@ public final class PeerHandshakes {
 
     /// Records a member's handshake. A member that lost its disk recovers its term this way: once it has adopted
     /// the terms of all other members since startup, it knows every term that it may have accepted before the loss.
-    public void heard(NodeId from, Hello hello) throws IOException {
-        heard.put(from, hello);
-        boolean isOurs = hello.isAnswer() && hello.link() > firstNonce && hello.link() <= lastNonce;
-        if (isOurs) answered.add(from);
+    public void received(NodeId from, Hello hello) throws IOException {
+        received.put(from, hello);
+        boolean isOurs = hello.isResponse() && hello.link() > firstNonce && hello.link() <= lastNonce;
+        if (isOurs) responded.add(from);
         var remembered = store.remembered();
         if (hello.state().lossy() > remembered.lossy())
             store.save(remembered.withLossy(hello.state().lossy()));
@@ -139,13 +139,13 @@ public final class PeerHandshakes {
 
     /// Lets a member that lost data count toward a quorum again, once all others have responded and it has
     /// refetched the committed records. Any earlier, a leader promotion might rely on this incomplete replica.
-    public void confirmIfAllAnswered() throws IOException {
+    public void confirmIfAllResponded() throws IOException {
         if (store.remembered().isConfirmed() || !unanswered().isEmpty()) return;
         if (local.progress() >= furthestSafeEnd()) store.save(store.remembered().confirmed());
     }
 
     private long furthestSafeEnd() {
-        return heard.values().stream()
+        return received.values().stream()
                 .filter(hello -> hello.identity().mode() == ReplicationMode.SYNC)
                 .mapToLong(hello -> hello.state().safeEnd())
                 .max()
@@ -162,7 +162,7 @@ public final class PeerHandshakes {
 
     private List<NodeId> unanswered() {
         return membership.others().stream()
-                .filter(member -> !answered.contains(member))
+                .filter(member -> !responded.contains(member))
                 .toList();
     }
 }

@@ -9,7 +9,7 @@ import java.lang.foreign.MemorySegment;
 /// The services that a member provides to its current role. On the shard's lane.
 public interface ReplicaContext {
     /// Sends a handshake request, and returns the nonce that the response will carry.
-    long greet(NodeId to);
+    long sendHello(NodeId to);
 
     void send(NodeId to, MemberMessage message);
 
@@ -20,18 +20,18 @@ public interface ReplicaContext {
     long nextLink();
 
     /// Returns true if the leader should replicate the log to `member`.
-    default boolean feeds(NodeId member) {
+    default boolean replicatesTo(NodeId member) {
         return true;
     }
 
     /// Returns true if this leader may instruct `member` to delete its replica: the replica is no longer needed,
     /// and that decision is committed.
-    default boolean canGiveUp(NodeId member) {
+    default boolean canDeleteReplica(NodeId member) {
         return false;
     }
 
     /// Deletes this member's replica, as instructed by the leader.
-    default void giveUpCopy() throws IOException {}
+    default void deleteReplica() throws IOException {}
 
     /// Returns false if the failure detector considers the member DOWN.
     boolean isReachable(NodeId member);

@@ -31,7 +31,7 @@ public interface ReplicaRole extends ReplicatedLog.Pass {
     void healthChanged(NodeId member) throws IOException;
 
     /// Called when members are added or removed, with all members except this one.
-    default void othersAre(List<NodeId> others) throws IOException {}
+    default void membersChanged(List<NodeId> others) throws IOException {}
 
     /// Called when another role replaces this one.
     void end(String why);

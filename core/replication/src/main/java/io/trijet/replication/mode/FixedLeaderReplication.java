@@ -20,7 +20,7 @@ import io.trijet.replication.state.HardStateStore;
 import io.trijet.replication.wire.MemberMessage;
 import io.trijet.replication.wire.MemberMessage.Hello;
 import io.trijet.replication.wire.MemberMessage.OpenTerm;
-import io.trijet.replication.wire.MemberMessage.TermAnswer;
+import io.trijet.replication.wire.MemberMessage.OpenTermResponse;
 import io.trijet.storage.Log;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -50,7 +50,7 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
 
     /// Returns true if this member is the configured leader of a newly formatted cluster. It may lead immediately,
     /// because no member can have promised a term yet.
-    private boolean isFounding() {
+    private boolean isBootstrapping() {
         boolean isConfigured = membership.configuredLeader().equals(membership.self());
         boolean isFresh = store.remembered().term() == 0 && log.end() == 0;
         return isConfigured && isFresh && membership.isInitialMember();
@@ -94,30 +94,30 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         var remembered = store.remembered();
         if (term <= remembered.term()) return;
         store.save(remembered.withTerm(term));
-        boolean goesOn = role() instanceof TermTakeover opening && opening.outbid(term);
-        if (!goesOn) follow();
+        boolean continues = role() instanceof TermTakeover opening && opening.onHigherTerm(term);
+        if (!continues) follow();
     }
 
-    private void promise(NodeId from, OpenTerm ask) throws IOException {
-        boolean isTheirs = ask.term() > 0 && TermNumbers.opener(ask.term()) == membership.numberOf(from);
+    private void promise(NodeId from, OpenTerm request) throws IOException {
+        boolean isTheirs = request.term() > 0 && TermNumbers.opener(request.term()) == membership.numberOf(from);
         if (!isTheirs) {
             meter.add(ReplicationMetric.MALFORMED, 1);
             return;
         }
-        boolean isGranted = PromiseRule.grants(store.remembered().term(), ask);
-        if (isGranted && ask.term() > store.remembered().term()) {
-            store.save(store.remembered().withTerm(ask.term()));
-            logger.info("broker={} promised={} to={} node={}", shard, ask.term(), from, membership.self());
+        boolean isGranted = PromiseRule.grants(store.remembered().term(), request);
+        if (isGranted && request.term() > store.remembered().term()) {
+            store.save(store.remembered().withTerm(request.term()));
+            logger.info("broker={} promised={} to={} node={}", shard, request.term(), from, membership.self());
             follow();
         }
         log.write();
         long term = store.remembered().term();
-        assert !isGranted || term >= ask.term() : "promises term " + ask.term() + " with saved term " + term;
+        assert !isGranted || term >= request.term() : "promises term " + request.term() + " with saved term " + term;
         boolean confirms = confirms() && rollback.isCompared(from);
-        send(from, new TermAnswer(ask.term(), isGranted, confirms, term, log.lastPoint()));
+        send(from, new OpenTermResponse(request.term(), isGranted, confirms, term, log.lastPoint()));
     }
 
-    private void ordinary(NodeId from, MemberMessage message) throws IOException {
+    private void dispatchToRole(NodeId from, MemberMessage message) throws IOException {
         long term = store.remembered().term();
         if (message.term() > term && isFromOpener(from, message)) {
             learnTerm(message.term());
@@ -163,8 +163,8 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         if (isEnded() || isDraining()) return membership.self() + " is shutting down";
         if (role() instanceof TermTakeover opening && opening.cause() != Cause.RESTART)
             return "a promotion is already in progress";
-        if (!local.state().isHere()) return "this node has not received its broker state yet: promote another node";
-        if (!local.isWhole()) return "this node's log is damaged and not repaired yet: promote another node";
+        if (!local.state().isAvailable()) return "this node has not received its broker state yet: promote another node";
+        if (!local.isIntact()) return "this node's log is damaged and not repaired yet: promote another node";
         if (!store.remembered().isConfirmed() && !acceptDataLoss)
             return "this node's disk was replaced or rolled back, and it has not caught up with"
                     + " the other nodes yet: promote another node, or start the missing ones."
@@ -222,14 +222,14 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
     @Override
     void onStart() throws IOException {
         learnTerm(log.lastPoint().term());
-        if (isFounding()) lead(TermNumbers.next(0, number()), false);
+        if (isBootstrapping()) lead(TermNumbers.next(0, number()), false);
         else follow();
     }
 
     @Override
     void onTick(long nowNanos) throws IOException {
-        handshakes.confirmIfAllAnswered();
-        for (var member : handshakes.missing()) greet(member);
+        handshakes.confirmIfAllResponded();
+        for (var member : handshakes.missing()) sendHello(member);
         tryToReopen();
         reportDamage();
     }
@@ -237,8 +237,8 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
     @Override
     void onHello(NodeId from, Hello hello) throws IOException {
         learnTerm(hello.term());
-        if (!hello.isAnswer()) handshakes.answer(from, hello);
-        handshakes.confirmIfAllAnswered();
+        if (!hello.isResponse()) handshakes.respond(from, hello);
+        handshakes.confirmIfAllResponded();
         // A promotion must wait until this member's directory has been checked for a rollback.
         boolean isTooEarly = role() instanceof TermTakeover && !rollback.isCompared(from);
         if (!isTooEarly) role().hello(from, hello);
@@ -246,8 +246,8 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
 
     @Override
     void onMessage(NodeId from, MemberMessage message) throws IOException {
-        if (message instanceof OpenTerm ask) promise(from, ask);
-        else ordinary(from, message);
+        if (message instanceof OpenTerm request) promise(from, request);
+        else dispatchToRole(from, message);
     }
 
     @Override

@@ -75,7 +75,7 @@ final class ForcedRecovery {
         store = new GenerationStore(given.memory(), member.clock);
         exchange = new GenerationExchange(membership, member.parts, store);
         survey = new ReplicaSurvey(membership, member.parts, member, randomness);
-        member.parts.channel().belongsTo(store.generation());
+        member.parts.channel().setGeneration(store.generation());
     }
 
     void start() throws IOException {
@@ -133,25 +133,25 @@ final class ForcedRecovery {
 
     void received(NodeId from, MemberMessage.Recovery message) throws IOException {
         switch (message) {
-            case MemberMessage.GenerationReport report -> met(from, report.state());
-            case MemberMessage.AskStanding ask ->
-                member.send(from, new MemberMessage.Standing(raft.term(), ask.link(), standing()));
-            case MemberMessage.Standing standing -> survey.received(from, standing);
+            case MemberMessage.GenerationReport report -> onGenerationReport(from, report.state());
+            case MemberMessage.SurveyRequest ask ->
+                member.send(from, new MemberMessage.SurveyResponse(raft.term(), ask.link(), localState()));
+            case MemberMessage.SurveyResponse standing -> survey.received(from, standing);
         }
     }
 
-    private void met(NodeId from, GenerationState reported) throws IOException {
-        switch (store.generation().kinOf(reported.generation(), raft.term())) {
+    private void onGenerationReport(NodeId from, GenerationState reported) throws IOException {
+        switch (store.generation().relationOf(reported.generation(), raft.term())) {
             case SAME -> {
                 if (store.hasRoom()) store.learn(reported);
-                if (member.parts.channel().directoryIdOf(from).isEmpty()) member.ungreeted(from);
+                if (member.parts.channel().directoryIdOf(from).isEmpty()) member.handshakeNeeded(from);
             }
             case ANCESTOR -> exchange.differs(from);
             case DESCENDANT -> {
                 if (store.hasRoom()) join(from, reported);
                 else exchange.lacksRoom(from, reported.generation());
             }
-            case RIVAL -> exchange.metRival(from, reported.generation());
+            case RIVAL -> exchange.recordRival(from, reported.generation());
         }
     }
 
@@ -179,7 +179,7 @@ final class ForcedRecovery {
         enter();
     }
 
-    private void found(boolean mayLose) throws IOException {
+    private void createGeneration(boolean mayLose) throws IOException {
         var log = local.log();
         var durable = log.pointAt(log.persistedEnd());
         var end = new LogEnd(durable.term(), durable.position());
@@ -206,19 +206,19 @@ final class ForcedRecovery {
 
     private void enter() throws IOException {
         var generation = store.generation();
-        member.parts.channel().belongsTo(generation);
+        member.parts.channel().setGeneration(generation);
         member.handshakes.forget();
-        if (store.isFounder()) local.agrees();
+        if (store.isFounder()) local.clearSuperseded();
         else local.follow(generation);
-        member.rollback.beginAnew();
-        admission.beginAnew(store.isFounder());
+        member.rollback.resetDirectoryId();
+        admission.reset(store.isFounder());
         var founders = new LoggedConfiguration(generation.firstTerm(), generation.founders(), membership.names());
         var _ = configurations.learn(founders);
         member.store.save(member.store.remembered().withLossy(generation.firstTerm()));
         raft.decide(new Event.Recovered(generation));
         local.listener().recovered();
         exchange.entered();
-        member.olderCopy();
+        member.directoryIdChanged();
     }
 
     // ---- Operator requests
@@ -226,7 +226,7 @@ final class ForcedRecovery {
     void recover(RecoveryRequest request, Consumer<RecoveryOutcome> outcome) throws IOException {
         var rejection = rejection();
         if (rejection.isPresent()) outcome.accept(rejected(rejection.get()));
-        else survey.ask(answers -> outcome.accept(decide(request, answers)));
+        else survey.request(responses -> outcome.accept(decide(request, responses)));
     }
 
     /// Returns the reason for rejecting a recovery request, if any. An empty data directory has a separate error
@@ -243,24 +243,24 @@ final class ForcedRecovery {
         return RecoveryOutcome.rejected(why, store.generation().number());
     }
 
-    private RecoveryOutcome decide(RecoveryRequest request, SortedMap<NodeId, RecoveryRule.Survivor> answers)
+    private RecoveryOutcome decide(RecoveryRequest request, SortedMap<NodeId, RecoveryRule.Survivor> responses)
             throws IOException {
         var rivals = exchange.rivals().keySet();
         if (rivals.isEmpty() && !exchange.conflict().isEmpty()) return rejected(exchange.conflict());
-        answers.put(membership.self(), standing());
+        responses.put(membership.self(), localState());
         var planner =
-                new RecoveryPlanner(member, answers, rivals, store.generation().number());
+                new RecoveryPlanner(member, responses, rivals, store.generation().number());
         if (!rivals.isEmpty() && !request.keepsThisSide())
             return planner.without(RecoveryOutcome.Verdict.CONTESTED, exchange.conflict());
-        var survivors = List.copyOf(answers.values());
+        var survivors = List.copyOf(responses.values());
         var plan = planner.plan(
-                rivals.isEmpty() ? RecoveryRule.judge(survivors, this::zoneOf) : RecoveryRule.overRival(survivors));
+                rivals.isEmpty() ? RecoveryRule.decide(survivors, this::zoneOf) : RecoveryRule.overRival(survivors));
         boolean isRequested = !request.isDryRun() && (request.acceptsDataLoss() || !plan.mayLose());
         boolean isOwn = plan.founder().equals(Optional.of(membership.self()));
         if (plan.verdict() != RecoveryOutcome.Verdict.POSSIBLE || !isOwn) return plan;
         if (!store.hasRoom()) return rejected("the disk of " + membership.self() + " is full: free some space");
         if (!isRequested) return plan;
-        found(plan.mayLose());
+        createGeneration(plan.mayLose());
         return new RecoveryOutcome(
                 RecoveryOutcome.Verdict.DONE,
                 plan.why(),
@@ -270,16 +270,16 @@ final class ForcedRecovery {
                 plan.replicas());
     }
 
-    private RecoveryRule.Survivor standing() throws IOException {
+    private RecoveryRule.Survivor localState() throws IOException {
         local.log().write();
         var last = local.log().lastPoint();
 
         return new RecoveryRule.Survivor(
                 raft.number(membership.self()),
                 new LogEnd(last.term(), last.position()),
-                local.vouchedEnd(),
+                local.advertisedSafeEnd(),
                 configurations.voting(),
-                local.isWhole() && local.state().isHere(),
+                local.isIntact() && local.state().isAvailable(),
                 member.confirms(),
                 raft.workingLeader(),
                 !sites.acknowledgingZones().isEmpty() && !sites.isRelaxedElsewhere());

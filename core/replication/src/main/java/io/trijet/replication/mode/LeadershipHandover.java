@@ -57,11 +57,11 @@ final class LeadershipHandover {
 
     /// Returns true unless leadership is being transferred, or the process is about to stop.
     boolean isStaying() {
-        return !transfers.isUnderWay() && !isLeaving;
+        return !transfers.isInProgress() && !isLeaving;
     }
 
     /// Starts a transfer if one is due.
-    void tend(LeaderRole leading, long nowNanos) {
+    void transferIfDue(LeaderRole leading, long nowNanos) {
         if (!isStaying()) return;
         long lastNanos = transfers.lastNanos();
         var successor = policies.successor.apply(leading);
@@ -70,13 +70,13 @@ final class LeadershipHandover {
             if (!isPaused) handOver(successor.get(), membership.self() + " is no longer a voter");
             return;
         }
-        boolean isCalm = raft.isCalm();
+        boolean isStable = raft.isStable();
         var preferred = policies.preferred;
-        if (isCalm && preferred.isDue(leading, member.local.log().end(), lastNanos, nowNanos))
+        if (isStable && preferred.isDue(leading, member.local.log().end(), lastNanos, nowNanos))
             handOver(preferred.preferred(), preferred.preferred() + " is the preferred leader");
         else
             policies.balancer
-                    .due(leading, isCalm, lastNanos, nowNanos)
+                    .due(leading, isStable, lastNanos, nowNanos)
                     .ifPresent(transfer -> handOver(transfer.to(), transfer.why()));
     }
 
@@ -93,11 +93,11 @@ final class LeadershipHandover {
             transfers.join(outcome);
             return;
         }
-        if (!transfers.isUnderWay() && raft.leader().filter(to::equals).isPresent()) {
+        if (!transfers.isInProgress() && raft.leader().filter(to::equals).isPresent()) {
             outcome.accept(new TransferOutcome.Transferred(to, raft.term()));
             return;
         }
-        var rejection = whyNot(to);
+        var rejection = rejectionReason(to);
         if (!rejection.isEmpty()) {
             outcome.accept(new TransferOutcome.Rejected(rejection));
             return;
@@ -110,7 +110,7 @@ final class LeadershipHandover {
         }
     }
 
-    private String whyNot(NodeId to) {
+    private String rejectionReason(NodeId to) {
         if (member.isEnded() || member.isDraining()) return membership.self() + " is shutting down";
         if (membership.numberOf(to) < 0) return to + " is not a member; the members are " + membership.members();
         if (member.detector.yields(to)) return to + " is yielding all leadership: " + member.detector.whyYields(to);
@@ -127,13 +127,13 @@ final class LeadershipHandover {
     void leave(Runnable then) {
         if (isLeaving) throw new IllegalStateException("drained twice");
         isLeaving = true;
-        var heir = member.role() instanceof LeaderRole leading ? heir(leading) : Optional.<NodeId>empty();
-        if (heir.isEmpty()) then.run();
-        else transfer(heir.get(), membership.self() + " is yielding all leadership", _ -> then.run());
+        var target = member.role() instanceof LeaderRole leading ? chooseTarget(leading) : Optional.<NodeId>empty();
+        if (target.isEmpty()) then.run();
+        else transfer(target.get(), membership.self() + " is yielding all leadership", _ -> then.run());
     }
 
     /// Returns the in-sync voter with the longest log, excluding members that yield leadership.
-    private Optional<NodeId> heir(LeaderRole leading) {
+    private Optional<NodeId> chooseTarget(LeaderRole leading) {
         Optional<NodeId> best = Optional.empty();
         for (var other : membership.others()) {
             var replicator = leading.replicator(other);

@@ -60,8 +60,8 @@ final class RaftDriver {
     private boolean isCarryingOut;
     private boolean isEligible;
     private boolean isClosed;
-    private Lane.@Nullable Timer alarm;
-    private long alarmNanos;
+    private Lane.@Nullable Timer timer;
+    private long timerNanos;
 
     RaftDriver(
             RaftReplication member,
@@ -116,8 +116,8 @@ final class RaftDriver {
 
     /// Returns true if leadership is stable: recently no leader was replaced early, and no member was silent for
     /// long.
-    boolean isCalm() {
-        return core.isCalm(clock.nanos());
+    boolean isStable() {
+        return core.isStable(clock.nanos());
     }
 
     Optional<NodeId> leader() {
@@ -154,11 +154,11 @@ final class RaftDriver {
     /// Updates the consensus core's log positions and voting configuration, and then passes it an event that
     /// depends on them.
     void decide(Event event) throws IOException {
-        if (configurations.cutTo(local.log().end())) votersChanged();
+        if (configurations.truncateTo(local.log().end())) votersChanged();
         local.log().write();
         step(new Event.LogEndsAt(lastRecord()));
         step(new Event.Persisted(local.progress()));
-        step(new Event.CommittedTo(local.vouchedEnd()));
+        step(new Event.CommittedTo(local.advertisedSafeEnd()));
         step(event);
     }
 
@@ -176,7 +176,7 @@ final class RaftDriver {
     /// Appends the leader's next configuration in a change to `wanted`, if one is due. Returns true if it appended
     /// one.
     boolean changeVoters(MemberSet wanted) throws IOException {
-        var next = core.towards(wanted);
+        var next = core.nextConfiguration(wanted);
         if (next.isEmpty()) return false;
         assert core.configuration().end() <= core.committed()
                 : "replaces " + core.configuration() + " at commit position " + core.committed();
@@ -208,7 +208,7 @@ final class RaftDriver {
         } finally {
             isCarryingOut = false;
         }
-        setAlarm();
+        scheduleTimer();
     }
 
     private void carryOut(Effect effect) throws IOException {
@@ -262,22 +262,22 @@ final class RaftDriver {
 
     /// Becomes or remains a follower. `leader` is empty while the leader is unknown.
     private void follow(long term, Optional<NodeId> leader, String why) {
-        boolean goesOn = member.role() instanceof FollowerRole following && following.isOf(term, leader);
-        if (goesOn) {
+        boolean continues = member.role() instanceof FollowerRole following && following.isOf(term, leader);
+        if (continues) {
             member.leadershipChanged();
         } else {
-            admission.forget();
+            admission.dropProposal();
             member.current.follow(term, leader, why);
         }
         // Appends have stopped: only now may the callers that waited for a transfer be notified.
-        transfers.stoodDown(leader, term);
+        transfers.steppedDown(leader, term);
     }
 
     /// Advances the safe end to the new commit position, which releases the acknowledgements that wait for it.
     private void commit() throws IOException {
         if (!(member.role() instanceof LeaderRole leading)) return;
         leading.progressed();
-        if (admission.settle(local.safeEnd())) for (var other : membership.others()) member.greet(other);
+        if (admission.completeAdmission(local.safeEnd())) for (var other : membership.others()) member.sendHello(other);
     }
 
     /// Runs `then` once a majority has confirmed this member's leadership, or `otherwise` if that fails.
@@ -291,24 +291,24 @@ final class RaftDriver {
 
     /// Schedules the timer for the consensus core's deadline. Deadlines usually move later, so an earlier timer is
     /// kept, and reschedules itself when it fires.
-    private void setAlarm() {
+    private void scheduleTimer() {
         long deadline = core.deadlineNanos();
         if (isClosed || deadline == Long.MAX_VALUE) return;
-        var set = alarm;
+        var set = timer;
         if (set != null) {
-            if (alarmNanos <= deadline) return;
+            if (timerNanos <= deadline) return;
             set.cancel();
         }
-        alarmNanos = deadline;
-        alarm = lane.at(deadline, this::ring);
+        timerNanos = deadline;
+        timer = lane.at(deadline, this::onTimer);
     }
 
-    private void ring() {
-        alarm = null;
+    private void onTimer() {
+        timer = null;
         if (isClosed || local.isDead()) return;
         try {
             if (clock.nanos() >= core.deadlineNanos()) decide(new Event.DeadlinePassed());
-            else setAlarm();
+            else scheduleTimer();
         } catch (IOException e) {
             local.fail(e);
         }

@@ -120,7 +120,7 @@ final class RaftReplication extends ReplicatedMember {
 
     /// Updates whether this member is eligible to vote and lead. It is ineligible if it may have lost state, has a
     /// corrupt log, is stalled or is draining.
-    private void judgeEligibility() throws IOException {
+    private void updateEligibility() throws IOException {
         var status = recovery.status();
         raft.zones(status.waivesZones() ? List.of() : sites.acknowledgingZones());
         boolean mayVote =
@@ -128,22 +128,22 @@ final class RaftReplication extends ReplicatedMember {
         raft.eligible(mayVote && (raft.isLeader() || store.canSave()));
     }
 
-    private void tendToShard(LeaderRole leading, long now) throws IOException {
+    private void leaderTick(LeaderRole leading, long now) throws IOException {
         for (var member : membership.others()) {
             var replicator = leading.replicator(member);
             // An admitted member may not know of its admission yet, and does not count until it does.
             boolean isUnaware = admission.isTrusted(member) && !replicator.confirms();
-            if (!replicator.isStreaming() || isUnaware) greet(member);
+            if (!replicator.isStreaming() || isUnaware) sendHello(member);
         }
         boolean mayAppend = handover.isStaying() && local.safeEnd() >= leading.openingEnd();
         if (mayAppend && (admission.propose(leading, raft.term()) || changeVoters(leading))) local.onAppended();
-        handover.tend(leading, now);
+        handover.transferIfDue(leading, now);
     }
 
     @Override
-    public boolean canGiveUp(NodeId member) {
+    public boolean canDeleteReplica(NodeId member) {
         return role() instanceof LeaderRole leading
-                && !feeds(member)
+                && !replicatesTo(member)
                 && local.safeEnd()
                         >= Math.max(
                                 leading.openingEnd(), configurations.voting().end())
@@ -151,14 +151,14 @@ final class RaftReplication extends ReplicatedMember {
     }
 
     @Override
-    public void giveUpCopy() throws IOException {
+    public void deleteReplica() throws IOException {
         if (log.end() == 0 || isDraining() || !local.keepUnshared()) return;
         logger.info("broker={} deleting its replica of {} bytes node={}", shard, log.end(), membership.self());
         meter.add(ReplicationMetric.COPIES_GIVEN_UP, 1);
-        rollback.beginAnew();
-        olderCopy();
-        local.state().giveUp(new LogIdentity(membership.clusterId(), shard).origin());
-        local.agrees();
+        rollback.resetDirectoryId();
+        directoryIdChanged();
+        local.state().deleteReplica(new LogIdentity(membership.clusterId(), shard).origin());
+        local.clearSuperseded();
     }
 
     /// Appends the next voting configuration if one is due, and returns true if it did. Does nothing below feature
@@ -166,9 +166,9 @@ final class RaftReplication extends ReplicatedMember {
     private boolean changeVoters(LeaderRole leading) throws IOException {
         if (level.current() < FeatureLevel.VOTERS) return false;
         var now = configurations.voting();
-        var target = recovery().isRestored() ? voterChange.target(leading, now) : voterChange.regrown(leading, now);
+        var target = recovery().isRestored() ? voterChange.target(leading, now) : voterChange.targetAfterRecovery(leading, now);
         boolean isChanged = raft.changeVoters(configurations.withoutReassigned().orElse(target));
-        if (isChanged) judgeEligibility();
+        if (isChanged) updateEligibility();
         return isChanged;
     }
 
@@ -176,11 +176,11 @@ final class RaftReplication extends ReplicatedMember {
 
     /// Returns true if the message must be ignored because the disk is too full to save its higher term. A term
     /// must be on disk before this member acts in it.
-    private boolean isUnheard(MemberMessage message) throws IOException {
+    private boolean cannotSaveTerm(MemberMessage message) throws IOException {
         return message.term() > raft.term() && !store.canSave();
     }
 
-    private void ordinary(NodeId from, MemberMessage message) throws IOException {
+    private void dispatchToRole(NodeId from, MemberMessage message) throws IOException {
         if (message.term() > raft.term()) raft.step(new Event.TermSeen(raft.number(from), message.term()));
         if (message.term() == raft.term()) {
             role().received(from, message);
@@ -196,7 +196,7 @@ final class RaftReplication extends ReplicatedMember {
         var replicator = leading.replicator(from);
         boolean counts = admission.isTrusted(from) && (replicator.confirms() || !replicator.isStreaming());
         var event = new Event.Acknowledged(raft.number(from), term, replicator.onDisk(), counts, echoNanos);
-        if (transfers.isUnderWay()) raft.decide(event);
+        if (transfers.isInProgress()) raft.decide(event);
         else raft.step(event);
     }
 
@@ -274,7 +274,7 @@ final class RaftReplication extends ReplicatedMember {
     public ReplicationView view() {
         boolean votes = admission.isSelfTrusted() && configurations.isVoter(membership.self());
         if (votes || raft.isLeader()) return view(raft.roleName());
-        return view(feeds(membership.self()) ? "learner" : "none");
+        return view(replicatesTo(membership.self()) ? "learner" : "none");
     }
 
     @Override
@@ -288,14 +288,14 @@ final class RaftReplication extends ReplicatedMember {
     @Override
     void onStart() throws IOException {
         recovery.start();
-        judgeEligibility();
+        updateEligibility();
         leadershipChanged();
     }
 
     /// Saves the ids of a new shard's voting data directories, and then its initial voting configuration. The ids
     /// may already be saved, if an earlier call crashed between the two steps.
     @Override
-    void onFounded(SortedMap<Integer, String> founders) throws IOException {
+    void onBootstrap(SortedMap<Integer, String> founders) throws IOException {
         int own = membership.numberOf(membership.self());
         boolean isFounder =
                 Objects.equals(founders.get(own), parts.channel().identity().directoryId());
@@ -306,7 +306,7 @@ final class RaftReplication extends ReplicatedMember {
         admission.learn(new Voters(0, directoryIds));
         var voting = VotingConfiguration.of(voters, 0);
         onVotersReported(new LoggedConfiguration(0, voting, membership.names()));
-        judgeEligibility();
+        updateEligibility();
     }
 
     @Override
@@ -314,31 +314,31 @@ final class RaftReplication extends ReplicatedMember {
         recovery.tick(
                 nowNanos,
                 () -> voterChange.isComplete(
-                        configurations.committed(local.vouchedEnd()).voting()));
-        judgeEligibility();
-        if (role() instanceof LeaderRole leading) tendToShard(leading, nowNanos);
+                        configurations.committed(local.advertisedSafeEnd()).voting()));
+        updateEligibility();
+        if (role() instanceof LeaderRole leading) leaderTick(leading, nowNanos);
         transfers.tick(nowNanos, raft.isLeader());
     }
 
     @Override
     void onHello(NodeId from, Hello hello) throws IOException {
         recovery.exchange().agrees(from);
-        if (isUnheard(hello)) return;
+        if (cannotSaveTerm(hello)) return;
         admission.learn(hello.state().voters());
         int number = raft.number(from);
         raft.step(
                 hello.state().leads()
                         ? new Event.LeaderSeen(number, hello.term())
                         : new Event.TermSeen(number, hello.term()));
-        if (!hello.isAnswer()) handshakes.answer(from, hello);
+        if (!hello.isResponse()) handshakes.respond(from, hello);
         reportVoters(from);
         role().hello(from, hello);
-        var when = hello.isAnswer() ? probes.when(hello.link()) : OptionalLong.empty();
+        var when = hello.isResponse() ? probes.when(hello.link()) : OptionalLong.empty();
         if (when.isPresent()) acknowledged(from, hello.term(), when.getAsLong());
     }
 
     private void reportVoters(NodeId to) {
-        var committed = configurations.committed(local.vouchedEnd());
+        var committed = configurations.committed(local.advertisedSafeEnd());
         if (committed.isKnown() && parts.channel().versionOf(to) >= MemberCodec.WITH_CONFIGURATIONS)
             send(to, new ConfigurationReport(raft.term(), committed));
     }
@@ -349,13 +349,13 @@ final class RaftReplication extends ReplicatedMember {
     }
 
     @Override
-    public boolean feeds(NodeId member) {
+    public boolean replicatesTo(NodeId member) {
         return wanted.keeps(member) || configurations.isVoter(member);
     }
 
     @Override
     public void copied(long position, MemorySegment records) throws IOException {
-        boolean isChanged = configurations.cutTo(position);
+        boolean isChanged = configurations.truncateTo(position);
         if (log.copiedConfigurations() != copiedConfigurations) {
             copiedConfigurations = log.copiedConfigurations();
             configurations.copied(position, records);
@@ -366,23 +366,23 @@ final class RaftReplication extends ReplicatedMember {
 
     @Override
     void onMessage(NodeId from, MemberMessage message) throws IOException {
-        if (isUnheard(message)) return;
+        if (cannotSaveTerm(message)) return;
         switch (message) {
             case Election(var about) -> {
                 // This member may not know of the sender's admission yet; a handshake will report it.
-                if (!admission.isTrusted(from)) ungreeted(from);
+                if (!admission.isTrusted(from)) handshakeNeeded(from);
                 boolean counts = admission.isTrusted(from) && rollback.isCompared(from);
                 raft.decide(new Event.Received(raft.number(from), counts, about));
             }
             case ToFollower _ -> {
                 raft.step(new Event.LeaderSeen(raft.number(from), message.term()));
-                ordinary(from, message);
+                dispatchToRole(from, message);
             }
             case Appended appended -> {
-                ordinary(from, message);
+                dispatchToRole(from, message);
                 acknowledged(from, appended.term(), appended.echoNanos());
             }
-            case ToLeader _ -> ordinary(from, message);
+            case ToLeader _ -> dispatchToRole(from, message);
             case Hello _, Takeover _, Upkeep _ -> meter.add(ReplicationMetric.MALFORMED, 1);
         }
     }
@@ -390,17 +390,17 @@ final class RaftReplication extends ReplicatedMember {
     @Override
     void onRecovery(NodeId from, MemberMessage.Recovery message) throws IOException {
         recovery.received(from, message);
-        judgeEligibility();
+        updateEligibility();
     }
 
     @Override
-    public void estranged(NodeId from) {
+    public void generationMismatch(NodeId from) {
         if (!isEnded()) recovery.exchange().differs(from);
     }
 
     @Override
     public void connected(NodeId member) {
-        estranged(member);
+        generationMismatch(member);
         super.connected(member);
     }
 
@@ -411,8 +411,8 @@ final class RaftReplication extends ReplicatedMember {
     }
 
     @Override
-    void onOlderCopy() throws IOException {
-        judgeEligibility();
+    void onRollback() throws IOException {
+        updateEligibility();
     }
 
     @Override
@@ -421,7 +421,7 @@ final class RaftReplication extends ReplicatedMember {
     }
 
     @Override
-    void onGreeted(long nonce) {
+    void onHelloSent(long nonce) {
         probes.sent(nonce, clock.nanos());
     }
 

@@ -14,10 +14,10 @@ import java.util.SortedMap;
 
 /// Explains a forced recovery verdict to an operator. On the shard's lane; stateless.
 record RecoveryPlanner(
-        RaftReplication member, SortedMap<NodeId, RecoveryRule.Survivor> answers, Set<NodeId> rivals, long generation) {
+        RaftReplication member, SortedMap<NodeId, RecoveryRule.Survivor> responses, Set<NodeId> rivals, long generation) {
     RecoveryOutcome plan(RecoveryRule.Verdict verdict) {
         var silent = member.membership.others().stream()
-                .filter(other -> !answers.containsKey(other) && !rivals.contains(other))
+                .filter(other -> !responses.containsKey(other) && !rivals.contains(other))
                 .filter(other -> member.detector.health(other).state() == MemberHealth.State.ALIVE)
                 .toList();
         return switch (verdict) {
@@ -44,7 +44,7 @@ record RecoveryPlanner(
     }
 
     private String assurance(NodeId founder) {
-        if (!RecoveryRule.reliesOnZones(Objects.requireNonNull(answers.get(founder))))
+        if (!RecoveryRule.reliesOnZones(Objects.requireNonNull(responses.get(founder))))
             return "nothing is lost, because every acknowledgement needed " + founder;
         return founder + " has every message that was acknowledged in two zones. It cannot know whether"
                 + " 'trijet zone relax' was run without it; if so, messages acknowledged since then may be lost";
@@ -56,13 +56,13 @@ record RecoveryPlanner(
 
     private List<RecoveryOutcome.Replica> replicas() {
         return member.membership.members().stream()
-                .filter(member::feeds)
+                .filter(member::replicatesTo)
                 .map(this::replica)
                 .toList();
     }
 
     private RecoveryOutcome.Replica replica(NodeId node) {
-        var answer = answers.get(node);
+        var answer = responses.get(node);
         if (answer != null) {
             boolean votes = answer.counts() && answer.voters().contains(answer.member());
             return new RecoveryOutcome.Replica(

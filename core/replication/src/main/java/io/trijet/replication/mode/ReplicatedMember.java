@@ -43,7 +43,7 @@ import io.trijet.replication.wire.MemberMessage.Range;
 import io.trijet.replication.wire.MemberMessage.Takeover;
 import io.trijet.replication.wire.MemberMessage.ToFollower;
 import io.trijet.replication.wire.MemberMessage.ToLeader;
-import io.trijet.replication.wire.MemberMessage.Unsound;
+import io.trijet.replication.wire.MemberMessage.CorruptionReport;
 import io.trijet.replication.wire.Voters;
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
@@ -63,7 +63,7 @@ import org.slf4j.LoggerFactory;
 /// Owned by the shard's lane. Each mode extends it, and decides on the leader, the term, and which members count. The
 /// hooks for a mode have names that begin with `on`.
 abstract class ReplicatedMember
-        implements Replication, ReplicaContext, MemberChannel.Receiver, PeerHandshakes.Self, RollbackDetector.Found {
+        implements Replication, ReplicaContext, MemberChannel.Receiver, PeerHandshakes.Self, RollbackDetector.RollbackListener {
     private static final Logger logger = LoggerFactory.getLogger(ReplicatedMember.class);
 
     final String shard;
@@ -141,7 +141,7 @@ abstract class ReplicatedMember
 
     /// Called when this data directory is found to be rolled back, so that it has lost its later votes and
     /// acknowledged records.
-    void onOlderCopy() throws IOException {}
+    void onRollback() throws IOException {}
 
     /// Handles the committed voting configuration that another member has reported.
     void onVotersReported(LoggedConfiguration reported) throws IOException {}
@@ -153,7 +153,7 @@ abstract class ReplicatedMember
     void onLost(NodeId member) throws IOException {}
 
     /// Called after a handshake request was sent. The response will carry `nonce`.
-    void onGreeted(long nonce) {}
+    void onHelloSent(long nonce) {}
 
     /// Called when the local on-disk position has advanced, before the role is notified.
     void onProgress() throws IOException {}
@@ -219,13 +219,13 @@ abstract class ReplicatedMember
         try {
             work.run();
         } catch (IOException e) {
-            stumble(e);
+            handleFailure(e);
         }
     }
 
     /// Handles an I/O error. A corrupt record below the persisted end is repaired, and the failed work is retried
     /// later; any other error stops the member.
-    private void stumble(IOException why) {
+    private void handleFailure(IOException why) {
         if (why instanceof CorruptRecordException damage) {
             logger.error("broker={} damaged=\"{}\"", shard, damage.getMessage());
             local.log().suspect(damage.position());
@@ -241,8 +241,8 @@ abstract class ReplicatedMember
         attempt(() -> {
             switch (message) {
                 case Hello hello -> {
-                    handshakes.heard(from, hello);
-                    rollback.greeted(from);
+                    handshakes.received(from, hello);
+                    rollback.onHello(from);
                     onHello(from, hello);
                 }
                 case DirectoryReport report -> rollback.received(from, report);
@@ -250,11 +250,11 @@ abstract class ReplicatedMember
                 case MemberMessage.Recovery recovery -> onRecovery(from, recovery);
                 case FetchRange _, FetchKept _
                 when local.isSuperseded() -> meter.add(ReplicationMetric.OTHER_GENERATION, 1);
-                case FetchRange ask -> repair.asked(from, ask);
+                case FetchRange request -> repair.serve(from, request);
                 case Range range -> repair.received(from, range);
-                case FetchKept ask -> kept.asked(from, ask, isSourceOf(from));
-                case Kept answer -> kept.received(answer);
-                case Unsound unsound -> local.log().suspect(unsound.position());
+                case FetchKept request -> kept.serve(from, request, isSourceOf(from));
+                case Kept response -> kept.received(response);
+                case CorruptionReport unsound -> local.log().suspect(unsound.position());
                 case Election _, ToFollower _, ToLeader _, Takeover _ -> onMessage(from, message);
             }
         });
@@ -263,18 +263,18 @@ abstract class ReplicatedMember
     /// Handles a message with a stale term by sending its sender a handshake, at most once per heartbeat.
     void stale(NodeId from) {
         meter.add(ReplicationMetric.STALE_TERM, 1);
-        ungreeted(from);
+        handshakeNeeded(from);
     }
 
     @Override
-    public void ungreeted(NodeId from) {
-        if (!isEnded() && reportedTerm.add(from)) greet(from);
+    public void handshakeNeeded(NodeId from) {
+        if (!isEnded() && reportedTerm.add(from)) sendHello(from);
     }
 
     @Override
     public void connected(NodeId member) {
         attempt(() -> {
-            greet(member);
+            sendHello(member);
             role().connected(member);
         });
     }
@@ -292,25 +292,25 @@ abstract class ReplicatedMember
     }
 
     @Override
-    public void become(List<Optional<NodeId>> numbered, NodeId preferred) {
+    public void updateMembers(List<Optional<NodeId>> numbered, NodeId preferred) {
         assert lane.isCurrent() : "become outside of the lane";
         var before = membership.others();
-        membership.become(numbered, preferred);
+        membership.update(numbered, preferred);
         logger.info("broker={} members={} node={}", shard, membership.members(), membership.self());
         attempt(() -> {
-            role().othersAre(membership.others());
-            for (var member : membership.others()) if (!before.contains(member)) greet(member);
+            role().membersChanged(membership.others());
+            for (var member : membership.others()) if (!before.contains(member)) sendHello(member);
         });
     }
 
     @Override
-    public void found(SortedMap<Integer, String> founders) {
+    public void bootstrap(SortedMap<Integer, String> founders) {
         assert lane.isCurrent() : "founded outside of the lane";
-        attempt(() -> onFounded(founders));
+        attempt(() -> onBootstrap(founders));
     }
 
     /// Sets the initial voters of a shard that was added later. Only mode `raft` supports this.
-    void onFounded(SortedMap<Integer, String> founders) throws IOException {
+    void onBootstrap(SortedMap<Integer, String> founders) throws IOException {
         throw new IllegalStateException(
                 "mode " + mode + " cannot add broker names after the cluster is created: " + founders);
     }
@@ -318,10 +318,10 @@ abstract class ReplicatedMember
     // ---- Calls from the roles
 
     @Override
-    public long greet(NodeId to) {
+    public long sendHello(NodeId to) {
         try {
-            long nonce = handshakes.ask(to);
-            onGreeted(nonce);
+            long nonce = handshakes.request(to);
+            onHelloSent(nonce);
             return nonce;
         } catch (IOException e) {
             fail(e);
@@ -349,7 +349,7 @@ abstract class ReplicatedMember
 
     @Override
     public boolean confirms() {
-        return remembersAll() && local.isWhole() && local.state().isHere();
+        return remembersAll() && local.isIntact() && local.state().isAvailable();
     }
 
     @Override
@@ -358,10 +358,10 @@ abstract class ReplicatedMember
     }
 
     @Override
-    public void olderCopy() throws IOException {
-        onOlderCopy();
+    public void directoryIdChanged() throws IOException {
+        onRollback();
         // Advertise the new directory id, which does not count toward a quorum yet.
-        for (var member : membership.others()) greet(member);
+        for (var member : membership.others()) sendHello(member);
         leadershipChanged();
     }
 
@@ -403,19 +403,19 @@ abstract class ReplicatedMember
     }
 
     @Override
-    public boolean knows(NodeId member, int level) {
+    public boolean supportsLevel(NodeId member, int level) {
         return channel.versionOf(member) >= level;
     }
 
     @Override
-    public List<String> lacking(int level) {
+    public List<String> upgradeBlockers(int level) {
         var lacking = new ArrayList<String>();
         for (var other : membership.others()) {
             int version = channel.versionOf(other);
-            boolean isHeard = version > 0 && detector.health(other).state() == MemberHealth.State.ALIVE;
+            boolean isConnected = version > 0 && detector.health(other).state() == MemberHealth.State.ALIVE;
             // Skip an unreachable non-voter: a removed member may never return.
-            if (!isHeard && !votingMembers().now().contains(other)) continue;
-            if (!isHeard) lacking.add(other + " is not connected");
+            if (!isConnected && !votingMembers().now().contains(other)) continue;
+            if (!isConnected) lacking.add(other + " is not connected");
             else if (version < level)
                 lacking.add(other + " runs a version that supports only feature level " + version);
         }
@@ -460,7 +460,7 @@ abstract class ReplicatedMember
 
     ReplicationView view(String roleName) {
         return new ReplicationViewBuilder(shard, mode, membership, local, detector, clock, this, recovery())
-                .view(role(), leadership(), roleName, handshakes.heard(), trouble(), votingMembers());
+                .view(role(), leadership(), roleName, handshakes.received(), trouble(), votingMembers());
     }
 
     /// Returns the members whose votes and replicas count.

@@ -46,7 +46,7 @@ record ReplicationViewBuilder(
         var replicas = new ArrayList<ReplicaView>();
         for (var member : membership.members()) {
             if (member.equals(membership.self())) replicas.add(own(role, leader, roleName));
-            else if (context.feeds(member)) replicas.add(other(member, role, roleOf(member, leader, voters), known));
+            else if (context.replicatesTo(member)) replicas.add(other(member, role, roleOf(member, leader, voters), known));
         }
         var log = local.log();
         return new ReplicationView(
@@ -61,7 +61,7 @@ record ReplicationViewBuilder(
                 local.safeEnd(),
                 role instanceof LeaderRole leading ? leading.acknowledgement() : Acknowledgement.STORED_ONLY,
                 trouble,
-                local.hasCaughtUp() || !context.feeds(membership.self()),
+                local.hasCaughtUp() || !context.replicatesTo(membership.self()),
                 local.cutBytes(),
                 local.cutMessages(),
                 voters,
@@ -80,7 +80,7 @@ record ReplicationViewBuilder(
     private ReplicaView own(ReplicaRole role, Optional<NodeId> leader, String roleName) {
         var log = local.log();
         long leaderEnd = role instanceof FollowerRole following ? following.leaderEnd() : log.end();
-        long lag = context.feeds(membership.self()) ? Math.max(0, leaderEnd - log.end()) : 0;
+        long lag = context.replicatesTo(membership.self()) ? Math.max(0, leaderEnd - log.end()) : 0;
         boolean isLed = leader.isPresent();
         var health = detector.health(membership.self());
         return new ReplicaView(

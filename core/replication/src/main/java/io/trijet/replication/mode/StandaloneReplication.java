@@ -148,22 +148,22 @@ final class StandaloneReplication implements Replication {
     }
 
     @Override
-    public void become(List<Optional<NodeId>> numbered, NodeId preferred) {
+    public void updateMembers(List<Optional<NodeId>> numbered, NodeId preferred) {
         throw new IllegalStateException("mode single has one member: " + numbered);
     }
 
     @Override
-    public void found(SortedMap<Integer, String> founders) {
+    public void bootstrap(SortedMap<Integer, String> founders) {
         throw new IllegalStateException("mode single has one broker name");
     }
 
     @Override
-    public boolean knows(NodeId member, int level) {
+    public boolean supportsLevel(NodeId member, int level) {
         return false;
     }
 
     @Override
-    public List<String> lacking(int level) {
+    public List<String> upgradeBlockers(int level) {
         return List.of();
     }
 

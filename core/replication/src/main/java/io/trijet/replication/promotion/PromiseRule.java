@@ -11,10 +11,10 @@ public final class PromiseRule {
     /// `known` is the highest term known locally. A restarted leader's request is granted only if `known` does not
     /// exceed the highest term that the leader knew (`from`). An operator's promotion is granted for any higher
     /// term.
-    public static boolean grants(long known, MemberMessage.OpenTerm ask) {
-        boolean isRepeated = ask.term() == known;
+    public static boolean grants(long known, MemberMessage.OpenTerm request) {
+        boolean isRepeated = request.term() == known;
         if (isRepeated) return true;
-        boolean isHigher = ask.term() > known;
-        return isHigher && (ask.byOperator() || known <= ask.from());
+        boolean isHigher = request.term() > known;
+        return isHigher && (request.byOperator() || known <= request.from());
     }
 }

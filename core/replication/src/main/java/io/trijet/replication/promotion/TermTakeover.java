@@ -18,11 +18,11 @@ import io.trijet.replication.promotion.PromotionRule.Decision;
 import io.trijet.replication.wire.MemberMessage;
 import io.trijet.replication.wire.MemberMessage.Align;
 import io.trijet.replication.wire.MemberMessage.Append;
-import io.trijet.replication.wire.MemberMessage.Donate;
+import io.trijet.replication.wire.MemberMessage.FetchTail;
 import io.trijet.replication.wire.MemberMessage.Hello;
 import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.replication.wire.MemberMessage.OpenTerm;
-import io.trijet.replication.wire.MemberMessage.TermAnswer;
+import io.trijet.replication.wire.MemberMessage.OpenTermResponse;
 import io.trijet.storage.LogPoint;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -69,10 +69,10 @@ public final class TermTakeover implements ReplicaRole {
     /// Waiting for the responses to handshakes with this nonce or a later one.
     private record Surveying(long nonce, long deadlineNanos) implements Phase {}
 
-    private record Asking(OpenTerm ask, long deadlineNanos, SequencedMap<NodeId, TermAnswer> answers)
+    private record Asking(OpenTerm ask, long deadlineNanos, SequencedMap<NodeId, OpenTermResponse> answers)
             implements Phase {}
 
-    private record Fetching(Donate request, LogPoint goal, AppendReceiver receiver, Decision.Go go, Moved moved)
+    private record Fetching(FetchTail request, LogPoint goal, AppendReceiver receiver, Decision.Go go, Moved moved)
             implements Phase {}
 
     /// The promotion has succeeded or was rejected.
@@ -118,19 +118,19 @@ public final class TermTakeover implements ReplicaRole {
         long nonce = 0;
         boolean isFirst = true;
         for (var member : membership.others()) {
-            long said = context.greet(member);
-            if (isFirst) nonce = said;
+            long sentNonce = context.sendHello(member);
+            if (isFirst) nonce = sentNonce;
             isFirst = false;
         }
         enter(new Surveying(nonce, deadline()));
-        judgeSurvey();
+        evaluateSurvey();
     }
 
     /// Called after the higher term `known` was received and saved. Returns true if the promotion continues with a
     /// term above it.
-    public boolean outbid(long known) throws IOException {
+    public boolean onHigherTerm(long known) throws IOException {
         if (cause == Cause.RESTART) return false;
-        if (!(phase instanceof Surveying)) ask(known);
+        if (!(phase instanceof Surveying)) requestPromises(known);
         return !(phase instanceof Done);
     }
 
@@ -147,12 +147,12 @@ public final class TermTakeover implements ReplicaRole {
     @Override
     public void hello(NodeId from, Hello hello) throws IOException {
         if (!(phase instanceof Surveying(long nonce, long _))) return;
-        if (!hello.isAnswer() || hello.link() < nonce) return;
+        if (!hello.isResponse() || hello.link() < nonce) return;
         answered.put(from, hello);
-        judgeSurvey();
+        evaluateSurvey();
     }
 
-    private void judgeSurvey() throws IOException {
+    private void evaluateSurvey() throws IOException {
         if (!(phase instanceof Surveying(long _, long deadlineNanos))) return;
         long known = parts.store().remembered().term();
         boolean isLeaderHere = known > 0 && parts.store().remembered().opened() == known;
@@ -166,12 +166,12 @@ public final class TermTakeover implements ReplicaRole {
         var facts = new PromotionRule.Facts(mode, cause, membership.others().size(), missing, isLeaderHere, isOver);
         switch (PromotionRule.decide(facts)) {
             case Decision.Wait _ -> {}
-            case Decision.Go _ -> ask(known);
+            case Decision.Go _ -> requestPromises(known);
             case Decision.Reject(var why) -> reject(why);
         }
     }
 
-    private void ask(long from) throws IOException {
+    private void requestPromises(long from) throws IOException {
         rounds++;
         if (rounds > MAX_ROUNDS) {
             giveUp("other members keep reporting higher terms, most recently " + from);
@@ -184,23 +184,23 @@ public final class TermTakeover implements ReplicaRole {
         enter(new Asking(ask, deadline(), new TreeMap<>()));
         context.leadershipChanged();
         for (var member : membership.others()) context.send(member, ask);
-        judgeAnswers();
+        evaluatePromises();
     }
 
-    private void answer(NodeId from, TermAnswer answer) throws IOException {
+    private void onPromiseResponse(NodeId from, OpenTermResponse answer) throws IOException {
         if (!(phase instanceof Asking(var ask, long _, var answers)) || answer.term() != ask.term()) return;
         if (answer.isGranted()) {
             answers.put(from, answer);
-            judgeAnswers();
+            evaluatePromises();
         } else if (cause == Cause.RESTART) {
             // Another member has newer state than this leader had: wait for the current leader.
             opener.follow();
         } else {
-            ask(Math.max(answer.known(), ask.term()));
+            requestPromises(Math.max(answer.known(), ask.term()));
         }
     }
 
-    private void judgeAnswers() throws IOException {
+    private void evaluatePromises() throws IOException {
         if (!(phase instanceof Asking(var ask, long deadlineNanos, var answers))) return;
         var missing = new ArrayList<NodeId>();
         for (var member : membership.others()) {
@@ -217,7 +217,7 @@ public final class TermTakeover implements ReplicaRole {
         }
     }
 
-    private boolean isLeaderAmong(SequencedMap<NodeId, TermAnswer> answers, long known) {
+    private boolean isLeaderAmong(SequencedMap<NodeId, OpenTermResponse> answers, long known) {
         if (known == 0) return false;
         if (parts.store().remembered().opened() == known) return true;
         for (var member : answers.sequencedKeySet()) {
@@ -227,12 +227,12 @@ public final class TermTakeover implements ReplicaRole {
         return false;
     }
 
-    private void fetch(long term, SequencedMap<NodeId, TermAnswer> answers, Decision.Go go) throws IOException {
+    private void fetch(long term, SequencedMap<NodeId, OpenTermResponse> answers, Decision.Go go) throws IOException {
         var log = parts.local().log();
         log.write();
         var best = log.lastPoint();
         // An earlier round may have brought the whole log, but not yet the kept messages that its state waits for.
-        boolean hasState = parts.local().state().isHere();
+        boolean hasState = parts.local().state().isAvailable();
         Optional<NodeId> donor = Optional.empty();
         for (var entry : answers.entrySet()) {
             var answer = entry.getValue();
@@ -243,21 +243,21 @@ public final class TermTakeover implements ReplicaRole {
         }
         if (donor.isEmpty()) {
             if (hasState) lead(term, go);
-            else standAside("this node has not received its broker state yet: promote another node");
+            else abort("this node has not received its broker state yet: promote another node");
             return;
         }
         logger.info("broker={} opening={} tail={} from={} here={}", parts.shard(), term, best, donor.get(), log.end());
-        var request = new Donate(term, context.nextLink());
+        var request = new FetchTail(term, context.nextLink());
         var receiver = new AppendReceiver(donor.get(), term, mode, parts, context);
         enter(new Fetching(request, best, receiver, go, new Moved(parts.clock().nanos())));
         context.send(donor.get(), request);
     }
 
-    private void judgeTail() throws IOException {
+    private void checkFetchProgress() throws IOException {
         if (!(phase instanceof Fetching(var request, var goal, var receiver, var go, var moved))) return;
         var log = parts.local().log();
         if (receiver.isAligned()
-                && parts.local().state().isHere()
+                && parts.local().state().isAvailable()
                 && log.writtenEnd() == goal.position()
                 && log.lastPoint().equals(goal)) {
             lead(request.term(), go);
@@ -318,18 +318,18 @@ public final class TermTakeover implements ReplicaRole {
             survey();
             return;
         }
-        standAside(why);
+        abort(why);
     }
 
-    private void standAside(String why) throws IOException {
+    private void abort(String why) throws IOException {
         end(why);
         opener.follow();
     }
 
     @Override
     public void received(NodeId from, MemberMessage message) throws IOException {
-        if (message instanceof TermAnswer answer) {
-            answer(from, answer);
+        if (message instanceof OpenTermResponse answer) {
+            onPromiseResponse(from, answer);
             return;
         }
         if (!(phase instanceof Fetching(var _, var _, var receiver, var _, var _))
@@ -345,10 +345,10 @@ public final class TermTakeover implements ReplicaRole {
                     MemberMessage.Election _,
                     MemberMessage.ToLeader _,
                     MemberMessage.Takeover _,
-                    MemberMessage.GiveUp _,
+                    MemberMessage.DeleteReplica _,
                     MemberMessage.Upkeep _ -> {}
         }
-        judgeTail();
+        checkFetchProgress();
     }
 
     @Override
@@ -358,21 +358,21 @@ public final class TermTakeover implements ReplicaRole {
                 // Also query members that reported lost data, which may be repaired by now.
                 for (var member : membership.others()) {
                     var hello = answered.get(member);
-                    if (hello == null || !hello.state().confirms()) context.greet(member);
+                    if (hello == null || !hello.state().confirms()) context.sendHello(member);
                 }
-                judgeSurvey();
+                evaluateSurvey();
             }
             case Asking asking -> {
                 for (var member : membership.others()) {
                     var answer = asking.answers().get(member);
                     if (answer == null || !answer.confirms()) context.send(member, asking.ask());
                 }
-                judgeAnswers();
+                evaluatePromises();
             }
             case Fetching fetching -> {
                 if (!fetching.receiver().isAligned())
                     context.send(fetching.receiver().from(), fetching.request());
-                judgeTail();
+                checkFetchProgress();
             }
             case Done _ -> {}
         }
@@ -381,7 +381,7 @@ public final class TermTakeover implements ReplicaRole {
     @Override
     public void written() throws IOException {
         if (phase instanceof Fetching fetching) fetching.receiver().written();
-        judgeTail();
+        checkFetchProgress();
     }
 
     @Override
@@ -396,8 +396,8 @@ public final class TermTakeover implements ReplicaRole {
 
     @Override
     public void healthChanged(NodeId member) throws IOException {
-        judgeSurvey();
-        judgeAnswers();
+        evaluateSurvey();
+        evaluatePromises();
     }
 
     @Override
@@ -416,14 +416,14 @@ public final class TermTakeover implements ReplicaRole {
         return parts.clock().nanos() + parts.config().pace().promotion().toNanos();
     }
 
-    private List<NodeId> missing(Collection<NodeId> heard) {
+    private List<NodeId> missing(Collection<NodeId> responders) {
         return membership.others().stream()
-                .filter(member -> !heard.contains(member))
+                .filter(member -> !responders.contains(member))
                 .toList();
     }
 
-    private boolean isOver(Collection<NodeId> heard, long deadlineNanos) {
-        boolean isWaiting = missing(heard).stream().anyMatch(context::isReachable);
+    private boolean isOver(Collection<NodeId> responders, long deadlineNanos) {
+        boolean isWaiting = missing(responders).stream().anyMatch(context::isReachable);
         return !isWaiting || parts.clock().nanos() >= deadlineNanos;
     }
 }

@@ -33,11 +33,11 @@ import org.slf4j.LoggerFactory;
 public final class KeptFetch {
     private static final Logger logger = LoggerFactory.getLogger(KeptFetch.class);
     /// The request timeout, in heartbeats, after which the next member is tried.
-    private static final int PATIENCE_HEARTBEATS = 100;
+    private static final int TIMEOUT_HEARTBEATS = 100;
     /// The delay, in heartbeats, before the next member is tried if one does not have all files yet.
     private static final int PAUSE_HEARTBEATS = 10;
     /// The minimum backoff, in heartbeats, before a corrupt file that no member could provide is requested again.
-    private static final int REST_HEARTBEATS = 20;
+    private static final int BACKOFF_HEARTBEATS = 20;
     /// The number of heartbeats after which files fetched for a repair are deleted if the corrupt file could not be
     /// rewritten, for example on a full disk.
     private static final int REWRITE_HEARTBEATS = 6000;
@@ -51,7 +51,7 @@ public final class KeptFetch {
     private final Supplier<Leadership> leadership;
     private final RepairBackoff backoff;
     /// The fetch in progress; null if there is none.
-    private @Nullable Wanted wanted;
+    private @Nullable Fetch current;
 
     /// Why files are fetched.
     private enum Goal {
@@ -65,15 +65,15 @@ public final class KeptFetch {
     }
 
     /// The state of a fetch of the kept messages (those retained beyond the commit log) in `range`.
-    private static final class Wanted {
+    private static final class Fetch {
         final Goal goal;
         final Damaged range;
         /// The number of members already tried, which selects the member to query.
         int turn;
-        NodeId asked = NOBODY;
+        NodeId source = NOBODY;
         long link;
-        long askedNanos;
-        long patienceNanos;
+        long requestedNanos;
+        long timeoutNanos;
         /// Whether received data is being written to disk.
         boolean isBusy;
         /// The number of files that arrived corrupt.
@@ -90,7 +90,7 @@ public final class KeptFetch {
         /// The position from which the local files may belong to a diverged history. Used only for `ALL`.
         long provenTo = Long.MAX_VALUE;
 
-        Wanted(Goal goal, Damaged range) {
+        Fetch(Goal goal, Damaged range) {
             this.goal = goal;
             this.range = range;
             takenTo = range.from();
@@ -116,50 +116,50 @@ public final class KeptFetch {
         this.context = context;
         this.kept = kept;
         this.leadership = leadership;
-        backoff = new RepairBackoff(heartbeats(REST_HEARTBEATS));
+        backoff = new RepairBackoff(heartbeats(BACKOFF_HEARTBEATS));
     }
 
     /// Starts, retries or ends a fetch. Called with every heartbeat.
     public void tick(long nowNanos) throws IOException {
         var next = next(nowNanos);
-        var now = wanted;
-        if (now != null && next != null && now.goal == next.goal && now.range.equals(next.range)) {
-            if (!now.isBusy && isInVain(now, nowNanos)) turn(now, nowNanos);
+        var fetch = current;
+        if (fetch != null && next != null && fetch.goal == next.goal && fetch.range.equals(next.range)) {
+            if (!fetch.isBusy && hasFailed(fetch, nowNanos)) finishMember(fetch, nowNanos);
             return;
         }
         end();
-        wanted = next;
-        if (next != null) ask(next, nowNanos);
+        current = next;
+        if (next != null) sendRequest(next, nowNanos);
     }
 
-    private boolean isInVain(Wanted now, long nowNanos) {
-        if (nowNanos - now.askedNanos > now.patienceNanos) return true;
-        return now.isRewriting ? kept.needsCopies(now.range) : !context.isReachable(now.asked);
+    private boolean hasFailed(Fetch fetch, long nowNanos) {
+        if (nowNanos - fetch.requestedNanos > fetch.timeoutNanos) return true;
+        return fetch.isRewriting ? kept.needsCopies(fetch.range) : !context.isReachable(fetch.source);
     }
 
     /// Returns the most urgent fetch, or null. A lost record takes priority over corrupt files, because it blocks
     /// the deletion of the log.
-    private @Nullable Wanted next(long nowNanos) {
+    private @Nullable Fetch next(long nowNanos) {
         if (kept.isIncomplete()) return all();
-        if (!parts.local().state().isHere()) return null;
+        if (!parts.local().state().isAvailable()) return null;
         var record = kept.damaged();
         var files = kept.damagedFiles();
         backoff.retain(Stream.concat(record.stream(), files.stream()).toList());
-        if (record.isPresent() && backoff.isDue(record.get(), nowNanos)) return new Wanted(Goal.RECORD, record.get());
-        var now = wanted;
-        if (now != null && now.goal == Goal.FILE && files.stream().anyMatch(now.range::overlaps)) return now;
+        if (record.isPresent() && backoff.isDue(record.get(), nowNanos)) return new Fetch(Goal.RECORD, record.get());
+        var fetch = current;
+        if (fetch != null && fetch.goal == Goal.FILE && files.stream().anyMatch(fetch.range::overlaps)) return fetch;
         return files.stream()
                 .filter(range -> backoff.isDue(range, nowNanos) && kept.needsCopies(range))
                 .findFirst()
-                .map(range -> new Wanted(Goal.FILE, range))
+                .map(range -> new Fetch(Goal.FILE, range))
                 .orElse(null);
     }
 
     /// Creates the fetch of all messages retained beyond the commit log. The last such record held locally proves
     /// that the members share a history only up to that record. If a failover may have lost data, the histories may
     /// diverge later within the last file's range, so that range is fetched too.
-    private Wanted all() {
-        var all = new Wanted(Goal.ALL, new Damaged(0, parts.local().log().startPosition()));
+    private Fetch all() {
+        var all = new Fetch(Goal.ALL, new Damaged(0, parts.local().log().startPosition()));
         boolean mayHaveDiverged = parts.channel().identity().mode() == ReplicationMode.ASYNC
                 || parts.store().remembered().lossy() > 0;
         if (mayHaveDiverged) all.provenTo = kept.lastFileStart().orElse(Long.MAX_VALUE);
@@ -167,9 +167,9 @@ public final class KeptFetch {
     }
 
     private void end() throws IOException {
-        if (wanted == null) return;
-        wanted = null;
-        kept.forget();
+        if (current == null) return;
+        current = null;
+        kept.abortTransfer();
         kept.deleteCopies();
     }
 
@@ -179,57 +179,57 @@ public final class KeptFetch {
 
     /// Finishes with the current member: rewrites the corrupt file if new copies have arrived, and otherwise tries
     /// the next member.
-    private void turn(Wanted now, long nowNanos) throws IOException {
-        kept.forget();
-        if (now.hasNewCopies()) {
-            now.isRewriting = true;
-            now.link = context.nextLink();
-            now.askedNanos = nowNanos;
-            now.patienceNanos = heartbeats(REWRITE_HEARTBEATS);
-            kept.copiesTaken(now.range);
+    private void finishMember(Fetch fetch, long nowNanos) throws IOException {
+        kept.abortTransfer();
+        if (fetch.hasNewCopies()) {
+            fetch.isRewriting = true;
+            fetch.link = context.nextLink();
+            fetch.requestedNanos = nowNanos;
+            fetch.timeoutNanos = heartbeats(REWRITE_HEARTBEATS);
+            kept.copiesReceived(fetch.range);
             return;
         }
-        now.turn++;
-        now.takenTo = now.range.from();
-        now.isRewriting = false;
-        now.isProvenByLog = false;
-        ask(now, nowNanos);
+        fetch.turn++;
+        fetch.takenTo = fetch.range.from();
+        fetch.isRewriting = false;
+        fetch.isProvenByLog = false;
+        sendRequest(fetch, nowNanos);
     }
 
-    private void rest(Wanted now, long nowNanos) throws IOException {
+    private void backOff(Fetch fetch, long nowNanos) throws IOException {
         end();
-        if (backoff.failed(now.range, now.hasTransferred, nowNanos))
+        if (backoff.failed(fetch.range, fetch.hasTransferred, nowNanos))
             logger.error(
                     "broker={} damaged={} until={} cannot repair kept messages: no reachable"
                             + " member has them. Start the other members, and delete nothing on this node",
                     parts.shard(),
-                    now.range.from(),
-                    now.range.to());
+                    fetch.range.from(),
+                    fetch.range.to());
     }
 
-    private void ask(Wanted now, long nowNanos) throws IOException {
-        now.askedNanos = nowNanos;
-        now.patienceNanos = heartbeats(PATIENCE_HEARTBEATS);
-        now.link = context.nextLink();
-        if (!now.isRepair() && isLedByOlderVersion()) {
+    private void sendRequest(Fetch fetch, long nowNanos) throws IOException {
+        fetch.requestedNanos = nowNanos;
+        fetch.timeoutNanos = heartbeats(TIMEOUT_HEARTBEATS);
+        fetch.link = context.nextLink();
+        if (!fetch.isRepair() && isLedByOlderVersion()) {
             // The leader's version has no per-topic retention, so there is nothing to fetch.
-            kept.complete();
+            kept.markComplete();
             return;
         }
         var others = membership.others();
-        int end = now.isRepair() ? others.size() : now.turn + others.size();
-        for (int turn = now.turn; turn < end; turn++) {
-            now.asked = others.get(turn % others.size());
-            if (parts.channel().versionOf(now.asked) < MemberCodec.WITH_KEPT || !context.isReachable(now.asked))
+        int end = fetch.isRepair() ? others.size() : fetch.turn + others.size();
+        for (int turn = fetch.turn; turn < end; turn++) {
+            fetch.source = others.get(turn % others.size());
+            if (parts.channel().versionOf(fetch.source) < MemberCodec.WITH_KEPT || !context.isReachable(fetch.source))
                 continue;
-            now.turn = turn;
+            fetch.turn = turn;
             long term = parts.store().remembered().term();
-            context.send(now.asked, new FetchKept(term, now.link, kept.ask(requestedPoint(now), now.range.to())));
+            context.send(fetch.source, new FetchKept(term, fetch.link, kept.nextRequest(requestedPoint(fetch), fetch.range.to())));
             return;
         }
-        if (now.isRepair()) rest(now, nowNanos);
+        if (fetch.isRepair()) backOff(fetch, nowNanos);
         // No member has completed a handshake yet, so retry at the next heartbeat.
-        else now.patienceNanos = 0;
+        else fetch.timeoutNanos = 0;
     }
 
     private boolean isLedByOlderVersion() {
@@ -241,146 +241,146 @@ public final class KeptFetch {
     /// Returns the point from which to request files. Once a new replica's files reach the start of its commit log,
     /// it requests only a confirmation that they are complete. Later records are in the log anyway, and under load
     /// new files could appear faster than they are fetched.
-    private KeptPoint requestedPoint(Wanted now) {
-        var point = point(now);
-        boolean needsFiles = now.isRepair() || point.end() < now.range.to();
+    private KeptPoint requestedPoint(Fetch fetch) {
+        var point = point(fetch);
+        boolean needsFiles = fetch.isRepair() || point.end() < fetch.range.to();
         return needsFiles ? point : new KeptPoint(Long.MAX_VALUE, point.record(), point.crc());
     }
 
     /// Returns the point at which the fetch continues; a repair starts at the corrupt range. The point includes a
     /// record's checksum, which proves that both members have the same log.
-    private KeptPoint point(Wanted now) {
+    private KeptPoint point(Fetch fetch) {
         var here = kept.point();
-        if (!now.isRepair()) return new KeptPoint(Math.min(here.end(), now.provenTo), here.record(), here.crc());
-        boolean isByLog = now.isProvenByLog || (now.goal == Goal.FILE && here.record() < 0);
-        var byLog = isByLog ? kept.pointOfLog(now.takenTo) : Optional.<KeptPoint>empty();
-        return byLog.orElse(new KeptPoint(now.takenTo, here.record(), here.crc()));
+        if (!fetch.isRepair()) return new KeptPoint(Math.min(here.end(), fetch.provenTo), here.record(), here.crc());
+        boolean isByLog = fetch.isProvenByLog || (fetch.goal == Goal.FILE && here.record() < 0);
+        var byLog = isByLog ? kept.pointOfLog(fetch.takenTo) : Optional.<KeptPoint>empty();
+        return byLog.orElse(new KeptPoint(fetch.takenTo, here.record(), here.crc()));
     }
 
     /// Handles a fetch response, which carries a chunk of a file or reports that there is none.
     public void received(Kept answer) throws IOException {
-        var now = wanted;
-        if (now == null || now.isBusy || now.link != answer.link()) {
+        var fetch = current;
+        if (fetch == null || fetch.isBusy || fetch.link != answer.link()) {
             parts.meter().add(ReplicationMetric.STALE_LINK, 1);
             return;
         }
         long nowNanos = parts.clock().nanos();
         switch (answer.answer()) {
-            case KeptFetchResponse.Piece piece -> take(now, piece);
+            case KeptFetchResponse.Piece piece -> take(fetch, piece);
             case KeptFetchResponse.Whole _, KeptFetchResponse.Unknown _
-            when now.isRepair() -> gaveNothing(now, nowNanos);
-            case KeptFetchResponse.Whole(long end) -> whole(now, end, nowNanos);
+            when fetch.isRepair() -> onEmptyResponse(fetch, nowNanos);
+            case KeptFetchResponse.Whole(long end) -> onEndOfFiles(fetch, end, nowNanos);
             case KeptFetchResponse.Unknown() -> {
                 logger.warn("broker={} kept messages belong to another log and will be fetched again", parts.shard());
                 kept.clear();
-                ask(now, nowNanos);
+                sendRequest(fetch, nowNanos);
             }
         }
     }
 
     /// Handles an empty response to a repair request. Retries once with a different record as proof of a common
     /// log, because the member's copy of the first may be corrupt; then tries the next member.
-    private void gaveNothing(Wanted now, long nowNanos) throws IOException {
-        if (now.isProvenByLog) {
-            turn(now, nowNanos);
+    private void onEmptyResponse(Fetch fetch, long nowNanos) throws IOException {
+        if (fetch.isProvenByLog) {
+            finishMember(fetch, nowNanos);
         } else {
-            now.isProvenByLog = true;
-            ask(now, nowNanos);
+            fetch.isProvenByLog = true;
+            sendRequest(fetch, nowNanos);
         }
     }
 
     /// Completes the fetch if the member's files, which end at `end`, reach the start of the local log; otherwise
     /// retries later. They may fall short if the member's log starts earlier, if it is a new replica itself, or if
     /// the local log was reset to a later position since the request.
-    private void whole(Wanted now, long end, long nowNanos) throws IOException {
+    private void onEndOfFiles(Fetch fetch, long end, long nowNanos) throws IOException {
         if (end >= parts.local().log().startPosition()) {
             logger.info("broker={} kept messages fetched up to={}", parts.shard(), end);
-            kept.complete();
+            kept.markComplete();
         } else {
-            now.askedNanos = nowNanos;
-            now.patienceNanos = heartbeats(PAUSE_HEARTBEATS);
+            fetch.requestedNanos = nowNanos;
+            fetch.timeoutNanos = heartbeats(PAUSE_HEARTBEATS);
         }
     }
 
-    private void take(Wanted now, KeptFetchResponse.Piece piece) throws IOException {
-        now.isBusy = true;
-        Consumer<KeptExchange.Taken> outcome = taken -> {
-            now.isBusy = false;
-            if (wanted != now || parts.local().isDead()) return;
+    private void take(Fetch fetch, KeptFetchResponse.Piece piece) throws IOException {
+        fetch.isBusy = true;
+        Consumer<KeptExchange.ReceiveResult> outcome = taken -> {
+            fetch.isBusy = false;
+            if (current != fetch || parts.local().isDead()) return;
             try {
-                taken(now, taken, piece.bytes().byteSize());
+                taken(fetch, taken, piece.bytes().byteSize());
             } catch (IOException e) {
                 context.fail(e);
             }
         };
         boolean isLastChance =
-                !now.isRepair() && now.rejected >= membership.others().size();
-        if (now.goal == Goal.FILE) kept.takeCopy(piece, now.range, outcome);
-        else kept.take(piece, point(now).end(), isLastChance, outcome);
+                !fetch.isRepair() && fetch.rejected >= membership.others().size();
+        if (fetch.goal == Goal.FILE) kept.receiveCopy(piece, fetch.range, outcome);
+        else kept.receive(piece, point(fetch).end(), isLastChance, outcome);
     }
 
-    private void taken(Wanted now, KeptExchange.Taken taken, long bytes) throws IOException {
+    private void taken(Fetch fetch, KeptExchange.ReceiveResult taken, long bytes) throws IOException {
         long nowNanos = parts.clock().nanos();
         switch (taken) {
-            case PIECE -> askSoon(now, bytes, nowNanos);
+            case PIECE -> scheduleRequest(fetch, bytes, nowNanos);
             case FILE -> {
                 parts.meter().add(ReplicationMetric.KEPT_FILES_TAKEN, 1);
-                fileTaken(now, nowNanos);
+                fileTaken(fetch, nowNanos);
             }
             case DAMAGED -> {
                 parts.meter().add(ReplicationMetric.KEPT_FILES_REFUSED, 1);
-                logger.error("broker={} received a damaged file of kept messages from={}", parts.shard(), now.asked);
-                now.rejected++;
-                if (now.rejected >= membership.others().size()
-                        && now.provenTo < kept.point().end()) {
+                logger.error("broker={} received a damaged file of kept messages from={}", parts.shard(), fetch.source);
+                fetch.rejected++;
+                if (fetch.rejected >= membership.others().size()
+                        && fetch.provenTo < kept.point().end()) {
                     // The file here may be the only intact copy, so the fetch continues after it.
-                    now.provenTo = Long.MAX_VALUE;
-                    now.rejected = 0;
+                    fetch.provenTo = Long.MAX_VALUE;
+                    fetch.rejected = 0;
                 }
-                now.hasTransferred = true;
-                turn(now, nowNanos);
+                fetch.hasTransferred = true;
+                finishMember(fetch, nowNanos);
             }
             case NO_ROOM -> {
-                now.askedNanos = nowNanos;
-                if (!now.isFullReported)
+                fetch.requestedNanos = nowNanos;
+                if (!fetch.isFullReported)
                     logger.error(
                             "broker={} not enough disk space to fetch the kept messages (retained"
                                     + " longer than the log) that this node lacks: free some space node={}",
                             parts.shard(),
                             membership.self());
-                now.isFullReported = true;
+                fetch.isFullReported = true;
             }
         }
     }
 
-    private void fileTaken(Wanted now, long nowNanos) throws IOException {
-        now.rejected = 0;
-        now.hasTransferred = true;
-        switch (now.goal) {
+    private void fileTaken(Fetch fetch, long nowNanos) throws IOException {
+        fetch.rejected = 0;
+        fetch.hasTransferred = true;
+        switch (fetch.goal) {
             case ALL -> {
-                if (now.provenTo < Long.MAX_VALUE) now.provenTo = kept.takenTo();
-                ask(now, nowNanos);
+                if (fetch.provenTo < Long.MAX_VALUE) fetch.provenTo = kept.receivedTo();
+                sendRequest(fetch, nowNanos);
             }
             case RECORD -> end();
             case FILE -> {
-                boolean hasAdvanced = kept.takenTo() > now.takenTo;
-                if (hasAdvanced) now.takenTo = kept.takenTo();
-                if (hasAdvanced && now.takenTo < now.range.to()) ask(now, nowNanos);
-                else turn(now, nowNanos);
+                boolean hasAdvanced = kept.receivedTo() > fetch.takenTo;
+                if (hasAdvanced) fetch.takenTo = kept.receivedTo();
+                if (hasAdvanced && fetch.takenTo < fetch.range.to()) sendRequest(fetch, nowNanos);
+                else finishMember(fetch, nowNanos);
             }
         }
     }
 
     /// Schedules the next request, throttled to the catch-up rate of replicas.
-    private void askSoon(Wanted now, long bytes, long nowNanos) {
+    private void scheduleRequest(Fetch fetch, long bytes, long nowNanos) {
         long perSecond = parts.config().shipping().copyBytesPerSecond();
         long nextNanos = perSecond == 0 ? nowNanos : nowNanos + bytes * 1_000_000 / perSecond * 1_000;
-        now.askedNanos = nextNanos;
-        long link = now.link;
+        fetch.requestedNanos = nextNanos;
+        long link = fetch.link;
         parts.lane().at(nextNanos, () -> {
-            if (wanted != now || now.link != link || now.isBusy || parts.local().isDead()) return;
+            if (current != fetch || fetch.link != link || fetch.isBusy || parts.local().isDead()) return;
             try {
-                ask(now, parts.clock().nanos());
+                sendRequest(fetch, parts.clock().nanos());
             } catch (IOException e) {
                 context.fail(e);
             }
@@ -390,14 +390,14 @@ public final class KeptFetch {
     /// Serves another member's request for messages retained beyond the commit log. The response is empty while the
     /// local state is incomplete. `isSource` is true if the requester replicates from this member, so that the
     /// local log is the most recent.
-    public void asked(NodeId from, FetchKept ask, boolean isSource) throws IOException {
+    public void serve(NodeId from, FetchKept ask, boolean isSource) throws IOException {
         int max = parts.config().shipping().chunkBytes();
         // A deposed leader would mistake records beyond its own log for a diverged history.
         boolean isCurrent = isSource && ask.term() <= parts.store().remembered().term();
         KeptFetchResponse answer;
-        if (!parts.local().state().isHere()) answer = new KeptFetchResponse.Whole(0);
-        else if (isCurrent) answer = kept.forFollower(ask.ask(), max);
-        else answer = kept.after(ask.ask(), max, false);
+        if (!parts.local().state().isAvailable()) answer = new KeptFetchResponse.Whole(0);
+        else if (isCurrent) answer = kept.handleFollowerFetch(ask.ask(), max);
+        else answer = kept.handleFetch(ask.ask(), max, false);
         if (answer instanceof KeptFetchResponse.Piece piece)
             parts.meter().add(ReplicationMetric.KEPT_BYTES_GIVEN, piece.bytes().byteSize());
         context.send(from, new Kept(parts.store().remembered().term(), ask.link(), answer));

@@ -31,10 +31,10 @@ import org.slf4j.LoggerFactory;
 /// no leader, so is a range that retention deleted on any other member.
 public final class RangeRepair {
     private static final Logger logger = LoggerFactory.getLogger(RangeRepair.class);
-    private static final int ASKS_PER_MEMBER = 3;
+    private static final int ATTEMPTS_PER_MEMBER = 3;
     /// The backoff, in heartbeats, before a range that no member could provide is requested again, or a repair is
     /// repeated.
-    private static final int REST_HEARTBEATS = 20;
+    private static final int BACKOFF_HEARTBEATS = 20;
     private static final MemorySegment NOTHING = MemorySegment.ofArray(new byte[0]);
 
     private final Membership membership;
@@ -43,7 +43,7 @@ public final class RangeRepair {
     private final ReplicaContext context;
     private @Nullable Fetching fetching;
     private int turn;
-    private long restUntilNanos = Long.MIN_VALUE;
+    private long backoffUntilNanos = Long.MIN_VALUE;
     private @Nullable CorruptRange reported;
     private @Nullable CorruptRange missing;
 
@@ -53,9 +53,9 @@ public final class RangeRepair {
         final NodeId from;
         final long link;
         final MemorySegment bytes;
-        int here;
-        int asks;
-        long askedNanos;
+        int receivedBytes;
+        int attempts;
+        long requestedNanos;
 
         Fetching(CorruptRange corruptRange, NodeId from, long link) {
             this.corruptRange = corruptRange;
@@ -77,7 +77,7 @@ public final class RangeRepair {
         return Optional.ofNullable(missing).filter(parts.local().log().corruptRanges()::contains);
     }
 
-    private boolean isEverybodyHere() {
+    private boolean areAllReachable() {
         return membership.others().stream().allMatch(context::isReachable);
     }
 
@@ -86,8 +86,8 @@ public final class RangeRepair {
         var corruptRanges = parts.local().log().corruptRanges();
         var busy = fetching;
         if (busy != null && !corruptRanges.contains(busy.corruptRange)) fetching = busy = null;
-        if (busy != null) askAgain(busy, nowNanos);
-        else if (nowNanos >= restUntilNanos) begin(corruptRanges, nowNanos);
+        if (busy != null) retryIfDue(busy, nowNanos);
+        else if (nowNanos >= backoffUntilNanos) begin(corruptRanges, nowNanos);
     }
 
     private void begin(List<CorruptRange> corruptRanges, long nowNanos) {
@@ -103,7 +103,7 @@ public final class RangeRepair {
             if (from == null) return;
             var next = new Fetching(corruptRange, from, context.nextLink());
             fetching = next;
-            ask(next, nowNanos);
+            sendRequest(next, nowNanos);
             return;
         }
     }
@@ -119,24 +119,24 @@ public final class RangeRepair {
         return null;
     }
 
-    private void ask(Fetching wanted, long nowNanos) {
-        wanted.asks++;
-        wanted.askedNanos = nowNanos;
+    private void sendRequest(Fetching wanted, long nowNanos) {
+        wanted.attempts++;
+        wanted.requestedNanos = nowNanos;
         long term = parts.store().remembered().term();
         var corruptRange = wanted.corruptRange;
         context.send(
                 wanted.from,
-                new FetchRange(term, wanted.link, corruptRange.before(), corruptRange.after(), wanted.here));
+                new FetchRange(term, wanted.link, corruptRange.before(), corruptRange.after(), wanted.receivedBytes));
     }
 
-    private void askAgain(Fetching wanted, long nowNanos) throws IOException {
-        long waited = nowNanos - wanted.askedNanos;
-        boolean isWritten = wanted.here == wanted.bytes.byteSize();
-        long patience =
-                isWritten ? restNanos() : parts.config().pace().retransmit().toNanos();
-        if (waited < patience) return;
-        if (isWritten || wanted.asks >= ASKS_PER_MEMBER) nextMember(wanted.corruptRange, nowNanos);
-        else ask(wanted, nowNanos);
+    private void retryIfDue(Fetching wanted, long nowNanos) throws IOException {
+        long waited = nowNanos - wanted.requestedNanos;
+        boolean isWritten = wanted.receivedBytes == wanted.bytes.byteSize();
+        long timeoutNanos =
+                isWritten ? backoffNanos() : parts.config().pace().retransmit().toNanos();
+        if (waited < timeoutNanos) return;
+        if (isWritten || wanted.attempts >= ATTEMPTS_PER_MEMBER) nextMember(wanted.corruptRange, nowNanos);
+        else sendRequest(wanted, nowNanos);
     }
 
     /// Tries the next member immediately. After the last member, backs off and starts again with the first.
@@ -148,7 +148,7 @@ public final class RangeRepair {
             return;
         }
         turn = 0;
-        restUntilNanos = nowNanos + restNanos();
+        backoffUntilNanos = nowNanos + backoffNanos();
         var kept = handshakes
                 .leadersStart()
                 .or(handshakes::furthestStart)
@@ -157,20 +157,20 @@ public final class RangeRepair {
             giveUp(corruptRange, kept.get());
             return;
         }
-        missing = isEverybodyHere() ? corruptRange : null;
+        missing = areAllReachable() ? corruptRange : null;
         report(
                 corruptRange,
                 "no reachable member has it: start the other members."
                         + " Delete nothing on this node: it may hold the only replica");
         // Refresh the start positions of the other logs for the next attempt.
-        membership.others().forEach(context::greet);
+        membership.others().forEach(context::sendHello);
     }
 
     /// Abandons a repair by deleting the log below `kept`, as retention did on the leader. This member cannot apply
     /// the retention record itself, because it lies after the corruption. Any remainder of the range is detected
     /// again, and fetched.
     private void giveUp(CorruptRange corruptRange, LogPoint kept) throws IOException {
-        if (!parts.local().state().giveUpBelow(kept)) return;
+        if (!parts.local().state().deleteBelow(kept)) return;
         logger.warn(
                 "broker={} damaged={} until={} repair abandoned: nothing is retained below {}",
                 parts.shard(),
@@ -180,8 +180,8 @@ public final class RangeRepair {
         parts.meter().add(ReplicationMetric.RANGES_GIVEN_UP, 1);
     }
 
-    private long restNanos() {
-        return REST_HEARTBEATS * parts.config().pace().heartbeat().toNanos();
+    private long backoffNanos() {
+        return BACKOFF_HEARTBEATS * parts.config().pace().heartbeat().toNanos();
     }
 
     private void report(CorruptRange corruptRange, String why) {
@@ -201,29 +201,29 @@ public final class RangeRepair {
         boolean isWanted = wanted != null
                 && wanted.link == range.link()
                 && wanted.from.equals(from)
-                && wanted.here == range.offset();
+                && wanted.receivedBytes == range.offset();
         if (wanted == null || !isWanted) {
             parts.meter().add(ReplicationMetric.STALE_LINK, 1);
             return;
         }
         long now = parts.clock().nanos();
         long size = range.records().byteSize();
-        boolean isPossible = size > 0 && size <= wanted.bytes.byteSize() - wanted.here;
+        boolean isPossible = size > 0 && size <= wanted.bytes.byteSize() - wanted.receivedBytes;
         if (!isPossible) {
             nextMember(wanted.corruptRange, now);
             return;
         }
-        wanted.bytes.asSlice(wanted.here, size).copyFrom(range.records());
-        wanted.here += (int) size;
-        wanted.asks = 0;
-        if (wanted.here < wanted.bytes.byteSize()) ask(wanted, now);
+        wanted.bytes.asSlice(wanted.receivedBytes, size).copyFrom(range.records());
+        wanted.receivedBytes += (int) size;
+        wanted.attempts = 0;
+        if (wanted.receivedBytes < wanted.bytes.byteSize()) sendRequest(wanted, now);
         else repair(wanted, now);
     }
 
     private void repair(Fetching whole, long nowNanos) throws IOException {
-        assert whole.here == whole.bytes.byteSize()
-                : "repairs " + whole.corruptRange + " with only " + whole.here + " bytes";
-        whole.askedNanos = nowNanos;
+        assert whole.receivedBytes == whole.bytes.byteSize()
+                : "repairs " + whole.corruptRange + " with only " + whole.receivedBytes + " bytes";
+        whole.requestedNanos = nowNanos;
         if (parts.local().log().repair(whole.corruptRange, whole.bytes)) {
             parts.meter().add(ReplicationMetric.RANGES_FETCHED, 1);
             logger.info(
@@ -244,24 +244,24 @@ public final class RangeRepair {
     }
 
     /// Serves another member's request for a range that is corrupt in its log.
-    public void asked(NodeId from, FetchRange ask) {
+    public void serve(NodeId from, FetchRange request) {
         long term = parts.store().remembered().term();
-        try (var view = piece(ask)) {
-            context.send(from, new Range(term, ask.link(), ask.offset(), view.bytes()));
+        try (var view = piece(request)) {
+            context.send(from, new Range(term, request.link(), request.offset(), view.bytes()));
         }
     }
 
-    private Piece piece(FetchRange ask) {
+    private Piece piece(FetchRange request) {
         var log = parts.local().log();
-        long bytes = ask.until().position() - ask.from().position();
-        boolean isPossible = ask.from().position() >= log.startPosition()
-                && ask.until().position() <= log.persistedEnd()
+        long bytes = request.until().position() - request.from().position();
+        boolean isPossible = request.from().position() >= log.startPosition()
+                && request.until().position() <= log.persistedEnd()
                 && bytes <= CorruptRange.MAX_BYTES
-                && ask.offset() < bytes;
+                && request.offset() < bytes;
         // Verify the whole range for the first chunk only; the requester verifies all records again.
-        if (!isPossible || (ask.offset() == 0 && !holds(ask))) return new Piece(NOTHING, () -> {});
-        long position = ask.from().position() + ask.offset();
-        long max = Math.min(parts.config().shipping().chunkBytes(), bytes - ask.offset());
+        if (!isPossible || (request.offset() == 0 && !holds(request))) return new Piece(NOTHING, () -> {});
+        long position = request.from().position() + request.offset();
+        long max = Math.min(parts.config().shipping().chunkBytes(), bytes - request.offset());
         var view = log.peek(position, (int) max);
         parts.meter().add(ReplicationMetric.RANGE_BYTES_GIVEN, view.bytes().byteSize());
         return new Piece(view.bytes(), view::close);
@@ -276,17 +276,17 @@ public final class RangeRepair {
     }
 
     /// Returns true if the local log contains exactly the requested records, intact.
-    private boolean holds(FetchRange ask) {
+    private boolean holds(FetchRange request) {
         var log = parts.local().log();
-        long next = ask.from().position();
-        int chain = ask.from().chain();
+        long next = request.from().position();
+        int chain = request.from().chain();
         try {
-            while (next < ask.until().position()) {
-                long room = ask.until().position() - next;
+            while (next < request.until().position()) {
+                long room = request.until().position() - next;
                 try (var view = log.view(
                         next, (int) Math.min(room, parts.config().shipping().chunkBytes()))) {
                     var records = RecordReader.verifying(view.bytes(), next);
-                    while (next < ask.until().position() && records.next()) {
+                    while (next < request.until().position() && records.next()) {
                         if (records.previous() != chain) return false;
                         chain = records.crc();
                         next = records.end();
@@ -297,6 +297,6 @@ public final class RangeRepair {
             // The range is corrupt here too, or the logs differ.
             return false;
         }
-        return next == ask.until().position() && chain == ask.until().chain();
+        return next == request.until().position() && chain == request.until().chain();
     }
 }

@@ -39,30 +39,30 @@ public final class RollbackDetector {
     private final Membership membership;
     private final MemberParts parts;
     private final RandomGenerator randomness;
-    private final Found found;
+    private final RollbackListener listener;
     private final RunHistory runs;
     private final KnownDirectories known;
     private final TreeSet<NodeId> compared = new TreeSet<>();
     private long reportedNanos;
 
     /// Notified that this directory has lost state and now has a new directory id.
-    public interface Found {
+    public interface RollbackListener {
         /// Returns true if this member has lost no vote or acknowledged record, so that it counts toward a quorum.
         boolean remembersAll();
 
-        void olderCopy() throws IOException;
+        void directoryIdChanged() throws IOException;
     }
 
-    public RollbackDetector(ReplicationMode mode, ReplicationParts shard, MemberParts parts, Found found)
+    public RollbackDetector(ReplicationMode mode, ReplicationParts shard, MemberParts parts, RollbackListener listener)
             throws IOException {
         this.mode = mode;
         this.parts = parts;
-        this.found = found;
+        this.listener = listener;
         membership = shard.membership();
         randomness = shard.environment().randomness();
         runs = RunHistory.begin(shard.memory(), membership.directoryId(), randomness);
         known = new KnownDirectories(shard.memory(), membership);
-        parts.channel().runsOn(runs.directoryId());
+        parts.channel().setDirectoryId(runs.directoryId());
         reportedNanos = parts.clock().nanos();
     }
 
@@ -70,10 +70,10 @@ public final class RollbackDetector {
     /// remembers of it, so that a lost vote or acknowledgement would have been noticed. Also true if `other` does
     /// not support this comparison.
     public boolean isCompared(NodeId other) {
-        return compared.contains(other) || !speaksOfIt(other);
+        return compared.contains(other) || !supportsReports(other);
     }
 
-    private boolean speaksOfIt(NodeId other) {
+    private boolean supportsReports(NodeId other) {
         return parts.channel().versionOf(other) >= MemberCodec.WITH_REPORTS;
     }
 
@@ -87,8 +87,8 @@ public final class RollbackDetector {
 
     /// Sends `from` the last known state of that member's data directory, so that it can detect a rollback. Called
     /// before its handshake is processed further.
-    public void greeted(NodeId from) {
-        if (speaksOfIt(from)) report(from);
+    public void onHello(NodeId from) {
+        if (supportsReports(from)) report(from);
     }
 
     public void received(NodeId from, DirectoryReport report) throws IOException {
@@ -110,7 +110,7 @@ public final class RollbackDetector {
         known.save(parts.lane(), parts.local()::fail);
         if (nowNanos - reportedNanos < parts.config().pace().safeMark().toNanos()) return;
         reportedNanos = nowNanos;
-        for (var other : membership.others()) if (speaksOfIt(other)) report(other);
+        for (var other : membership.others()) if (supportsReports(other)) report(other);
     }
 
     private void report(NodeId other) {
@@ -121,7 +121,7 @@ public final class RollbackDetector {
 
     private DirectoryState ownState() {
         // A follower's safe end may be ahead of its own persisted end.
-        long position = Math.min(parts.local().vouchedEnd(), parts.local().log().persistedEnd());
+        long position = Math.min(parts.local().advertisedSafeEnd(), parts.local().log().persistedEnd());
         return new DirectoryState(
                 runs.directoryId(),
                 runs.run(),
@@ -133,7 +133,7 @@ public final class RollbackDetector {
     private void compare(NodeId from, DirectoryState remembered) throws IOException {
         boolean isVoid = !remembered.directoryId().equals(runs.directoryId()) || remembered.run() < runs.first();
         if (isVoid || isKnown(remembered)) return;
-        if (runs.acceptsLoss() || isOver(remembered)) {
+        if (runs.acceptsLoss() || isObsolete(remembered)) {
             runs.skip(remembered.run(), randomness);
             return;
         }
@@ -150,20 +150,20 @@ public final class RollbackDetector {
                 remembered.term(),
                 remembered.position(),
                 membership.self());
-        boolean hasCounted = found.remembersAll();
+        boolean hasCounted = listener.remembersAll();
         // Save this flag first: under the new id, nothing that the others have stored would reveal the rollback.
         parts.store().save(parts.store().remembered().unconfirmed());
         runs.rename(Long.toHexString(randomness.nextLong()), hasCounted, randomness);
-        parts.channel().runsOn(runs.directoryId());
-        found.olderCopy();
+        parts.channel().setDirectoryId(runs.directoryId());
+        listener.directoryIdChanged();
     }
 
     /// Assigns a new directory id before this member discards acknowledged data. Like a replaced disk, the
     /// directory does not count toward a quorum until the other members approve it again. Durable on return.
-    public void beginAnew() throws IOException {
+    public void resetDirectoryId() throws IOException {
         parts.store().save(parts.store().remembered().unconfirmed());
-        runs.beginAnew(Long.toHexString(randomness.nextLong()), randomness);
-        parts.channel().runsOn(runs.directoryId());
+        runs.reset(Long.toHexString(randomness.nextLong()), randomness);
+        parts.channel().setDirectoryId(runs.directoryId());
     }
 
     /// Returns the directory state that the member last reported, possibly before this process started.
@@ -185,12 +185,12 @@ public final class RollbackDetector {
                 || (mode == ReplicationMode.SYNC && parts.store().remembered().lossy() == 0);
         return neverLoses
                 && parts.config().flush() == FlushMode.SYNC
-                && parts.local().isWhole();
+                && parts.local().isIntact();
     }
 
     /// Returns true if votes and acknowledgements from the term in `remembered` no longer matter, because this log
     /// has a committed record of a later term.
-    private boolean isOver(DirectoryState remembered) {
+    private boolean isObsolete(DirectoryState remembered) {
         long safeEnd = parts.local().safeEnd();
         return parts.local().log().terms().stream()
                 .anyMatch(start -> start.term() > remembered.term() && start.position() < safeEnd);

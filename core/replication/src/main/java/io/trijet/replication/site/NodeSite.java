@@ -53,7 +53,7 @@ public final class NodeSite implements Sites {
     private final PeerReports reports;
     private final SlowNodeWatch slowness;
     private final long roundNanos;
-    private long judgedNanos;
+    private long evaluatedNanos;
     private boolean mayLead = true;
     private volatile boolean isRelaxed;
 
@@ -69,13 +69,13 @@ public final class NodeSite implements Sites {
                 () -> slowness.standing(settings().zone()),
                 () -> isRelaxed() && level.current() >= FeatureLevel.ACCOUNTS);
         roundNanos = sources.heartbeat.toNanos() * HEARTBEATS_IN_A_ROUND;
-        judgedNanos = environment.clock().nanos() - roundNanos;
+        evaluatedNanos = environment.clock().nanos() - roundNanos;
         isRelaxed = environment.disk().exists(RELAXED_FILE);
     }
 
     public void start() {
         environment.network().onReceive(PeerReports.CHANNEL, lane, reports);
-        detector.afterLook(this::look);
+        detector.afterCheck(this::check);
         if (isRelaxed()) LOG.warn("why=\"{}\"", RELAXED_WARNING);
     }
 
@@ -83,17 +83,17 @@ public final class NodeSite implements Sites {
         return sources.settings.get();
     }
 
-    private void look() {
+    private void check() {
         slowness.lagged(detector.lagNanos());
         long now = environment.clock().nanos();
-        if (now - judgedNanos < roundNanos) return;
-        judgedNanos = now;
+        if (now - evaluatedNanos < roundNanos) return;
+        evaluatedNanos = now;
         var settings = settings();
         if (settings.mayLead() != mayLead)
             detector.yieldWhile(
                     "may-lead", settings.mayLead() ? Optional.empty() : Optional.of("it has may-lead = false"));
         mayLead = settings.mayLead();
-        slowness.judge(reports.heardSince(now - FRESH_ROUNDS * roundNanos), settings);
+        slowness.evaluate(reports.receivedSince(now - FRESH_ROUNDS * roundNanos), settings);
         reports.sendToAll();
         environment.meter().set(ReplicationMetric.ZONES_RELAXED, isRelaxed() ? 1 : 0);
     }
@@ -166,8 +166,8 @@ public final class NodeSite implements Sites {
         var own = settings().zone();
         for (var member : detector.all().entrySet()) {
             var zone = zoneOf(member.getKey());
-            boolean isHeard = member.getValue().state() != MemberHealth.State.DOWN;
-            if (isHeard && !zone.isEmpty() && !zone.equals(own) && keeps.test(member.getKey())) return Optional.empty();
+            boolean isReachable = member.getValue().state() != MemberHealth.State.DOWN;
+            if (isReachable && !zone.isEmpty() && !zone.equals(own) && keeps.test(member.getKey())) return Optional.empty();
         }
         return Optional.of("ack-zones = 2, but no replica outside zone " + own
                 + " is reachable: bring one back, or continue with one zone by running 'trijet zone relax'");

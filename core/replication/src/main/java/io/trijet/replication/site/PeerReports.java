@@ -62,17 +62,17 @@ final class PeerReports implements Network.Receiver {
     }
 
     /// Returns the last report of each connected member that has reported since `nanos`.
-    List<Received> heardSince(long nanos) {
-        var heard = new ArrayList<Received>();
+    List<Received> receivedSince(long nanos) {
+        var reports = new ArrayList<Received>();
         connected.forEach((member, peer) -> {
             if (peer.last.isPresent() && peer.lastContactNanos - nanos >= 0)
-                heard.add(new Received(
+                reports.add(new Received(
                         member,
                         peer.last.get().standing(),
                         peer.trips.median(),
                         shortestTrips.getOrDefault(member, 0L)));
         });
-        return heard;
+        return reports;
     }
 
     void sendToAll() {

@@ -57,19 +57,19 @@ final class SlowNodeWatch {
     }
 
     /// Ends a round of measurements, and decides whether this node is slow.
-    void judge(List<PeerReports.Received> heard, SiteSettings settings) {
+    void evaluate(List<PeerReports.Received> received, SiteSettings settings) {
         sample();
         int members = detector.all().size();
-        var peers = heard.stream().map(one -> peer(one, settings.zone())).toList();
+        var peers = received.stream().map(one -> peer(one, settings.zone())).toList();
         var reading = SlowRule.read(new SlowRule.Facts(disk.median(), loop.median(), peers, members));
         costNanos = reading.costNanos();
-        long excused = heard.stream().filter(one -> one.standing().isExcused()).count();
+        long excused = received.stream().filter(one -> one.standing().isExcused()).count();
         var before = verdict.state();
         if (settings.yieldsWhenSlow())
             verdict.next(
                     reading, 2 * (excused + 1) >= members, environment.clock().nanos());
         else verdict.forget();
-        warning = sentence(reading);
+        warning = warningFor(reading);
         if (verdict.state() != before) announce();
         environment
                 .meter()
@@ -91,18 +91,18 @@ final class SlowNodeWatch {
 
     /// Converts a report for `SlowRule`. Subtracts the baseline round-trip time to another zone, which does not
     /// indicate slowness.
-    private static SlowRule.Peer peer(PeerReports.Received heard, String ownZone) {
-        var reported = heard.standing();
+    private static SlowRule.Peer peer(PeerReports.Received received, String ownZone) {
+        var reported = received.standing();
         boolean isFar = !ownZone.isEmpty()
                 && !reported.zone().isEmpty()
                 && !reported.zone().equals(ownZone);
-        long trip = isFar && heard.tripNanos() != RecentDurations.UNKNOWN
-                ? heard.tripNanos() - heard.shortestTripNanos()
-                : heard.tripNanos();
+        long trip = isFar && received.tripNanos() != RecentDurations.UNKNOWN
+                ? received.tripNanos() - received.shortestTripNanos()
+                : received.tripNanos();
         return new SlowRule.Peer(trip, reported.diskNanos(), reported.costNanos());
     }
 
-    private Optional<String> sentence(SlowRule.Reading reading) {
+    private Optional<String> warningFor(SlowRule.Reading reading) {
         return switch (verdict.state()) {
             case FIT -> Optional.empty();
             case SLOW ->
@@ -113,7 +113,7 @@ final class SlowNodeWatch {
                                 + reading.usualNanos() / 1_000_000 + " ms on most nodes");
             case RESTING ->
                 Optional.of("this node was slow, and may lead again in "
-                        + (verdict.restLeftNanos(environment.clock().nanos()) / 1_000_000_000 + 1) + " s");
+                        + (verdict.coolDownLeftNanos(environment.clock().nanos()) / 1_000_000_000 + 1) + " s");
         };
     }
 

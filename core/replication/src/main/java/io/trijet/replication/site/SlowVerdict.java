@@ -13,11 +13,11 @@ final class SlowVerdict {
     /// take turns falling behind for a few seconds, so more evidence is needed.
     private static final int CONTENDED_PER_READING = 10;
 
-    static final long FIRST_REST_NANOS = Duration.ofSeconds(30).toNanos();
+    static final long FIRST_COOL_DOWN_NANOS = Duration.ofSeconds(30).toNanos();
     private static final int MAX_DOUBLINGS = 6;
 
     /// The healthy period after which the cool-down is reset to its initial length.
-    private static final long FORGIVEN_NANOS = Duration.ofHours(1).toNanos();
+    private static final long RESET_AFTER_NANOS = Duration.ofHours(1).toNanos();
 
     enum State {
         FIT,
@@ -42,8 +42,8 @@ final class SlowVerdict {
         return cause;
     }
 
-    long restLeftNanos(long nowNanos) {
-        return sinceNanos + (FIRST_REST_NANOS << Math.min(relapses, MAX_DOUBLINGS)) - nowNanos;
+    long coolDownLeftNanos(long nowNanos) {
+        return sinceNanos + (FIRST_COOL_DOWN_NANOS << Math.min(relapses, MAX_DOUBLINGS)) - nowNanos;
     }
 
     /// Updates the state with a latency reading. `isNeeded` is true if at least half of the nodes, including this
@@ -59,9 +59,9 @@ final class SlowVerdict {
             if (inARow >= READINGS_IN_A_ROW) enter(State.RESTING, nowNanos);
         } else if (inARow >= READINGS_IN_A_ROW) {
             cause = reading.cause().orElseThrow();
-            relapses = state == State.FIT && nowNanos - sinceNanos >= FORGIVEN_NANOS ? 0 : relapses + 1;
+            relapses = state == State.FIT && nowNanos - sinceNanos >= RESET_AFTER_NANOS ? 0 : relapses + 1;
             enter(State.SLOW, nowNanos);
-        } else if (state == State.RESTING && (isNeeded || restLeftNanos(nowNanos) <= 0)) {
+        } else if (state == State.RESTING && (isNeeded || coolDownLeftNanos(nowNanos) <= 0)) {
             enter(State.FIT, nowNanos);
         }
     }

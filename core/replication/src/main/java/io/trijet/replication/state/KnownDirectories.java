@@ -68,9 +68,9 @@ public final class KnownDirectories {
     }
 
     private void read(Part part) throws IOException {
-        if (part.file.found().isEmpty()) return;
+        if (part.file.initialValue().isEmpty()) return;
         try {
-            var from = new BigEndianReader(part.file.found().get());
+            var from = new BigEndianReader(part.file.initialValue().get());
             for (int left = from.getByte(); left > 0; left--) {
                 var member = membership.member(from.getByte());
                 var state = DirectoryState.read(from);

@@ -147,7 +147,7 @@ public final class RunHistory {
 
     /// Assigns a new directory id and clears the history when the contents are discarded deliberately. Keeps no
     /// former id, since there is no loss for an operator to accept.
-    public void beginAnew(String directoryId, RandomGenerator randomness) throws IOException {
+    public void reset(String directoryId, RandomGenerator randomness) throws IOException {
         save(new Stored(false, directoryId, "", 1, List.of(randomness.nextLong())));
     }
 

@@ -23,7 +23,7 @@ public final class SafeEndFile {
 
     public SafeEndFile(Disk disk) throws IOException {
         file = new TwoSlotFile(disk, "safe", Long.BYTES, SLOT_DISTANCE);
-        marked = file.found().map(found -> found.get(LONG, 0)).orElse(0L);
+        marked = file.initialValue().map(found -> found.get(LONG, 0)).orElse(0L);
     }
 
     public long marked() {

@@ -32,7 +32,7 @@ public final class TwoSlotFile {
     private final int valueBytes;
     private final long distance;
     private final MemorySegment slot;
-    private Optional<MemorySegment> found = Optional.empty();
+    private Optional<MemorySegment> initialValue = Optional.empty();
     private long sequence;
     private boolean isFsyncing;
 
@@ -67,13 +67,13 @@ public final class TwoSlotFile {
         boolean isWhole = slot.get(INT, VALUE + valueBytes) == checksum();
         if (!isWhole || slot.get(LONG, 0) <= sequence) return;
         sequence = slot.get(LONG, 0);
-        found = Optional.of(
+        initialValue = Optional.of(
                 MemorySegment.ofArray(slot.asSlice(VALUE, valueBytes).toArray(ValueLayout.JAVA_BYTE)));
     }
 
     /// Returns the value that the file held when it was opened; empty if none was ever written.
-    public Optional<MemorySegment> found() {
-        return found;
+    public Optional<MemorySegment> initialValue() {
+        return initialValue;
     }
 
     public boolean isFsyncing() {

@@ -53,12 +53,12 @@ public final class MemberChannel {
         void received(NodeId from, MemberMessage message);
 
         /// Called when a message arrives from a member that has not completed a handshake.
-        void ungreeted(NodeId from);
+        void handshakeNeeded(NodeId from);
 
         void connected(NodeId member);
 
         /// Called when a message's sender appears to have a different log history because of a forced recovery.
-        default void estranged(NodeId from) {}
+        default void generationMismatch(NodeId from) {}
 
         /// Called when the connection to `member` is lost. The failure detector is notified too, and decides on its
         /// health.
@@ -114,13 +114,13 @@ public final class MemberChannel {
     }
 
     /// Sets the directory id that this member advertises in handshakes.
-    public void runsOn(String newDirectoryId) {
+    public void setDirectoryId(String newDirectoryId) {
         directoryId = newDirectoryId;
     }
 
     /// Restricts the channel to members that have adopted `generation`, the log history since the latest forced
     /// recovery. Each must repeat its handshake.
-    public void belongsTo(Generation generation) {
+    public void setGeneration(Generation generation) {
         generationMark = generation.isFirst() ? 0 : Long.hashCode(generation.id()) | 1;
         directoryIds.clear();
     }
@@ -162,7 +162,7 @@ public final class MemberChannel {
 
         private void estranged(NodeId from) {
             meter.add(ReplicationMetric.OTHER_GENERATION, 1);
-            receiver.estranged(from);
+            receiver.generationMismatch(from);
         }
 
         private void dispatch(NodeId from, MemberMessage message) {
@@ -172,7 +172,7 @@ public final class MemberChannel {
                 receiver.received(from, message);
             } else {
                 meter.add(ReplicationMetric.UNGREETED, 1);
-                receiver.ungreeted(from);
+                receiver.handshakeNeeded(from);
             }
         }
 
@@ -217,8 +217,8 @@ public final class MemberChannel {
     }
 
     private boolean admit(NodeId from, Identity identity) {
-        boolean speaksOurs = identity.minVersion() <= MemberCodec.NEWEST && identity.maxVersion() >= level.current();
-        if (!speaksOurs)
+        boolean isCompatible = identity.minVersion() <= MemberCodec.NEWEST && identity.maxVersion() >= level.current();
+        if (!isCompatible)
             return reject(
                     from,
                     ReplicationMetric.UNKNOWN_PROTOCOL,

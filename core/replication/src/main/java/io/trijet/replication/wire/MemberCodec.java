@@ -13,19 +13,19 @@ import io.trijet.replication.wire.MemberMessage.Append;
 import io.trijet.replication.wire.MemberMessage.Appended;
 import io.trijet.replication.wire.MemberMessage.ConfigurationReport;
 import io.trijet.replication.wire.MemberMessage.DirectoryReport;
-import io.trijet.replication.wire.MemberMessage.Donate;
+import io.trijet.replication.wire.MemberMessage.FetchTail;
 import io.trijet.replication.wire.MemberMessage.Election;
 import io.trijet.replication.wire.MemberMessage.FetchKept;
 import io.trijet.replication.wire.MemberMessage.FetchRange;
-import io.trijet.replication.wire.MemberMessage.GiveUp;
+import io.trijet.replication.wire.MemberMessage.DeleteReplica;
 import io.trijet.replication.wire.MemberMessage.Hello;
 import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.replication.wire.MemberMessage.Kept;
 import io.trijet.replication.wire.MemberMessage.OpenTerm;
 import io.trijet.replication.wire.MemberMessage.Range;
 import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
-import io.trijet.replication.wire.MemberMessage.TermAnswer;
-import io.trijet.replication.wire.MemberMessage.Unsound;
+import io.trijet.replication.wire.MemberMessage.OpenTermResponse;
+import io.trijet.replication.wire.MemberMessage.CorruptionReport;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.TermStart;
 import io.trijet.storage.kept.KeptFetchRequest;
@@ -126,8 +126,8 @@ public final class MemberCodec {
         switch (message) {
             case Hello hello -> encode(to, hello);
             case OpenTerm ask -> to.putByte(flag(ask.byOperator())).putLong(ask.from());
-            case TermAnswer answer -> encode(to, answer);
-            case Donate _, GiveUp _ -> {}
+            case OpenTermResponse answer -> encode(to, answer);
+            case FetchTail _, DeleteReplica _ -> {}
             case Align align ->
                 to.putPoint(align.common())
                         .putPoint(align.last())
@@ -153,7 +153,7 @@ public final class MemberCodec {
                 to.putPoint(fetch.from()).putPoint(fetch.until()).putInt(fetch.offset());
             case Range range ->
                 to.putInt(range.offset()).putInt((int) range.records().byteSize());
-            case Unsound unsound -> to.putLong(unsound.position());
+            case CorruptionReport unsound -> to.putLong(unsound.position());
             case DirectoryReport report -> {
                 putState(to, report.own());
                 putState(to, report.yours());
@@ -175,14 +175,14 @@ public final class MemberCodec {
             case Kept kept -> kept.answer() instanceof KeptFetchResponse.Piece piece ? piece.bytes() : NOTHING;
             case Hello _,
                     OpenTerm _,
-                    TermAnswer _,
-                    Donate _,
+                    OpenTermResponse _,
+                    FetchTail _,
                     Align _,
                     Aligned _,
                     Appended _,
                     SnapshotReceived _,
-                    GiveUp _ -> NOTHING;
-            case FetchRange _, FetchKept _, Unsound _, Election _, DirectoryReport _, ConfigurationReport _ -> NOTHING;
+                    DeleteReplica _ -> NOTHING;
+            case FetchRange _, FetchKept _, CorruptionReport _, Election _, DirectoryReport _, ConfigurationReport _ -> NOTHING;
             case MemberMessage.Recovery _ -> NOTHING;
         };
     }
@@ -211,14 +211,14 @@ public final class MemberCodec {
             case HELLO -> hello(term, link, from);
             case OPEN_TERM -> new OpenTerm(term, from.getFlag("by operator"), from.getNatural("from"));
             case TERM_ANSWER ->
-                new TermAnswer(
+                new OpenTermResponse(
                         term,
                         from.getFlag("granted"),
                         from.getFlag("confirms"),
                         from.getNatural("known"),
                         from.getPoint());
-            case DONATE -> new Donate(term, link);
-            case GIVE_UP -> new GiveUp(term, link);
+            case DONATE -> new FetchTail(term, link);
+            case GIVE_UP -> new DeleteReplica(term, link);
             case ALIGN ->
                 new Align(
                         term,
@@ -272,7 +272,7 @@ public final class MemberCodec {
                                 from.rest(from.getNaturalInt("size"))));
             case KEPT_WHOLE -> new Kept(term, link, new KeptFetchResponse.Whole(from.getNatural("end")));
             case KEPT_UNKNOWN -> new Kept(term, link, new KeptFetchResponse.Unknown());
-            case UNSOUND -> new Unsound(term, link, from.getNatural("position"));
+            case UNSOUND -> new CorruptionReport(term, link, from.getNatural("position"));
             case INSTALLED -> new SnapshotReceived(term, link, from.getNaturalInt("offset"));
             case ASK_PRE_VOTE ->
                 new Election(new RaftMessage.AskPreVote(term, logEnd(from), from.getFlag("leader is gone")));
@@ -288,7 +288,7 @@ public final class MemberCodec {
 
     private static void encode(BigEndianWriter to, Hello hello) {
         var identity = hello.identity();
-        to.putByte(flag(hello.isAnswer()))
+        to.putByte(flag(hello.isResponse()))
                 .putByte(identity.minVersion())
                 .putByte(identity.maxVersion())
                 .putByte(MODES.indexOf(identity.mode()))
@@ -392,7 +392,7 @@ public final class MemberCodec {
         }
     }
 
-    private static void encode(BigEndianWriter to, TermAnswer answer) {
+    private static void encode(BigEndianWriter to, OpenTermResponse answer) {
         to.putByte(flag(answer.isGranted()))
                 .putByte(flag(answer.confirms()))
                 .putLong(answer.known())
@@ -458,9 +458,9 @@ public final class MemberCodec {
         return switch (message) {
             case Hello _ -> HELLO;
             case OpenTerm _ -> OPEN_TERM;
-            case TermAnswer _ -> TERM_ANSWER;
-            case Donate _ -> DONATE;
-            case GiveUp _ -> GIVE_UP;
+            case OpenTermResponse _ -> TERM_ANSWER;
+            case FetchTail _ -> DONATE;
+            case DeleteReplica _ -> GIVE_UP;
             case Align _ -> ALIGN;
             case Aligned _ -> ALIGNED;
             case Append _ -> APPEND;
@@ -469,7 +469,7 @@ public final class MemberCodec {
             case SnapshotReceived _ -> INSTALLED;
             case FetchRange _ -> FETCH_RANGE;
             case Range _ -> RANGE;
-            case Unsound _ -> UNSOUND;
+            case CorruptionReport _ -> UNSOUND;
             case DirectoryReport _ -> REPORT;
             case ConfigurationReport _ -> CONFIGURATION;
             case FetchKept _ -> FETCH_KEPT;

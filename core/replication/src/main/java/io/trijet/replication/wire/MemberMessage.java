@@ -49,14 +49,14 @@ public sealed interface MemberMessage {
 
     /// Requests a member's state because an operator has asked for a forced recovery. The link is the requester's
     /// number for the request.
-    record AskStanding(long term, long link) implements Recovery {}
+    record SurveyRequest(long term, long link) implements Recovery {}
 
-    /// The response to `AskStanding`.
-    record Standing(long term, long link, RecoveryRule.Survivor survivor) implements Recovery {}
+    /// The response to `SurveyRequest`.
+    record SurveyResponse(long term, long link, RecoveryRule.Survivor survivor) implements Recovery {}
 
     /// A handshake with the sender's identity and the state of its log. A request carries a nonce as its link,
     /// which the response echoes.
-    record Hello(long term, long link, boolean isAnswer, Identity identity, State state) implements MemberMessage {}
+    record Hello(long term, long link, boolean isResponse, Identity identity, State state) implements MemberMessage {}
 
     /// The identity of a member, which must be validated before its other messages are accepted.
     record Identity(
@@ -114,7 +114,7 @@ public sealed interface MemberMessage {
 
     /// The response to `OpenTerm`. A granted promise is on disk before it is sent. `known` is the highest term that
     /// the responder knows.
-    record TermAnswer(long term, boolean isGranted, boolean confirms, long known, LogPoint last) implements Takeover {}
+    record OpenTermResponse(long term, boolean isGranted, boolean confirms, long known, LogPoint last) implements Takeover {}
 
     /// An election message between the consensus cores of two members (`raft`).
     record Election(RaftMessage message) implements MemberMessage {
@@ -126,7 +126,7 @@ public sealed interface MemberMessage {
 
     /// Asks the receiver to replicate its log to the sender, in the session `link`. The sender needs the latest
     /// records before it becomes the leader of `term`.
-    record Donate(long term, long link) implements Takeover {}
+    record FetchTail(long term, long link) implements Takeover {}
 
     /// Instructs the receiver to truncate its log at `common`, the last point that both logs share, from which
     /// replication continues. `last` is the end of the receiver's log as the sender knows it.
@@ -175,7 +175,7 @@ public sealed interface MemberMessage {
 
     /// Instructs a member that is no longer a voter to delete its replica, because other members hold the log. Sent
     /// only to members that support version 3.
-    record GiveUp(long term, long link) implements ToFollower {}
+    record DeleteReplica(long term, long link) implements ToFollower {}
 
     /// Acknowledges the first `offset` bytes of a snapshot.
     record SnapshotReceived(long term, long link, int offset) implements ToLeader {}
@@ -194,5 +194,5 @@ public sealed interface MemberMessage {
     record Kept(long term, long link, KeptFetchResponse answer) implements Upkeep {}
 
     /// Notifies the sender of a log that its record at `position` is corrupt.
-    record Unsound(long term, long link, long position) implements Upkeep {}
+    record CorruptionReport(long term, long link, long position) implements Upkeep {}
 }

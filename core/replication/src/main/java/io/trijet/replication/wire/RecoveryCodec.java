@@ -24,16 +24,16 @@ final class RecoveryCodec {
     static int kindOf(MemberMessage.Recovery message) {
         return switch (message) {
             case MemberMessage.GenerationReport _ -> GENERATION;
-            case MemberMessage.AskStanding _ -> ASK_STANDING;
-            case MemberMessage.Standing _ -> STANDING;
+            case MemberMessage.SurveyRequest _ -> ASK_STANDING;
+            case MemberMessage.SurveyResponse _ -> STANDING;
         };
     }
 
     static void encode(BigEndianWriter to, MemberMessage.Recovery message) {
         switch (message) {
             case MemberMessage.GenerationReport report -> report.state().write(to);
-            case MemberMessage.AskStanding _ -> {}
-            case MemberMessage.Standing(long _, long _, var of) -> {
+            case MemberMessage.SurveyRequest _ -> {}
+            case MemberMessage.SurveyResponse(long _, long _, var of) -> {
                 to.putLong(of.last().term()).putLong(of.last().position()).putLong(of.committed());
                 new LoggedConfiguration(0, of.voters(), List.of()).write(to);
                 to.putByte(of.isWhole() ? 1 : 0).putByte(of.counts() ? 1 : 0);
@@ -46,7 +46,7 @@ final class RecoveryCodec {
             throws MalformedMemberMessageException {
         if (header.kind() == GENERATION)
             return new MemberMessage.GenerationReport(header.term(), GenerationState.read(from));
-        if (header.kind() == ASK_STANDING) return new MemberMessage.AskStanding(header.term(), header.link());
+        if (header.kind() == ASK_STANDING) return new MemberMessage.SurveyRequest(header.term(), header.link());
         var survivor = new RecoveryRule.Survivor(
                 header.sender(),
                 new LogEnd(from.getNatural("last term"), from.getNatural("last position")),
@@ -56,6 +56,6 @@ final class RecoveryCodec {
                 from.getFlag("counts"),
                 IntStream.of(from.getByte()).filter(leader -> leader != NOBODY).findFirst(),
                 from.getFlag("needs two zones"));
-        return new MemberMessage.Standing(header.term(), header.link(), survivor);
+        return new MemberMessage.SurveyResponse(header.term(), header.link(), survivor);
     }
 }

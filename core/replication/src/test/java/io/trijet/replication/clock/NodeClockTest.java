@@ -206,7 +206,7 @@ final class NodeClockTest {
         long stored = machine.clock().wallMillis();
         machine.clock().setWall(100 * DAY_MILLIS);
         var clock = start(machine, 1);
-        assertThat(clock.remembersNothing()).isTrue();
+        assertThat(clock.hasNoSavedState()).isTrue();
         clock.lastStored(stored);
         world.runFor(30 * SECOND);
         assertThat(clock.ageMillis(stored)).isBetween(29_000L, 31_000L);

@@ -105,7 +105,7 @@ final class FailureDetectorTest {
         assertThat(cluster.member(0).detector().yields(cluster.member(1).id())).isFalse();
         assertThat(health(cluster)).isEqualTo("ALIVE heard");
 
-        yielding.detector().stay();
+        yielding.detector().cancelYield();
         cluster.run(5 * MILLI);
         assertThat(cluster.member(0).detector().yields(yielding.id())).isFalse();
 
@@ -120,7 +120,7 @@ final class FailureDetectorTest {
     void who_wants_to_look_too_does_so_after_each_look_until_the_node_leaves() {
         var cluster = ReplicatedShard.running(9, ReplicationMode.ASYNC, 3);
         var looks = new int[1];
-        cluster.member(0).detector().afterLook(() -> looks[0]++);
+        cluster.member(0).detector().afterCheck(() -> looks[0]++);
         cluster.run(SECOND);
         assertThat(looks[0]).isBetween(18, 21);
         cluster.member(0).detector().leave();

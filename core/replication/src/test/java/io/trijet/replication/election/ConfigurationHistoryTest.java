@@ -55,8 +55,8 @@ final class ConfigurationHistoryTest {
     void what_is_cut_off_holds_no_more_and_what_others_committed_does() throws IOException {
         var history = open(100);
         history.appended(history.proposal(2, BOTH), 200);
-        assertThat(history.cutTo(200)).isFalse();
-        assertThat(history.cutTo(150)).isTrue();
+        assertThat(history.truncateTo(200)).isFalse();
+        assertThat(history.truncateTo(150)).isTrue();
         assertThat(history.voting()).isEqualTo(VotingConfiguration.ofFirst(3));
 
         var settled = VotingConfiguration.of(MemberSet.of(0, 1, 3), 300);
@@ -64,7 +64,7 @@ final class ConfigurationHistoryTest {
                 .isTrue();
         history.appended(history.proposal(2, BOTH), 200);
         assertThat(history.voting()).as("the log only comes to what is known").isEqualTo(settled);
-        assertThat(history.cutTo(100)).isFalse();
+        assertThat(history.truncateTo(100)).isFalse();
         assertThat(history.voting()).isEqualTo(settled);
     }
 

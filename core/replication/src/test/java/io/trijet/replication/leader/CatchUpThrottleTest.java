@@ -21,7 +21,7 @@ final class CatchUpThrottleTest {
         long sent = 0;
         for (long millis = 0; millis < SECONDS * 1_000L; millis++) {
             long now = begin + millis * MILLI;
-            if (pace.rests(now, newPerSecond * millis / 1_000)) continue;
+            if (pace.isPaused(now, newPerSecond * millis / 1_000)) continue;
             pace.sent(MIB, now);
             sent += MIB;
         }
@@ -48,9 +48,9 @@ final class CatchUpThrottleTest {
         long tenth = 100_000_000;
         var fresh = new CatchUpThrottle(100_000, 0, 0);
 
-        assertThat(fresh.rests(tenth, 50_000)).isFalse();
+        assertThat(fresh.isPaused(tenth, 50_000)).isFalse();
         fresh.sent(100_000, tenth);
 
-        assertThat(fresh.restsUntil()).isEqualTo(2 * tenth);
+        assertThat(fresh.pausedUntil()).isEqualTo(2 * tenth);
     }
 }

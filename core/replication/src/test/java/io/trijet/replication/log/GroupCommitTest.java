@@ -94,13 +94,13 @@ final class GroupCommitTest {
     void what_is_put_off_is_shipped_when_its_fsync_begins() {
         write(GroupCommit.GATHER_FROM_BYTES.standard());
         long fsynced = log.end();
-        assertThat(commit.isPutOff(fsynced)).isFalse();
+        assertThat(commit.isDeferred(fsynced)).isFalse();
         write(64);
-        assertThat(commit.isPutOff(fsynced)).isTrue();
-        assertThat(commit.isPutOff(fsynced - 64)).isFalse();
+        assertThat(commit.isDeferred(fsynced)).isTrue();
+        assertThat(commit.isDeferred(fsynced - 64)).isFalse();
         settle();
         assertThat(gathered).isEqualTo(1);
-        assertThat(commit.isPutOff(fsynced)).isFalse();
+        assertThat(commit.isDeferred(fsynced)).isFalse();
     }
 
     @Test
@@ -150,10 +150,10 @@ final class GroupCommitTest {
         long first = log.end();
         commit.appended();
         write(64);
-        assertThat(commit.isPutOff(first)).isTrue();
+        assertThat(commit.isDeferred(first)).isTrue();
         for (int i = 1; i < BurstRule.FROM_WRITERS.standard(); i++) commit.appended();
         write(64);
-        assertThat(commit.isPutOff(first)).isFalse();
+        assertThat(commit.isDeferred(first)).isFalse();
     }
 
     @Test

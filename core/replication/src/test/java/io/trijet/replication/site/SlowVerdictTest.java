@@ -25,6 +25,6 @@ final class SlowVerdictTest {
         read(2_000);
         read(1);
         assertThat(verdict.state()).isEqualTo(SlowVerdict.State.RESTING);
-        assertThat(verdict.restLeftNanos(0)).isEqualTo(SlowVerdict.FIRST_REST_NANOS);
+        assertThat(verdict.coolDownLeftNanos(0)).isEqualTo(SlowVerdict.FIRST_COOL_DOWN_NANOS);
     }
 }

@@ -52,9 +52,9 @@ final class MemberCodecTest {
         return Stream.of(
                 new MemberMessage.Hello(1024, 99, true, identity, state),
                 new MemberMessage.OpenTerm(2048, true, 1024),
-                new MemberMessage.TermAnswer(2048, true, false, 2048, POINT),
-                new MemberMessage.Donate(2048, 5),
-                new MemberMessage.GiveUp(2048, 5),
+                new MemberMessage.OpenTermResponse(2048, true, false, 2048, POINT),
+                new MemberMessage.FetchTail(2048, 5),
+                new MemberMessage.DeleteReplica(2048, 5),
                 new MemberMessage.Align(2048, 5, POINT, POINT, 4000, 7),
                 new MemberMessage.Aligned(2048, 5, MemberMessage.Outcome.AGAIN, 4096, 17, 3),
                 new MemberMessage.Append(2048, 5, POINT, 4000, -77, body),
@@ -67,11 +67,11 @@ final class MemberCodecTest {
                 new MemberMessage.Kept(2048, 5, new KeptFetchResponse.Piece(7, 520, 512, body)),
                 new MemberMessage.Kept(2048, 5, new KeptFetchResponse.Whole(8192)),
                 new MemberMessage.Kept(2048, 5, new KeptFetchResponse.Unknown()),
-                new MemberMessage.Unsound(2048, 5, 4096),
+                new MemberMessage.CorruptionReport(2048, 5, 4096),
                 new MemberMessage.GenerationReport(
                         2048, new GenerationState(Generation.FIRST.next(2048, -7, 2, end, List.of()), false, 4096, 99)),
-                new MemberMessage.AskStanding(2048, 5),
-                new MemberMessage.Standing(
+                new MemberMessage.SurveyRequest(2048, 5),
+                new MemberMessage.SurveyResponse(
                         2048,
                         5,
                         new RecoveryRule.Survivor(

@@ -42,12 +42,12 @@ public final class BrokerRequests {
     }
 
     /// Submits a request to one shard on behalf of a call. If the call ends first, `then` might never run.
-    public void ask(Call call, String brokerName, Request.Encodable request, Consumer<Result> then) {
-        ask(call, brokerName, () -> request, then);
+    public void send(Call call, String brokerName, Request.Encodable request, Consumer<Result> then) {
+        send(call, brokerName, () -> request, then);
     }
 
     /// Submits a request that is rebuilt for each attempt, because it depends on the current time.
-    public void ask(Call call, String brokerName, Supplier<Request.Encodable> request, Consumer<Result> then) {
+    public void send(Call call, String brokerName, Supplier<Request.Encodable> request, Consumer<Result> then) {
         Runnable[] hangUp = {() -> {}};
         submit(
                 call.caller(),
@@ -60,21 +60,21 @@ public final class BrokerRequests {
                 result -> call.post(() -> {
                     // Remove the listener, because one receive may submit hundreds of requests.
                     call.forget(hangUp[0]);
-                    if (call.isOver() || !isWorthAnother(result, call.leftNanos())) then.accept(result);
+                    if (call.isOver() || !shouldRetry(result, call.leftNanos())) then.accept(result);
                     else
                         call.after(PAUSE_NANOS, () -> {
                             if (call.isOver()) then.accept(result);
-                            else ask(call, brokerName, request, then);
+                            else send(call, brokerName, request, then);
                         });
                 }));
     }
 
     /// Submits a request on behalf of a client that does not wait for the result.
-    public void askAfterwards(Caller caller, String brokerName, Request.Encodable request, Consumer<Result> then) {
-        askUntil(lane.nanos() + Call.USUAL_TIMEOUT_NANOS, caller, brokerName, request, then);
+    public void sendDetached(Caller caller, String brokerName, Request.Encodable request, Consumer<Result> then) {
+        sendUntil(lane.nanos() + Call.DEFAULT_TIMEOUT_NANOS, caller, brokerName, request, then);
     }
 
-    private void askUntil(
+    private void sendUntil(
             long endNanos, Caller caller, String brokerName, Request.Encodable request, Consumer<Result> then) {
         submit(
                 caller,
@@ -82,8 +82,8 @@ public final class BrokerRequests {
                 request,
                 _ -> {},
                 result -> lane.post(() -> {
-                    if (isWorthAnother(result, endNanos - lane.nanos()))
-                        lane.after(PAUSE_NANOS, () -> askUntil(endNanos, caller, brokerName, request, then));
+                    if (shouldRetry(result, endNanos - lane.nanos()))
+                        lane.after(PAUSE_NANOS, () -> sendUntil(endNanos, caller, brokerName, request, then));
                     else then.accept(result);
                 }));
     }
@@ -113,7 +113,7 @@ public final class BrokerRequests {
         return result.code() == ResponseCode.SERVICE_NOT_AVAILABLE || result.code() == ResponseCode.GO_AWAY;
     }
 
-    private static boolean isWorthAnother(Result result, long leftNanos) {
+    private static boolean shouldRetry(Result result, long leftNanos) {
         return isTransient(result) && leftNanos > PAUSE_NANOS;
     }
 }

@@ -15,13 +15,13 @@ import java.util.concurrent.TimeUnit;
 /// Its steps are guarded: if one throws, the call fails with an error.
 public final class Call {
     /// The timeout assumed for a client that sends no deadline. It is also the default of all official clients.
-    public static final long USUAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    public static final long DEFAULT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /// The maximum timeout of a call, regardless of the client's deadline.
     private static final long MAX_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /// The part of the timeout that is reserved for the response to reach the client.
-    private static final long WAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RESPONSE_MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final Status FAILED = Statuses.of(Code.INTERNAL_SERVER_ERROR, "internal error; see the node's log");
 
@@ -47,7 +47,7 @@ public final class Call {
         this.caller = caller;
         this.responder = responder;
         beganNanos = lane.nanos();
-        deadlineNanos = beganNanos + Math.min(timeoutNanos.orElse(USUAL_TIMEOUT_NANOS), MAX_TIMEOUT_NANOS) - WAY_NANOS;
+        deadlineNanos = beganNanos + Math.min(timeoutNanos.orElse(DEFAULT_TIMEOUT_NANOS), MAX_TIMEOUT_NANOS) - RESPONSE_MARGIN_NANOS;
     }
 
     public Method method() {
@@ -65,12 +65,12 @@ public final class Call {
 
     /// Returns whether the client's deadline has passed, even if no cancellation has arrived yet.
     public boolean isTooLate() {
-        return leftNanos() < -WAY_NANOS;
+        return leftNanos() < -RESPONSE_MARGIN_NANOS;
     }
 
     /// Returns the call's total timeout. Thread-safe.
     public long timeoutNanos() {
-        return deadlineNanos + WAY_NANOS - beganNanos;
+        return deadlineNanos + RESPONSE_MARGIN_NANOS - beganNanos;
     }
 
     /// Records that the client started the call `nanos` ago, which may be before its headers were read.

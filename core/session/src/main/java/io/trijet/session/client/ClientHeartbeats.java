@@ -46,9 +46,9 @@ final class ClientHeartbeats {
         if (before.consumers().isEmpty()) return before;
         var known = before.consumers().getFirst();
         var topic = request.getMessageQueue().getTopic();
-        boolean isNews = known.group().equals(request.getGroup().getName())
+        boolean isNew = known.group().equals(request.getGroup().getName())
                 && known.subscriptions().stream().noneMatch(each -> each.topic().equals(topic.getName()));
-        if (!isNews) return before;
+        if (!isNew) return before;
         var all = new ArrayList<>(known.subscriptions());
         all.add(subscription(SubscriptionEntry.newBuilder()
                 .setTopic(topic)

@@ -152,9 +152,9 @@ final class Session implements SessionConnection {
     boolean subscribe(ReceiveMessageRequest request) {
         var before = heartbeat;
         heartbeat = ClientHeartbeats.subscribed(before, request);
-        boolean isNews = !heartbeat.equals(before);
-        if (isNews) account();
-        return isNews;
+        boolean isNew = !heartbeat.equals(before);
+        if (isNew) account();
+        return isNew;
     }
 
     List<ConsumerRegistration> memberships() {
@@ -237,7 +237,7 @@ final class Session implements SessionConnection {
 
     @Override
     public void consume(StoredMessage message, Consumer<Reply> then) {
-        ask(
+        sendCommand(
                 (command, nonce) -> command.getVerifyMessageCommandBuilder()
                         .setNonce(nonce)
                         .setMessage(Messages.toClient(message, originalTopic(message), new BodyDecompressor())),
@@ -255,10 +255,10 @@ final class Session implements SessionConnection {
 
     @Override
     public void threadStacks(Consumer<Reply> then) {
-        ask((command, nonce) -> command.getPrintThreadStackTraceCommandBuilder().setNonce(nonce), then);
+        sendCommand((command, nonce) -> command.getPrintThreadStackTraceCommandBuilder().setNonce(nonce), then);
     }
 
-    private void ask(BiConsumer<TelemetryCommand.Builder, String> fill, Consumer<Reply> then) {
+    private void sendCommand(BiConsumer<TelemetryCommand.Builder, String> fill, Consumer<Reply> then) {
         lane.post(() -> commands.send(latestStream().map(stream -> stream.call), fill, then));
     }
 

@@ -42,7 +42,7 @@ public final class Sessions {
     /// The age at which any call refreshes a client's registration, since its heartbeats may go to another node.
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final Result ENDED = new Result.Unknown("the session has ended");
     private static final String LITE = "lite consumers are not supported: use a push consumer or a simple consumer";
@@ -88,7 +88,7 @@ public final class Sessions {
         else if (!wanted.hasPublishing() && !wanted.hasSubscription())
             call.reject(Code.BAD_REQUEST, "there is no publishing or subscription data in settings");
         else if (!hasRoom(wanted, call)) rejectGrowth(call);
-        else settle(wanted, call);
+        else applySettings(wanted, call);
     }
 
     /// Returns whether the settings fit in the memory budget. A stream's unchanged settings always fit.
@@ -104,7 +104,7 @@ public final class Sessions {
         var why = memory.reject();
         Optional.ofNullable(byClient.get(call.caller().client()))
                 .flatMap(session -> session.settingsOf(call))
-                .ifPresentOrElse(known -> settle(known, call), () -> call.reject(Code.TOO_MANY_REQUESTS, why));
+                .ifPresentOrElse(known -> applySettings(known, call), () -> call.reject(Code.TOO_MANY_REQUESTS, why));
     }
 
     private void received(TelemetryCommand response, Call call) {
@@ -113,7 +113,7 @@ public final class Sessions {
         call.readNext();
     }
 
-    private void settle(Settings wanted, Call call) {
+    private void applySettings(Settings wanted, Call call) {
         var session =
                 join(call.caller(), () -> ClientHeartbeats.of(call.caller().clientId(), wanted));
         if (!session.detach(call))
@@ -121,17 +121,17 @@ public final class Sessions {
                 if (session.detach(call) && !session.hasStream()) end(session);
             });
         var stream = session.attach(call, wanted);
-        registerAndAwaitGroup(session, call, result -> call.guard(() -> settled(session, stream, result)));
+        registerAndAwaitGroup(session, call, result -> call.guard(() -> onRegistered(session, stream, result)));
     }
 
     /// Responds to a stream's settings once registration has finished. Retries while the node is not serving yet,
     /// because some clients would not reopen a failed stream for minutes.
-    private void settled(Session session, Session.Stream stream, Result result) {
+    private void onRegistered(Session session, Session.Stream stream, Result result) {
         var call = stream.call;
         var outcome = session.survives(result) && session.hasEnded() ? ENDED : result;
-        if (outcome.code() == ResponseCode.SERVICE_NOT_AVAILABLE && call.leftNanos() > LOOK_NANOS) {
-            call.after(LOOK_NANOS, () -> {
-                if (!call.isOver()) settle(stream.wanted, call);
+        if (outcome.code() == ResponseCode.SERVICE_NOT_AVAILABLE && call.leftNanos() > RETRY_NANOS) {
+            call.after(RETRY_NANOS, () -> {
+                if (!call.isOver()) applySettings(stream.wanted, call);
             });
             return;
         }
@@ -171,7 +171,7 @@ public final class Sessions {
                 .filter(stream -> stream.wanted.hasRequestTimeout())
                 .map(stream ->
                         TimeUnit.MILLISECONDS.toNanos(Math.max(0, Times.millis(stream.wanted.getRequestTimeout()))))
-                .orElse(Call.USUAL_TIMEOUT_NANOS);
+                .orElse(Call.DEFAULT_TIMEOUT_NANOS);
     }
 
     // ---- other calls
@@ -203,7 +203,7 @@ public final class Sessions {
 
     /// Registers the consumer's subscription to the requested topic, and runs `then` to serve the receive. The
     /// consumer's settings may list the topic only minutes later, and until then the group's lag would omit it.
-    public void receives(Call call, ReceiveMessageRequest request, Runnable then) {
+    public void onReceive(Call call, ReceiveMessageRequest request, Runnable then) {
         var caller = call.caller();
         var type = request.getAutoRenew() ? ClientType.PUSH_CONSUMER : ClientType.SIMPLE_CONSUMER;
         var topic = request.getMessageQueue().getTopic();
@@ -219,20 +219,20 @@ public final class Sessions {
             return;
         }
         var session = join(caller, () -> ClientHeartbeats.of(caller.clientId(), type, request.getGroup()));
-        boolean isNews = session.subscribe(request);
+        boolean isNew = session.subscribe(request);
         if (awaitsGroup(session))
             registerAndAwaitGroup(session, call, result -> {
                 if (result.code() == ResponseCode.SUCCESS) then.run();
                 else call.guard(() -> call.reject(status(result)));
             });
         else {
-            if (isNews) register(session, caller, _ -> {});
+            if (isNew) register(session, caller, _ -> {});
             then.run();
         }
     }
 
     /// Called for every call of a client. Refreshes its registration once it is `REFRESH_NANOS` old.
-    public void calls(Caller caller) {
+    public void onCall(Caller caller) {
         var session = byClient.get(caller.client());
         if (session != null && lane.nanos() - session.registeredNanos() >= REFRESH_NANOS)
             register(session, caller, _ -> {});
@@ -271,8 +271,8 @@ public final class Sessions {
         register(session, call.caller(), result -> {
             if (!session.survives(result) || !awaitsGroup(session)) then.accept(result);
             else
-                lane.after(LOOK_NANOS, () -> {
-                    boolean isLate = !call.method().isStream() && call.leftNanos() < LOOK_NANOS;
+                lane.after(RETRY_NANOS, () -> {
+                    boolean isLate = !call.method().isStream() && call.leftNanos() < RETRY_NANOS;
                     if (isLate || call.isOver() || session.hasEnded())
                         then.accept(new Result.Unknown("the new group is not stored yet"));
                     else registerAndAwaitGroup(session, call, then);

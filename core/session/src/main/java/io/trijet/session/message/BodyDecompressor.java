@@ -22,7 +22,7 @@ public final class BodyDecompressor {
     static final int MAX_BYTES = 16 << 20;
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
-    private static final int AT_ONCE = 16 << 10;
+    private static final int CHUNK_BYTES = 16 << 10;
 
     private final MessageDigest md5;
     private int leftBytes = MAX_BYTES;
@@ -67,7 +67,7 @@ public final class BodyDecompressor {
         var all = ByteString.newOutput();
         try {
             inflater.setInput(stored.body().toArray(ValueLayout.JAVA_BYTE));
-            var some = new byte[AT_ONCE];
+            var some = new byte[CHUNK_BYTES];
             while (!inflater.finished()) {
                 int count = inflater.inflate(some);
                 if (count == 0 || all.size() + count > leftBytes) return Optional.empty();

@@ -42,7 +42,7 @@ public record MessageRules(Limits limits, Supplier<DelayLimits> delays) {
     }
 
     private Optional<Status> topicFault(String topic) {
-        return NameRules.topicFault(topic, limits).flatMap(why -> reject(Code.ILLEGAL_TOPIC, why));
+        return NameRules.validateTopic(topic, limits).flatMap(why -> reject(Code.ILLEGAL_TOPIC, why));
     }
 
     private Optional<Status> bodyFault(Message message) {
@@ -106,7 +106,7 @@ public record MessageRules(Limits limits, Supplier<DelayLimits> delays) {
     }
 
     private Optional<Status> delayFault(MessageProperties properties, long nowMillis) {
-        if (!WaitingMessage.isAskedFor(properties)) return Optional.empty();
+        if (!WaitingMessage.isDelayRequested(properties)) return Optional.empty();
         return DelayRules.fault(Delay.of(properties, nowMillis), delays.get(), nowMillis)
                 .flatMap(why -> reject(Code.ILLEGAL_DELIVERY_TIME, why));
     }

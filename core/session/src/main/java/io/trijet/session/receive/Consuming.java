@@ -30,7 +30,7 @@ import java.util.OptionalInt;
 /// the session lane.
 public record Consuming(BrokerRequests broker, Renewals renewals) {
     /// The delay level that sends a message straight to the dead-letter queue.
-    private static final int NEVER_AGAIN = -1;
+    private static final int DEAD_LETTER_LEVEL = -1;
 
     /// A message to acknowledge, with its entry in the response.
     private record Entry(UnackedMessage message, AckMessageResultEntry.Builder result) {}
@@ -71,7 +71,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
                         entries.stream()
                                 .map(entry -> entry.message.batchEntry())
                                 .toList()));
-        broker.ask(call, brokerName, request, result -> {
+        broker.send(call, brokerName, request, result -> {
             for (int i = 0; i < entries.size(); i++) {
                 boolean isSpent = result instanceof Result.Acknowledged(var spent) && spent.get(i);
                 entries.get(i)
@@ -105,7 +105,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
             return;
         }
         renewals.forget(call.caller(), held);
-        broker.ask(
+        broker.send(
                 call, held.handle().broker(), held.retryAfter(Times.millis(request.getInvisibleDuration())), result -> {
                     var response = ChangeInvisibleDurationResponse.newBuilder().setStatus(Statuses.of(result));
                     if (result instanceof Result.Invisible times)
@@ -126,7 +126,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
         var copy = new Request.SendBack(
                 held.handle().physicalOffset(),
                 held.group(),
-                NEVER_AGAIN,
+                DEAD_LETTER_LEVEL,
                 Optional.of(held.topic()),
                 OptionalInt.empty());
         deadLetter(
@@ -140,7 +140,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
     /// has received the message or it was already handled. Otherwise the client would retry forever, blocking its
     /// next ordered message.
     private void deadLetter(UnackedMessage held, Iterator<Request.Encodable> steps, Call call) {
-        broker.ask(call, held.handle().broker(), steps.next(), result -> {
+        broker.send(call, held.handle().broker(), steps.next(), result -> {
             if (result.code() == ResponseCode.SUCCESS && steps.hasNext()) {
                 deadLetter(held, steps, call);
                 return;

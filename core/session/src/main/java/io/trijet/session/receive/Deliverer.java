@@ -18,7 +18,7 @@ record Deliverer(SessionLane lane, Renewals renewals, DecompressionQueue decompr
     private static final Status NOTHING = Statuses.of(Code.MESSAGE_NOT_FOUND, "no new message");
 
     /// Returns whether a pop came back empty without an error: its poll timed out, or it was throttled.
-    static boolean isNothing(Result result) {
+    static boolean isEmptyPop(Result result) {
         return result.code() == ResponseCode.POLLING_TIMEOUT || result instanceof Result.Throttled;
     }
 
@@ -31,7 +31,7 @@ record Deliverer(SessionLane lane, Renewals renewals, DecompressionQueue decompr
     void answer(Receive receive, String brokerName, Result result) {
         if (result instanceof Result.Popped popped)
             convert(new ReceiveResponse(receive, brokerName, popped, lane.tuning()));
-        else answer(receive, isNothing(result) ? NOTHING : Statuses.of(result), List.of());
+        else answer(receive, isEmptyPop(result) ? NOTHING : Statuses.of(result), List.of());
     }
 
     private void convert(ReceiveResponse response) {

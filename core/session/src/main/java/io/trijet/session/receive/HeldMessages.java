@@ -13,15 +13,15 @@ import java.util.function.Predicate;
 /// The messages that a push consumer was sent on one connection and has not acknowledged, and when each is due for
 /// renewal. Owned by the session lane.
 ///
-/// A message is renewed for at most `LONGEST_NANOS`.
+/// A message is renewed for at most `MAX_HOLD_NANOS`.
 final class HeldMessages {
-    static final long LONGEST_NANOS = TimeUnit.HOURS.toNanos(3);
+    static final long MAX_HOLD_NANOS = TimeUnit.HOURS.toNanos(3);
     /// How long a renewal keeps a message invisible.
     static final long RENEWED_MILLIS = 60_000;
     /// The delay before a message's first renewal. Most messages are acknowledged sooner.
-    static final long FIRST_NANOS = TimeUnit.MILLISECONDS.toNanos(Receiving.GIVEN_MILLIS * 2 / 5);
+    static final long FIRST_RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(Receiving.INITIAL_INVISIBLE_MILLIS * 2 / 5);
 
-    static final long NEXT_NANOS = TimeUnit.MILLISECONDS.toNanos(RENEWED_MILLIS / 3);
+    static final long RENEWAL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(RENEWED_MILLIS / 3);
 
     /// The estimated heap size of one held message's handle and renewal times.
     private static final int MESSAGE_BYTES = 152;
@@ -50,7 +50,7 @@ final class HeldMessages {
     /// Records a new receive request, which confirms that earlier messages from this topic and shard reached the
     /// consumer. A repeated attempt id instead means that the previous response was lost; its messages are then
     /// removed and returned.
-    List<UnackedMessage> asked(String topic, String broker, String attemptId) {
+    List<UnackedMessage> onReceive(String topic, String broker, String attemptId) {
         var source = new Source(topic, broker);
         boolean isRepeated = !attemptId.isEmpty() && attemptId.equals(latestAttempts.remove(source));
         var lost = isRepeated
@@ -64,7 +64,7 @@ final class HeldMessages {
         var message = sent.withNames(name -> names.computeIfAbsent(name, _ -> name));
         latestAttempts.put(sourceOf(message), attemptId);
         latestReceives.putIfAbsent(sourceOf(message), receiveCount);
-        messages.put(message, new Times(nowNanos, nowNanos + FIRST_NANOS, receiveCount));
+        messages.put(message, new Times(nowNanos, nowNanos + FIRST_RENEWAL_NANOS, receiveCount));
     }
 
     void remove(UnackedMessage message) {
@@ -81,14 +81,14 @@ final class HeldMessages {
     }
 
     /// Returns the messages that are due for renewal, and schedules their next renewal. Drops messages that have
-    /// been held for `LONGEST_NANOS`.
+    /// been held for `MAX_HOLD_NANOS`.
     List<UnackedMessage> toRenew(long nowNanos) {
-        messages.values().removeIf(times -> nowNanos - times.begunNanos >= LONGEST_NANOS);
+        messages.values().removeIf(times -> nowNanos - times.begunNanos >= MAX_HOLD_NANOS);
         var due = new ArrayList<UnackedMessage>();
         messages.replaceAll((message, times) -> {
             if (nowNanos - times.dueNanos < 0) return times;
             due.add(message);
-            return times.dueAt(nowNanos + NEXT_NANOS);
+            return times.dueAt(nowNanos + RENEWAL_INTERVAL_NANOS);
         });
         return due;
     }

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 final class InvisibleTimeChanges {
     static final Tunable MAX_IN_FLIGHT = new Tunable("InvisibleTimeChanges.MAX_IN_FLIGHT", 512, 2);
     /// The maximum time a change waits in the queue before it fails; shorter than the interval between renewals.
-    private static final long MAX_WAIT_NANOS = HeldMessages.NEXT_NANOS / 2;
+    private static final long MAX_WAIT_NANOS = HeldMessages.RENEWAL_INTERVAL_NANOS / 2;
 
     private static final int CHANGE_BYTES = 64;
     private static final Result LATE = new Result.Unknown("too many changes of invisible times are waiting");
@@ -54,12 +54,12 @@ final class InvisibleTimeChanges {
             var change = waiting.remove();
             memory.release(CHANGE_BYTES);
             if (lane.nanos() - change.deadlineNanos > 0) change.then.accept(LATE);
-            else ask(change);
+            else send(change);
         }
     }
 
-    private void ask(Change change) {
-        broker.askAfterwards(change.caller, brokerName, change.request.get(), result -> {
+    private void send(Change change) {
+        broker.sendDetached(change.caller, brokerName, change.request.get(), result -> {
             inFlightCount--;
             continueSoon();
             change.then.accept(result);

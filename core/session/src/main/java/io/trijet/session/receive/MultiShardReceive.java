@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /// It gets one response. Messages that arrive after that are released.
 record MultiShardReceive(Receive receive, SessionLane lane, BrokerRequests broker, Deliverer deliverer) {
     /// The timeout for a pop from one shard, so that a leaderless shard does not block consumption from the others.
-    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long POP_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     boolean isOver() {
         return receive.call().isOver();
@@ -22,7 +22,7 @@ record MultiShardReceive(Receive receive, SessionLane lane, BrokerRequests broke
     /// Pops from the shard that the consumer requested. If that yields no messages, passes this receive to `watch`
     /// to wait on all shards.
     void begin(Consumer<MultiShardReceive> watch) {
-        look(receive.broker(), isDone -> {
+        pop(receive.broker(), isDone -> {
             if (isDone || isOver()) return;
             var end = receive.call().after(receive.endNanos() - lane.nanos(), () -> deliverer.answerNothing(receive));
             receive.call().whenOver(end::cancel);
@@ -30,23 +30,23 @@ record MultiShardReceive(Receive receive, SessionLane lane, BrokerRequests broke
         });
     }
 
-    /// Pops from one shard without long polling. Calls `whenLooked` once, with true if the result completes the
+    /// Pops from one shard without long polling. Calls `whenPopped` once, with true if the result completes the
     /// receive.
-    void look(String brokerName, Consumer<Boolean> whenLooked) {
+    void pop(String brokerName, Consumer<Boolean> whenPopped) {
         boolean[] isLate = {false};
-        var patience = receive.call().after(PATIENCE_NANOS, () -> {
+        var timeout = receive.call().after(POP_TIMEOUT_NANOS, () -> {
             isLate[0] = true;
-            whenLooked.accept(false);
+            whenPopped.accept(false);
         });
-        broker.ask(receive.call(), brokerName, receive.pop(0), result -> {
-            patience.cancel();
+        broker.send(receive.call(), brokerName, receive.pop(0), result -> {
+            timeout.cancel();
             // Only an error from the requested broker name is returned to the consumer.
-            boolean isRejected = !Deliverer.isNothing(result)
+            boolean isRejected = !Deliverer.isEmptyPop(result)
                     && !(result instanceof Result.Unknown)
                     && brokerName.equals(receive.broker());
             boolean isDone = result instanceof Result.Popped || isRejected;
             if (isDone) deliverer.answer(receive, brokerName, result);
-            if (!isLate[0]) whenLooked.accept(isDone);
+            if (!isLate[0]) whenPopped.accept(isDone);
         });
     }
 }

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 public final class Receiving {
     /// The initial invisible time of a message sent to a push consumer. If the node dies before it sends the
     /// response, the message is redelivered after this time.
-    static final long GIVEN_MILLIS = 20_000;
+    static final long INITIAL_INVISIBLE_MILLIS = 20_000;
 
     private static final long MIN_INVISIBLE_MILLIS = 10_000;
     private static final long MAX_INVISIBLE_MILLIS = 12 * 3_600_000L;
@@ -68,7 +68,7 @@ public final class Receiving {
 
     public void receive(ReceiveMessageRequest request, Call call) {
         long invisible = request.getAutoRenew()
-                ? givenMillis(request.getGroup().getName())
+                ? initialInvisibleMillis(request.getGroup().getName())
                 : Times.millis(request.getInvisibleDuration());
         if (invisible < MIN_INVISIBLE_MILLIS)
             call.reject(Code.ILLEGAL_INVISIBLE_TIME, "the invisibleTime is too small. min is " + MIN_INVISIBLE_MILLIS);
@@ -79,9 +79,9 @@ public final class Receiving {
 
     /// Returns the initial invisible time for the group's push consumers. It is longer for an ordered group, whose
     /// consumers process many messages sequentially and must not receive any of them again meanwhile.
-    private long givenMillis(String group) {
+    private long initialInvisibleMillis(String group) {
         var known = catalog.get().whole().group(group);
-        return known != null && known.orderly() ? HeldMessages.RENEWED_MILLIS : GIVEN_MILLIS;
+        return known != null && known.orderly() ? HeldMessages.RENEWED_MILLIS : INITIAL_INVISIBLE_MILLIS;
     }
 
     /// Returns how long the receive may wait for messages. A client that sends no polling time sets its deadline to
@@ -96,42 +96,42 @@ public final class Receiving {
 
     private void receive(Receive receive) {
         var call = receive.call();
-        if (receive.request().getAutoRenew()) renewals.asked(receive);
+        if (receive.request().getAutoRenew()) renewals.onReceive(receive);
         long bytes = receive.roughBytes();
         boolean mayWait = memory.hasRoom(bytes);
-        boolean mayLook = bytes <= SMALL_BYTES || memory.hasRoom(bytes - OVERDRAFT_BYTES);
-        var rejection = mayLook ? renewals.rejection(receive) : Optional.of(memory.reject());
+        boolean mayPop = bytes <= SMALL_BYTES || memory.hasRoom(bytes - OVERDRAFT_BYTES);
+        var rejection = mayPop ? renewals.rejection(receive) : Optional.of(memory.reject());
         if (rejection.isPresent()) {
             call.reject(Code.TOO_MANY_REQUESTS, rejection.get());
             return;
         }
         memory.reserve(bytes);
         call.whenOver(() -> memory.release(bytes));
-        if (!mayWait) lookOnce(receive);
-        else if (receive.request().getAutoRenew()) waitThere(receive);
+        if (!mayWait) popOnce(receive);
+        else if (receive.request().getAutoRenew()) longPoll(receive);
         else new MultiShardReceive(receive, lane, broker, deliverer).begin(this::watch);
     }
 
     /// Pops once without long polling, because memory is short. If there are no messages, rejects the call as busy,
     /// since an empty response would make the client retry immediately.
-    private void lookOnce(Receive receive) {
-        broker.ask(receive.call(), receive.broker(), receive.pop(0), result -> {
-            if (Deliverer.isNothing(result)) receive.call().reject(Code.TOO_MANY_REQUESTS, memory.reject());
+    private void popOnce(Receive receive) {
+        broker.send(receive.call(), receive.broker(), receive.pop(0), result -> {
+            if (Deliverer.isEmptyPop(result)) receive.call().reject(Code.TOO_MANY_REQUESTS, memory.reject());
             else deliverer.answer(receive, receive.broker(), result);
         });
     }
 
     /// Long-polls the requested shard, repeating empty pops until the polling time is over. A forwarded pop returns
     /// earlier than the client requested, and a throttled one returns immediately.
-    private void waitThere(Receive receive) {
+    private void longPoll(Receive receive) {
         var call = receive.call();
         if (call.isOver()) return;
-        broker.ask(call, receive.broker(), () -> receive.pop(receive.leftMillis(lane.nanos())), result -> {
-            if (!Deliverer.isNothing(result) || receive.leftMillis(lane.nanos()) == 0)
+        broker.send(call, receive.broker(), () -> receive.pop(receive.leftMillis(lane.nanos())), result -> {
+            if (!Deliverer.isEmptyPop(result) || receive.leftMillis(lane.nanos()) == 0)
                 deliverer.answer(receive, receive.broker(), result);
             else if (result instanceof Result.Throttled(long waitNanos))
-                call.after(Math.min(waitNanos, receive.endNanos() - lane.nanos()), () -> waitThere(receive));
-            else waitThere(receive);
+                call.after(Math.min(waitNanos, receive.endNanos() - lane.nanos()), () -> longPoll(receive));
+            else longPoll(receive);
         });
     }
 

@@ -62,14 +62,14 @@ public final class Renewals {
 
     /// Called when a push consumer starts a receive. Immediately releases the messages of a lost response, and
     /// unconfirmed messages that were sent on a connection that has since closed.
-    void asked(Receive receive) {
+    void onReceive(Receive receive) {
         var caller = receive.call().caller();
         for (var holder : holdersOf(caller.client())) {
             if (holder.isReplacedBy(caller, receive.group()))
                 release(caller, holder.messages().takeUnconfirmed());
             if (!holder.isOf(caller, receive.group())) continue;
             holder.received(caller, lane.nanos());
-            release(caller, holder.messages().asked(receive.topic(), receive.broker(), receive.attemptId()));
+            release(caller, holder.messages().onReceive(receive.topic(), receive.broker(), receive.attemptId()));
         }
     }
 
@@ -130,14 +130,14 @@ public final class Renewals {
     public void everySecond() {
         holders.values()
                 .removeIf(all -> all.removeIf(holder -> holder.messages().isEmpty()) && all.isEmpty());
-        for (var all : holders.values()) all.forEach(this::look);
+        for (var all : holders.values()) all.forEach(this::renewOrRelease);
         memory.set(holders.values().stream().mapToLong(Renewals::roughBytes).sum());
     }
 
     /// Renews the holder's due messages, or releases all of them if the consumer is gone. If the consumer is alive
     /// but this connection has closed, releases the unconfirmed messages: they may never have arrived, and renewing
     /// would hide them for hours.
-    private void look(Holder holder) {
+    private void renewOrRelease(Holder holder) {
         long now = lane.nanos();
         boolean isMember = isMember(holder);
         if (holder.isGone(isMember, now)) releaseAll(holder);

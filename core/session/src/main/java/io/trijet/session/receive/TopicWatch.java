@@ -18,19 +18,19 @@ import java.util.function.Consumer;
 /// one.
 final class TopicWatch {
     private static final long POLL_MILLIS = 2500;
-    private static final int FOLLOWERS = 2;
+    private static final int WAKE_FAN_OUT = 2;
     /// The number of consecutive empty pops after which notification requests to a shard are delayed. A pop after a
     /// notification can be empty, for example if another consumer was faster.
-    private static final int MISSES = 3;
+    private static final int MAX_MISSES = 3;
 
     private static final long PAUSE_MILLIS = 100;
     /// The backoff after a shard rejects a notification request.
     private static final long REJECTED_MILLIS = 1000;
 
-    /// The watch state of one shard. While `isAsked` is set, a notification request is pending and the shard is
+    /// The watch state of one shard. While `isNotificationPending` is set, a notification request is pending and the shard is
     /// assumed to have no messages.
-    private static final class Place {
-        private boolean isAsked;
+    private static final class ShardWatch {
+        private boolean isNotificationPending;
         private int misses;
     }
 
@@ -38,7 +38,7 @@ final class TopicWatch {
     private final BrokerRequests broker;
 
     private final Consumer<TopicWatch> whenEmpty;
-    private final Map<String, Place> places = new LinkedHashMap<>();
+    private final Map<String, ShardWatch> places = new LinkedHashMap<>();
     private final SequencedMap<Call, MultiShardReceive> waiting = new LinkedHashMap<>();
 
     TopicWatch(SessionLane lane, BrokerRequests broker, Consumer<TopicWatch> whenEmpty) {
@@ -49,7 +49,7 @@ final class TopicWatch {
 
     void enter(MultiShardReceive receive) {
         // A broker name may have been added to the cluster.
-        for (var name : broker.brokerNames()) places.computeIfAbsent(name, _ -> new Place());
+        for (var name : broker.brokerNames()) places.computeIfAbsent(name, _ -> new ShardWatch());
         var call = receive.receive().call();
         call.whenOver(() -> waiting.remove(call));
         missed(receive, receive.receive().broker());
@@ -57,27 +57,27 @@ final class TopicWatch {
 
     private void missed(MultiShardReceive receive, String name) {
         var place = places.get(name);
-        if (place != null && !place.isAsked) {
-            place.isAsked = true;
-            long pause = ++place.misses > MISSES ? PAUSE_MILLIS : 0;
-            askAfter(pause, name, receive);
+        if (place != null && !place.isNotificationPending) {
+            place.isNotificationPending = true;
+            long pause = ++place.misses > MAX_MISSES ? PAUSE_MILLIS : 0;
+            requestNotificationAfter(pause, name, receive);
         }
-        goOn(receive);
+        popOrPark(receive);
     }
 
     /// Pops from a shard that has no pending notification request, or parks the receive if all have one.
-    private void goOn(MultiShardReceive receive) {
+    private void popOrPark(MultiShardReceive receive) {
         if (receive.isOver()) return;
         var next = places.entrySet().stream()
-                .filter(place -> !place.getValue().isAsked)
+                .filter(place -> !place.getValue().isNotificationPending)
                 .map(Map.Entry::getKey)
                 .findFirst();
         next.ifPresentOrElse(
-                name -> look(receive, name), () -> waiting.put(receive.receive().call(), receive));
+                name -> pop(receive, name), () -> waiting.put(receive.receive().call(), receive));
     }
 
-    private void look(MultiShardReceive receive, String name) {
-        receive.look(name, isFound -> {
+    private void pop(MultiShardReceive receive, String name) {
+        receive.pop(name, isFound -> {
             if (isFound) found(name);
             else missed(receive, name);
         });
@@ -86,23 +86,23 @@ final class TopicWatch {
     private void found(String name) {
         var place = places.get(name);
         if (place != null) place.misses = 0;
-        wake(name, FOLLOWERS);
+        wake(name, WAKE_FAN_OUT);
     }
 
     private void wake(String name, int max) {
         for (int woken = 0; woken < max && !waiting.isEmpty(); woken++)
-            look(waiting.pollFirstEntry().getValue(), name);
+            pop(waiting.pollFirstEntry().getValue(), name);
     }
 
-    private void askAfter(long pauseMillis, String name, MultiShardReceive asker) {
-        if (pauseMillis == 0) ask(name, asker);
-        else lane.after(TimeUnit.MILLISECONDS.toNanos(pauseMillis), () -> ask(name, asker));
+    private void requestNotificationAfter(long pauseMillis, String name, MultiShardReceive requester) {
+        if (pauseMillis == 0) requestNotification(name, requester);
+        else lane.after(TimeUnit.MILLISECONDS.toNanos(pauseMillis), () -> requestNotification(name, requester));
     }
 
     /// Sends a notification request on behalf of one waiting consumer. The result applies to all of them.
-    private void ask(String name, MultiShardReceive asker) {
-        var receive = asker.receive();
-        broker.askAfterwards(
+    private void requestNotification(String name, MultiShardReceive requester) {
+        var receive = requester.receive();
+        broker.sendDetached(
                 receive.call().caller(), name, receive.notification(POLL_MILLIS), result -> notified(name, result));
     }
 
@@ -110,15 +110,15 @@ final class TopicWatch {
         var place = places.get(name);
         if (place == null) return;
         if (waiting.isEmpty() || result.equals(new Result.Available(true, false))) {
-            place.isAsked = false;
+            place.isNotificationPending = false;
             wake(name, 1);
         } else {
             place.misses = 0;
-            askAfter(
+            requestNotificationAfter(
                     result.equals(new Result.Available(false, false)) ? 0 : REJECTED_MILLIS,
                     name,
                     waiting.firstEntry().getValue());
         }
-        if (waiting.isEmpty() && places.values().stream().noneMatch(each -> each.isAsked)) whenEmpty.accept(this);
+        if (waiting.isEmpty() && places.values().stream().noneMatch(each -> each.isNotificationPending)) whenEmpty.accept(this);
     }
 }

@@ -15,16 +15,16 @@ record UnackedMessage(String group, String topic, Handle handle) {
         return Handle.read(handle).map(known -> new UnackedMessage(group.getName(), topic.getName(), known));
     }
 
-    /// Returns a copy with interned group, topic and broker names. `equal` must return a string equal to its
+    /// Returns a copy with interned group, topic and broker names. `intern` must return a string equal to its
     /// argument.
-    UnackedMessage withNames(UnaryOperator<String> equal) {
+    UnackedMessage withNames(UnaryOperator<String> intern) {
         return new UnackedMessage(
-                equal.apply(group),
-                equal.apply(topic),
+                intern.apply(group),
+                intern.apply(topic),
                 new Handle(
                         handle.poppedMillis(),
                         handle.invisibleMillis(),
-                        equal.apply(handle.broker()),
+                        intern.apply(handle.broker()),
                         handle.queueId(),
                         handle.queueOffset(),
                         handle.physicalOffset()));

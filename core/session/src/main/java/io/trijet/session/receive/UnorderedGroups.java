@@ -36,7 +36,7 @@ public final class UnorderedGroups {
         this.memberships = memberships;
     }
 
-    public void receives(ReceiveMessageRequest request) {
+    public void onReceive(ReceiveMessageRequest request) {
         var pair = new Pair(
                 request.getGroup().getName(),
                 request.getMessageQueue().getTopic().getName());

@@ -37,19 +37,19 @@ import java.util.function.Consumer;
 /// Every queue has the addresses of all nodes, so a client whose node fails continues on another one and never needs to
 /// know the leader. Behind a load balancer, every queue has the address that the client was configured with.
 public final class Routes {
-    private static final long FRESH_NANOS = 2_000_000_000L;
+    private static final long CACHE_TTL_NANOS = 2_000_000_000L;
     private static final Tunable MAX_KEPT = new Tunable("Routes.MAX_KEPT", 10_000, 1);
 
     /// The queue id that stands for all queues of a shard.
     private static final int ALL_QUEUES = -1;
 
-    private record Known(Found found, long untilNanos) {}
+    private record CacheEntry(Lookup found, long untilNanos) {}
 
     /// The result of a route lookup: a topic's queues on each shard. `queues` is empty if the topic does not exist
     /// or the lookup failed; `status` gives the reason.
-    public record Found(Status status, List<QueueCounts> queues, KeyPlacement placement) {
-        static Found nothing(Status status) {
-            return new Found(status, List.of(), KeyPlacement.NOWHERE);
+    public record Lookup(Status status, List<QueueCounts> queues, KeyPlacement placement) {
+        static Lookup nothing(Status status) {
+            return new Lookup(status, List.of(), KeyPlacement.NOWHERE);
         }
     }
 
@@ -58,7 +58,7 @@ public final class Routes {
     private final TopicTypes types;
     private final Limits limits;
     private final GrpcAddresses addresses;
-    private final Map<String, Known> known = new HashMap<>();
+    private final Map<String, CacheEntry> known = new HashMap<>();
 
     public Routes(SessionLane lane, BrokerRequests broker, TopicTypes types, Limits limits, GrpcAddresses addresses) {
         this.lane = lane;
@@ -72,10 +72,10 @@ public final class Routes {
         var topic = request.getTopic().getName();
         var fault = Names.isSystemTopic(topic)
                 ? Optional.of("cannot access system topic " + topic)
-                : NameRules.topicFault(topic, limits);
+                : NameRules.validateTopic(topic, limits);
         if (fault.isPresent()) call.reject(Code.ILLEGAL_TOPIC, fault.get());
         else
-            ask(topic, call, found -> {
+            fetch(topic, call, found -> {
                 var response = QueryRouteResponse.newBuilder().setStatus(found.status);
                 var endpoints = endpoints(request.getEndpoints(), call);
                 for (var counts : found.queues) addQueues(response, topic, counts, endpoints);
@@ -107,31 +107,31 @@ public final class Routes {
         return isBalanced ? configured : RouteEndpoints.of(addresses.all(), configured, call.caller());
     }
 
-    /// Looks up the topic's queues, using a cached route if it is less than `FRESH_NANOS` old.
-    public void queuesOf(String topic, Call call, Consumer<Found> whenFound) {
+    /// Looks up the topic's queues, using a cached route if it is less than `CACHE_TTL_NANOS` old.
+    public void queuesOf(String topic, Call call, Consumer<Lookup> whenFound) {
         var fresh = known.get(topic);
         if (fresh != null && fresh.untilNanos - lane.nanos() > 0) whenFound.accept(fresh.found);
-        else ask(topic, call, whenFound);
+        else fetch(topic, call, whenFound);
     }
 
-    private void ask(String topic, Call call, Consumer<Found> whenFound) {
-        broker.ask(
+    private void fetch(String topic, Call call, Consumer<Lookup> whenFound) {
+        broker.send(
                 call,
                 broker.brokerNames().getFirst(),
                 new CatalogRequest.RouteOfTopic(topic, true),
                 result -> whenFound.accept(
                         result instanceof Result.Routed routed
                                 ? remember(topic, routed)
-                                : Found.nothing(Statuses.of(result))));
+                                : Lookup.nothing(Statuses.of(result))));
     }
 
-    private Found remember(String topic, Result.Routed routed) {
+    private Lookup remember(String topic, Result.Routed routed) {
         var queues = routed.route().queues();
         if (known.size() >= lane.tuned(MAX_KEPT)) known.clear();
         var found = queues.isEmpty()
-                ? Found.nothing(Statuses.of(Code.TOPIC_NOT_FOUND, "topic " + topic + " has no queues"))
-                : new Found(Statuses.OK, queues, KeyPlacement.of(routed));
-        known.put(topic, new Known(found, lane.nanos() + FRESH_NANOS));
+                ? Lookup.nothing(Statuses.of(Code.TOPIC_NOT_FOUND, "topic " + topic + " has no queues"))
+                : new Lookup(Statuses.OK, queues, KeyPlacement.of(routed));
+        known.put(topic, new CacheEntry(found, lane.nanos() + CACHE_TTL_NANOS));
         return found;
     }
 

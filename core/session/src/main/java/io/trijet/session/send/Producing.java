@@ -116,7 +116,7 @@ public final class Producing {
         }
     }
 
-    private void send(SendBatch batch, Routes.Found found, Call call, Runnable then) {
+    private void send(SendBatch batch, Routes.Lookup found, Call call, Runnable then) {
         if (found.placement().current().isEmpty()) {
             batch.rejected(
                     found.queues().isEmpty()
@@ -129,7 +129,7 @@ public final class Producing {
             return;
         }
         var slot = place(batch.messageGroup(), found.placement());
-        broker.ask(call, slot.broker(), batch.request(slot.queueId()), result -> {
+        broker.send(call, slot.broker(), batch.request(slot.queueId()), result -> {
             batch.ended(slot.broker(), result);
             then.run();
         });
@@ -162,7 +162,7 @@ public final class Producing {
                 id.get().physicalOffset(),
                 outcome,
                 request.getMessageId());
-        broker.ask(
+        broker.send(
                 call,
                 id.get().broker(),
                 decision,

@@ -32,7 +32,7 @@ public record Recalling(BrokerRequests broker) {
     private void recall(String topic, RecallHandle handle, Iterator<String> names, Call call) {
         var name = names.next();
         var there = new RecallHandle(handle.topic(), name, handle.dueMillis(), handle.uniqueKey());
-        broker.ask(call, name, new Request.RecallMessage(topic, there.encode()), result -> {
+        broker.send(call, name, new Request.RecallMessage(topic, there.encode()), result -> {
             boolean hasNoDuplicate =
                     result.code() == ResponseCode.ILLEGAL_OPERATION && !name.equals(handle.brokerName());
             var status = hasNoDuplicate ? Statuses.OK : Statuses.of(result);

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 
 /// Responds to gRPC health checks as `/health/ready` does. Owned by the session lane.
 public record HealthChecks(BooleanSupplier isReady) {
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     public void check(HealthCheckRequest request, Call call) {
         if (call.method() == Method.WATCH) watch(request, call, HealthCheckResponse.getDefaultInstance());
@@ -24,7 +24,7 @@ public record HealthChecks(BooleanSupplier isReady) {
         if (call.isOver()) return;
         var now = status(request);
         if (!now.equals(sent)) call.send(now);
-        call.after(LOOK_NANOS, () -> watch(request, call, now));
+        call.after(CHECK_INTERVAL_NANOS, () -> watch(request, call, now));
     }
 
     private HealthCheckResponse status(HealthCheckRequest request) {

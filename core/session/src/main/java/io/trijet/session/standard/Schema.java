@@ -21,7 +21,7 @@ public final class Schema {
             return response.build();
         }
         var found = files().flatMap(Schema::withImports)
-                .filter(file -> isMeant(file, request))
+                .filter(file -> matches(file, request))
                 .findFirst();
         if (found.isEmpty())
             response.getErrorResponseBuilder()
@@ -51,7 +51,7 @@ public final class Schema {
 
     /// Returns whether the request refers to this file, by file name or by symbol. A symbol belongs to the file if
     /// it starts with the name of one of the file's services or types.
-    private static boolean isMeant(FileDescriptor file, ServerReflectionRequest request) {
+    private static boolean matches(FileDescriptor file, ServerReflectionRequest request) {
         if (request.hasFileByFilename()) return file.getName().equals(request.getFileByFilename());
         var symbol = request.getFileContainingSymbol() + ".";
         return Stream.of(file.getServices(), file.getMessageTypes(), file.getEnumTypes())

@@ -13,11 +13,11 @@ final class HeldMessagesTest {
     void a_message_is_renewed_for_a_limited_time() {
         var held = new HeldMessages();
         held.add(MESSAGE, "", 0);
-        assertThat(held.toRenew(HeldMessages.FIRST_NANOS - 1)).isEmpty();
-        assertThat(held.toRenew(HeldMessages.FIRST_NANOS)).containsExactly(MESSAGE);
-        assertThat(held.toRenew(HeldMessages.FIRST_NANOS + 1)).isEmpty();
-        assertThat(held.toRenew(HeldMessages.LONGEST_NANOS - 1)).containsExactly(MESSAGE);
-        assertThat(held.toRenew(HeldMessages.LONGEST_NANOS)).isEmpty();
+        assertThat(held.toRenew(HeldMessages.FIRST_RENEWAL_NANOS - 1)).isEmpty();
+        assertThat(held.toRenew(HeldMessages.FIRST_RENEWAL_NANOS)).containsExactly(MESSAGE);
+        assertThat(held.toRenew(HeldMessages.FIRST_RENEWAL_NANOS + 1)).isEmpty();
+        assertThat(held.toRenew(HeldMessages.MAX_HOLD_NANOS - 1)).containsExactly(MESSAGE);
+        assertThat(held.toRenew(HeldMessages.MAX_HOLD_NANOS)).isEmpty();
         assertThat(held.takeAll()).isEmpty();
     }
 
@@ -25,7 +25,7 @@ final class HeldMessagesTest {
     void a_message_that_could_not_be_renewed_is_renewed_the_next_time_unless_it_is_done() {
         var held = new HeldMessages();
         held.add(MESSAGE, "", 0);
-        long now = HeldMessages.FIRST_NANOS;
+        long now = HeldMessages.FIRST_RENEWAL_NANOS;
         assertThat(held.toRenew(now)).containsExactly(MESSAGE);
         held.tryAgain(MESSAGE, now);
         assertThat(held.toRenew(now + 1)).containsExactly(MESSAGE);
@@ -37,10 +37,10 @@ final class HeldMessagesTest {
     @Test
     void neither_an_earlier_receive_nor_one_from_elsewhere_confirms_a_message() {
         var held = new HeldMessages();
-        held.asked("T", "broker-a", "");
+        held.onReceive("T", "broker-a", "");
         held.add(MESSAGE, "", 2);
-        held.asked("T", "broker-b", "");
-        held.asked("U", "broker-a", "");
+        held.onReceive("T", "broker-b", "");
+        held.onReceive("U", "broker-a", "");
         assertThat(held.takeUnconfirmed()).containsExactly(MESSAGE);
         assertThat(held.takeAll()).isEmpty();
     }
@@ -50,7 +50,7 @@ final class HeldMessagesTest {
         var later = new UnackedMessage("g", "T", new Handle(2, 60_000, "broker-a", 0, 6, 200));
         var held = new HeldMessages();
         held.add(MESSAGE, "", 1);
-        held.asked("T", "broker-a", "");
+        held.onReceive("T", "broker-a", "");
         held.add(later, "", 1);
         assertThat(held.takeUnconfirmed()).containsExactly(later);
         assertThat(held.takeAll()).containsExactly(MESSAGE);

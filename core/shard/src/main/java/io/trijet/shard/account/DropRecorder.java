@@ -67,9 +67,9 @@ public final class DropRecorder {
 
     /// Called when the leader corrects a pull's out-of-range offset. This is the only information that it gets
     /// about a broadcasting consumer's progress.
-    public void pullMoved(GroupOffset asked, boolean isBroadcasting) {
-        if (isBroadcasting || machine.offset(asked.group(), asked.queue()).isEmpty())
-            propose(tally -> tally.missed(asked));
+    public void pullMoved(GroupOffset requested, boolean isBroadcasting) {
+        if (isBroadcasting || machine.offset(requested.group(), requested.queue()).isEmpty())
+            propose(tally -> tally.missed(requested));
     }
 
     /// Appends a record of the dropped messages that `count` finds. If there is no memory to track how far each

@@ -134,13 +134,13 @@ final class DropTally {
 
     /// Counts the messages missed by a consumer that stores its own offsets and requests a deleted message. A
     /// request for offset 0 is ignored, because the consumer may be new.
-    void missed(GroupOffset asked) {
-        var known = account(asked.group(), asked.queue());
-        if (asked.queueOffset() <= 0) return;
-        var own = new QueueAccount(OptionalLong.of(asked.queueOffset()), known.watermark(), known.range());
-        expired(asked.group(), asked.queue(), own, Long.MAX_VALUE);
+    void missed(GroupOffset requested) {
+        var known = account(requested.group(), requested.queue());
+        if (requested.queueOffset() <= 0) return;
+        var own = new QueueAccount(OptionalLong.of(requested.queueOffset()), known.watermark(), known.range());
+        expired(requested.group(), requested.queue(), own, Long.MAX_VALUE);
         if (own.expiredBelow(Long.MAX_VALUE) > 0)
-            mark(asked.group(), asked.queue(), known.range().minOffset());
+            mark(requested.group(), requested.queue(), known.range().minOffset());
     }
 
     /// Counts the unconsumed messages below `end` that retention has deleted. Skips a queue that still has every

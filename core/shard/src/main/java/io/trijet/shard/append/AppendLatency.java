@@ -19,7 +19,7 @@ public final class AppendLatency {
 
     private long[] thisMinute = new long[BELOW_MILLIS.length + 1];
     private long[] lastMinute = thisMinute.clone();
-    /// The fine-grained histogram since startup, indexed by `fineClass`.
+    /// The fine-grained histogram since startup, indexed by `fineBucket`.
     private final long[] fine = new long[Long.SIZE * STEPS];
     private long minuteBegan;
     private long longestMillis;
@@ -29,15 +29,15 @@ public final class AppendLatency {
     }
 
     void add(long nanos, long nowNanos) {
-        turn(nowNanos);
-        fine[fineClass(Math.max(STEPS, nanos / 1_000))]++;
+        rollOver(nowNanos);
+        fine[fineBucket(Math.max(STEPS, nanos / 1_000))]++;
         long millis = nanos / 1_000_000;
         longestMillis = Math.max(longestMillis, millis);
         int found = Arrays.binarySearch(BELOW_MILLIS, millis);
         thisMinute[found >= 0 ? found + 1 : -found - 1]++;
     }
 
-    private static int fineClass(long micros) {
+    private static int fineBucket(long micros) {
         int shift = Long.SIZE - Long.numberOfLeadingZeros(micros / (2 * STEPS));
         return shift * STEPS + (int) (micros >> shift) - STEPS;
     }
@@ -51,7 +51,7 @@ public final class AppendLatency {
         return counts;
     }
 
-    private void turn(long nowNanos) {
+    private void rollOver(long nowNanos) {
         long minutes = (nowNanos - minuteBegan) / MINUTE_NANOS;
         if (minutes == 0) return;
         lastMinute = minutes == 1 ? thisMinute : new long[thisMinute.length];
@@ -66,7 +66,7 @@ public final class AppendLatency {
     /// Returns the histogram of the last full minute: below 1, 10, 50, 100, 200, 500 ms, 1, 2, 3, 4, 5, 10 s, and
     /// longer.
     public long[] lastMinute(long nowNanos) {
-        turn(nowNanos);
+        rollOver(nowNanos);
         return lastMinute.clone();
     }
 }

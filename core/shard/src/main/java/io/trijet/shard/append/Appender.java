@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Owned by the shard's lane. Open from the time the new leader has read the tail of the log until it loses leadership.
 public final class Appender {
-    private static final long WRONG_MILLIS = 60_000;
+    private static final long MAX_CLOCK_SKEW_MILLIS = 60_000;
 
     private final Log log;
     private final Replication replication;
@@ -27,7 +27,7 @@ public final class Appender {
     private final Clock clock;
     private final Lane lane;
     private final long timeoutNanos;
-    private final AppendLatency safeTimes;
+    private final AppendLatency commitLatency;
     private long appendCount;
     private long term;
     private long leadsFrom;
@@ -46,7 +46,7 @@ public final class Appender {
         this.clock = context.clock();
         this.lane = context.lane();
         this.timeoutNanos = context.config().limits().get(Limit.SLAVE_TIMEOUT);
-        this.safeTimes = new AppendLatency(clock.nanos());
+        this.commitLatency = new AppendLatency(clock.nanos());
     }
 
     /// Returns whether records may be appended now.
@@ -88,7 +88,7 @@ public final class Appender {
     /// time. A previous time far in the future is attributed to a wrong clock and ignored.
     public long nextTimestamp() {
         long now = clock.wallMillis();
-        lastTimestamp = lastTimestamp - now > WRONG_MILLIS ? now : Math.max(lastTimestamp, now);
+        lastTimestamp = lastTimestamp - now > MAX_CLOCK_SKEW_MILLIS ? now : Math.max(lastTimestamp, now);
         return lastTimestamp;
     }
 
@@ -165,12 +165,12 @@ public final class Appender {
     public void safe(long safeEnd) {
         if (waiting.count() == 0) return;
         long now = clock.nanos();
-        waiting.safe(safeEnd, deadline -> safeTimes.add(now - (deadline - timeoutNanos), now));
+        waiting.safe(safeEnd, deadline -> commitLatency.add(now - (deadline - timeoutNanos), now));
     }
 
     /// Returns the statistics of the time from append to commit.
-    public AppendLatency safeTimes() {
-        return safeTimes;
+    public AppendLatency commitLatency() {
+        return commitLatency;
     }
 
     /// Returns how long the oldest pending record has been waiting, or 0 if there is none.
@@ -209,12 +209,12 @@ public final class Appender {
 
     private void expire() {
         alarm = null;
-        waiting.expire(clock.nanos(), this::lateness);
+        waiting.expire(clock.nanos(), this::timeoutOutcome);
         setAlarm();
     }
 
     /// Determines whether the local disk or the replica is late.
-    private AppendOutcome lateness(long end) {
+    private AppendOutcome timeoutOutcome(long end) {
         boolean persisted = log.persistedEnd() >= end;
         return mode == ReplicationMode.SYNC && persisted ? AppendOutcome.REPLICA_TIMEOUT : AppendOutcome.FLUSH_TIMEOUT;
     }

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class Archiver {
     private static final Logger logger = LoggerFactory.getLogger(Archiver.class);
 
-    private static final long REST_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long BACKOFF_NANOS = Duration.ofSeconds(10).toNanos();
     /// The maximum number of archived files per shard: 25 TiB, if all are full.
     private static final int MAX_FILES = 100_000;
     /// The shard components that the archiver uses. `hasCaughtUp` reports whether the shard's state is up to date.
@@ -83,7 +83,7 @@ public final class Archiver {
     /// True if the last upload failed and the failure has been logged.
     private boolean hasFailed;
 
-    private long restUntilNanos;
+    private long backoffUntilNanos;
 
     /// The object name that all attempts to upload one file share. Valid only during the leadership that started at
     /// log position `leadsFrom`.
@@ -100,7 +100,7 @@ public final class Archiver {
         this.context = context;
         this.sources = sources;
         objects = context.environment().objects();
-        restUntilNanos = context.clock().nanos();
+        backoffUntilNanos = context.clock().nanos();
         randomness = context.environment().randomness();
         names = ObjectNames.of(context.config().clusterId(), context.name());
         deleter = new ObjectDeleter(context, sources.machine, names, this::graceMillis);
@@ -118,7 +118,7 @@ public final class Archiver {
     public void everySecond() {
         if (!sources.hasCaughtUp.getAsBoolean()) return;
         var archived = sources.machine.safeState().archived();
-        sources.archive.become(archived);
+        sources.archive.setFiles(archived);
         boolean isDue = isDue(archived.size(), end(archived));
         if (isDue) sources.archive.reportLost(sources.queues.topicStarts());
         if (objects.isEmpty()) return;
@@ -157,7 +157,7 @@ public final class Archiver {
     // ---- storing
 
     private void storeNext(ObjectStorage archive) {
-        if (isStoring || context.clock().nanos() - restUntilNanos < 0) return;
+        if (isStoring || context.clock().nanos() - backoffUntilNanos < 0) return;
         try {
             var state = sources.machine.state();
             var archived = state.archived();
@@ -168,7 +168,7 @@ public final class Archiver {
             else next.get().content().close();
         } catch (CorruptRecordException e) {
             // Retry later: the corrupt file will be fetched again from another member.
-            rest();
+            backOff();
         } catch (IOException e) {
             throw new UncheckedIOException("kept messages of " + context.name(), e);
         }
@@ -211,7 +211,7 @@ public final class Archiver {
     /// message.
     private long newestMillis(long record) throws IOException {
         long newest = 0;
-        try (var view = sources.log.glance(record, 1)) {
+        try (var view = sources.log.transientView(record, 1)) {
             var reader = RecordReader.trusting(view.bytes(), record);
             if (!reader.next()) return newest;
             var payload = reader.payload();
@@ -234,9 +234,9 @@ public final class Archiver {
         long leadsFrom = sources.appender.leadsFrom();
         var name = reservation.orElseThrow().object();
         isStoring = true;
-        archive.put(name, upload.content(), context.lane(), new ObjectStorage.Answer<>() {
+        archive.put(name, upload.content(), context.lane(), new ObjectStorage.Callback<>() {
             @Override
-            public void came(Long bytes) {
+            public void completed(Long bytes) {
                 boolean isWhole = bytes == upload.content().bytes();
                 boolean leads = sources.appender.isOpen() && sources.appender.leadsFrom() == leadsFrom;
                 if (isWhole && leads) report(upload, name, newestMillis);
@@ -247,7 +247,7 @@ public final class Archiver {
             @Override
             public void failed(IOException why) {
                 isStoring = false;
-                rest();
+                backOff();
                 sources.archive.failed(upload);
                 context.meter().add(BrokerMetric.ARCHIVE_STORES_FAILED, 1);
                 if (hasFailed) return;
@@ -291,8 +291,8 @@ public final class Archiver {
                 name);
     }
 
-    private void rest() {
-        restUntilNanos = context.clock().nanos() + REST_NANOS;
+    private void backOff() {
+        backoffUntilNanos = context.clock().nanos() + BACKOFF_NANOS;
     }
 
     // ---- dropping

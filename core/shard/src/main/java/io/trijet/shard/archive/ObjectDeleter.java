@@ -34,7 +34,7 @@ final class ObjectDeleter {
     private final LongSupplier graceMillis;
 
     /// The number of delete requests in flight in the current round.
-    private int unanswered;
+    private int inFlight;
 
     ObjectDeleter(ShardContext context, StateMachine machine, ObjectNames names, LongSupplier graceMillis) {
         this.context = context;
@@ -50,7 +50,7 @@ final class ObjectDeleter {
 
     /// Starts a round of deletions. Spares `reserved`, the object to which this leader may still upload a file.
     void deleteDue(ObjectStorage archive, Optional<String> reserved) {
-        if (unanswered > 0) return;
+        if (inFlight > 0) return;
         var done = new ArrayList<String>();
         for (var object : due(reserved)) {
             if (names.isOwn(object)) {
@@ -62,7 +62,7 @@ final class ObjectDeleter {
                 done.add(object);
             }
         }
-        if (unanswered == 0) forget(done);
+        if (inFlight == 0) forget(done);
     }
 
     /// Returns the objects that are scheduled for deletion and can be deleted now. An object must be unused in both
@@ -89,13 +89,13 @@ final class ObjectDeleter {
     }
 
     private void delete(ObjectStorage archive, String object, List<String> done) {
-        unanswered++;
-        archive.delete(object, context.lane(), new ObjectStorage.Answer<>() {
+        inFlight++;
+        archive.delete(object, context.lane(), new ObjectStorage.Callback<>() {
             @Override
-            public void came(String name) {
+            public void completed(String name) {
                 context.meter().add(BrokerMetric.ARCHIVE_FILES_DELETED, 1);
                 done.add(object);
-                if (--unanswered == 0) forget(done);
+                if (--inFlight == 0) forget(done);
             }
 
             // Leaves the object marked as released, so that a later round retries the deletion.
@@ -103,7 +103,7 @@ final class ObjectDeleter {
             public void failed(IOException why) {
                 logger.warn(
                         "cannot delete {} from the archive: {} broker={}", object, why.getMessage(), context.name());
-                if (--unanswered == 0) forget(done);
+                if (--inFlight == 0) forget(done);
             }
         });
     }

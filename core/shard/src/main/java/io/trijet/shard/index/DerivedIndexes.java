@@ -68,8 +68,8 @@ public final class DerivedIndexes implements AutoCloseable {
     }
 
     /// Writes some of each index's in-memory entries to disk, so that more of the log can be deleted.
-    public void writeOn() throws IOException {
-        for (var part : parts) part.index.writeOn();
+    public void flushStep() throws IOException {
+        for (var part : parts) part.index.flushStep();
     }
 
     /// Makes each index free the memory that exceeds its part of the budget.

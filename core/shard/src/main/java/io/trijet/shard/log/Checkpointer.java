@@ -81,7 +81,7 @@ public final class Checkpointer {
     }
 
     /// Discards any checkpoint in progress and resumes checkpointing. Called after the state was replaced.
-    public void forget() {
+    public void reset() {
         writing = null;
         isPaused = false;
         lastPosition = 0;
@@ -95,13 +95,13 @@ public final class Checkpointer {
                 sources.queues.allRanges(),
                 context.tuned(FIRST_BYTES));
         writing = writer;
-        goOn(writer, sources.checkpoints.newSpool(), position);
+        continueWriting(writer, sources.checkpoints.newSpool(), position);
     }
 
-    private void goOn(SnapshotWriter writer, Spool spool, long position) {
+    private void continueWriting(SnapshotWriter writer, Spool spool, long position) {
         try {
             if (writing == writer && !step(writer, spool, position)) writing = null;
-            if (writing == writer) context.lane().yieldThen(() -> goOn(writer, spool, position));
+            if (writing == writer) context.lane().yieldThen(() -> continueWriting(writer, spool, position));
             else spool.close();
         } catch (IOException e) {
             throw new UncheckedIOException("checkpoint at " + position, e);
@@ -115,7 +115,7 @@ public final class Checkpointer {
             isWhole = writer.writeSome(1);
         if (!isWhole && writer.bufferedBytes() < pieceBytes) return true;
         long onDisk = Spool.diskBytes(spool.size() + writer.bufferedBytes(), context.tuning());
-        if (onDisk > 0 && sources.checkpoints.isPutOff(onDisk)) return false;
+        if (onDisk > 0 && sources.checkpoints.skipIfDiskFull(onDisk)) return false;
         writer.moveTo(spool);
         if (isWhole) save(position, spool);
         return !isWhole;

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 /// indexes and checkpoints allow.
 public final class Housekeeping {
     private static final Logger logger = LoggerFactory.getLogger(Housekeeping.class);
-    private static final long LEFT_BY_MESSAGES_BYTES = 1 << 16;
+    private static final long RESERVED_BYTES = 1 << 16;
     /// The number of index write steps per second while retention waits for the indexes. Arriving messages normally
     /// drive these writes, so an idle log depends on this.
     private static final int INDEX_PIECES_PER_SECOND = 32;
@@ -126,9 +126,9 @@ public final class Housekeeping {
     public @Nullable String rejection(long bytes) {
         try {
             if (fullness != Retention.Fullness.FULL) {
-                if (sources.log.hasRoom(bytes + LEFT_BY_MESSAGES_BYTES)) return null;
+                if (sources.log.hasRoom(bytes + RESERVED_BYTES)) return null;
                 // The disk has filled up since the last measurement, which the error message quotes.
-                gauge();
+                measureDisk();
             }
         } catch (IOException e) {
             throw new UncheckedIOException("disk space of " + config.self(), e);
@@ -214,10 +214,10 @@ public final class Housekeeping {
     private void tick() {
         try {
             chores.forEach(Runnable::run);
-            gauge();
+            measureDisk();
             if (isRetentionDue()) retain();
             sources.indexes.trim();
-            if (areIndexesAwaited) for (int i = 0; i < INDEX_PIECES_PER_SECOND; i++) sources.indexes.writeOn();
+            if (areIndexesAwaited) for (int i = 0; i < INDEX_PIECES_PER_SECOND; i++) sources.indexes.flushStep();
         } catch (IOException e) {
             throw new UncheckedIOException("housekeeping of " + config.self(), e);
         }
@@ -257,7 +257,7 @@ public final class Housekeeping {
         }
     }
 
-    private void gauge() throws IOException {
+    private void measureDisk() throws IOException {
         var disk = context.environment().disk();
         long total = disk.totalBytes();
         long usable = disk.usableBytes();
@@ -269,7 +269,7 @@ public final class Housekeeping {
         cluster.disks().measured(context.number(), diskUsed, (double) reclaimableBytes / Math.max(1, total));
         var before = fullness;
         fullness = Retention.fullness(config.settings().retention(), total, usable);
-        hasRoom = fullness != Retention.Fullness.FULL && sources.log.hasRoom(LEFT_BY_MESSAGES_BYTES);
+        hasRoom = fullness != Retention.Fullness.FULL && sources.log.hasRoom(RESERVED_BYTES);
         if (before == fullness) return;
         logger.warn("disk={} was={} used={} node={}", fullness, before, diskUsed, config.self());
         boolean isFull = fullness == Retention.Fullness.FULL;
@@ -340,7 +340,7 @@ public final class Housekeeping {
         sources.keeper.deleteUnserved();
         long start = sources.log.startPosition();
         long position = sources.log.startAfterDeleting(Math.min(allowed, needed()));
-        if (position > start && !sources.keeper.isKeptBelow(position, this::deleteKept)) return;
+        if (position > start && !sources.keeper.isKeptBelow(position, this::resumeDeletion)) return;
         if (position > start) deleteBelow(position, start);
         sources.keeper.compact();
     }
@@ -356,7 +356,7 @@ public final class Housekeeping {
     }
 
     /// Resumes deletion after the messages that outlive the log have been copied.
-    private void deleteKept() {
+    private void resumeDeletion() {
         try {
             delete();
         } catch (IOException e) {

@@ -42,7 +42,7 @@ public final class Indexer {
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
     /// The components that the indexer feeds.
-    public record Fed(
+    public record Targets(
             DerivedIndexes indexes,
             StateMachine machine,
             NextQueueOffsets nextOffsets,
@@ -52,7 +52,7 @@ public final class Indexer {
     private final Log log;
     private final LogWalker walker;
     private final Lane lane;
-    private final Fed fed;
+    private final Targets targets;
     private final int firstStepBytes;
     private final int stepBytes;
     /// True if a corrupt record can be repaired from another member, so that indexing waits instead of failing.
@@ -69,14 +69,14 @@ public final class Indexer {
     private boolean isBlocked;
     private Runnable whenWalked = () -> {};
 
-    public Indexer(ShardContext context, Log log, Fed fed) {
+    public Indexer(ShardContext context, Log log, Targets targets) {
         stepBytes = context.tuned(STEP_BYTES);
         firstStepBytes = context.tuned(FIRST_STEP_BYTES);
         this.log = log;
         this.isRepairable = context.config().mode() != ReplicationMode.SINGLE;
         this.walker = new LogWalker(log);
         this.lane = context.lane();
-        this.fed = fed;
+        this.targets = targets;
         queueKeys = new QueueKeys(context.tuning());
     }
 
@@ -107,7 +107,7 @@ public final class Indexer {
     public void restart(long statePosition) {
         forgetTail();
         stateEnd = statePosition;
-        walked = Math.min(statePosition, fed.indexes.position());
+        walked = Math.min(statePosition, targets.indexes.position());
         walked = Math.max(walked, log.startPosition());
         unblock();
         safeEnd = walked;
@@ -137,7 +137,7 @@ public final class Indexer {
     /// Cancels any tail scan and discards the next queue offsets. Called when leadership ends.
     public void forgetTail() {
         whenScanned = null;
-        fed.nextOffsets.clear();
+        targets.nextOffsets.clear();
     }
 
     /// Runs one indexing step. Does nothing if the log was closed after the step was scheduled.
@@ -177,8 +177,8 @@ public final class Indexer {
     private void advance(int bytes) throws IOException {
         stepPosted = false;
         boolean isWalk = walked < safeEnd;
-        if (isWalk) walkOn(bytes);
-        else if (whenScanned != null) scanOn(bytes);
+        if (isWalk) indexSome(bytes);
+        else if (whenScanned != null) scanSome(bytes);
         boolean catchesUp = !hasCaughtUp && walked >= safeEnd;
         hasCaughtUp |= catchesUp;
         // Also notify on catching up, because there may never be anything else to scan.
@@ -197,14 +197,14 @@ public final class Indexer {
         }
     }
 
-    private void walkOn(int bytes) throws IOException {
+    private void indexSome(int bytes) throws IOException {
         walked = walker.walk(walked, safeEnd, bytes, this::index);
-        fed.indexes.fedTo(walked);
+        targets.indexes.fedTo(walked);
     }
 
     /// Scans the next part of a new leader's uncommitted log tail. Of the records below `scanTo`, only the first
     /// record of the new term may not have been written to the file yet.
-    private void scanOn(int bytes) throws IOException {
+    private void scanSome(int bytes) throws IOException {
         if (scanned < 0) scanned = walked;
         scanned = walker.walk(scanned, Math.min(scanTo, log.writtenEnd()), bytes, this::scan);
         if (scanned < scanTo) return;
@@ -219,18 +219,18 @@ public final class Indexer {
             case MESSAGES -> indexMessages(record);
             case STATE -> {
                 apply(record);
-                fed.machine.passedRecord(record.end(), record.payload());
+                targets.machine.passedRecord(record.end(), record.payload());
                 for (var topic : StateChangeCodec.deletedTopics(record.payload()))
-                    fed.indexes.topicDeleted(topic, record.position());
+                    targets.indexes.topicDeleted(topic, record.position());
             }
             case LOG_START -> {
                 long start = record.payload().get(LONG, 0);
-                fed.logStart.accept(start);
-                fed.indexes.logBegins(start, record.position());
+                targets.logStart.accept(start);
+                targets.indexes.logBegins(start, record.position());
             }
             case TOPIC_START -> {
                 for (var start : LoggedStarts.decode(record.payload()).entrySet())
-                    fed.indexes.topicBegins(start.getKey(), start.getValue(), record.position());
+                    targets.indexes.topicBegins(start.getKey(), start.getValue(), record.position());
             }
             case TERM_OPENING, PADDING, VOTERS, CONFIGURATION -> {}
         }
@@ -238,7 +238,7 @@ public final class Indexer {
 
     private void apply(RecordReader record) {
         if (record.position() < stateEnd) return;
-        fed.machine.applyRecord(record.end(), record.payload());
+        targets.machine.applyRecord(record.end(), record.payload());
         stateEnd = record.end();
     }
 
@@ -249,8 +249,8 @@ public final class Indexer {
 
     private void scanMessages(MemorySegment payload) {
         for (var cursor = new MessageCursor(payload); cursor.next(); ) {
-            fed.nextOffsets.saw(queueKeys.of(cursor), cursor.queueOffset());
-            fed.appender.sawTimestamp(cursor.storeTimestamp());
+            targets.nextOffsets.saw(queueKeys.of(cursor), cursor.queueOffset());
+            targets.appender.sawTimestamp(cursor.storeTimestamp());
         }
     }
 
@@ -268,8 +268,8 @@ public final class Indexer {
                     cursor.sysFlag(),
                     cursor.preparedTransactionOffset(),
                     cursor.properties());
-            fed.appender.sawTimestamp(message.storeMillis());
-            fed.indexes.add(message);
+            targets.appender.sawTimestamp(message.storeMillis());
+            targets.indexes.add(message);
         }
     }
 }

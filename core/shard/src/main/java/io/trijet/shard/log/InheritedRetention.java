@@ -42,7 +42,7 @@ final class InheritedRetention {
 
     /// Returns the topics that inherit their retention from other topics, such as retry topics. Includes only those
     /// with a queue or a start position in this shard.
-    List<String> heirs() {
+    List<String> inheritingTopics() {
         return Stream.concat(
                         queues.ranges().keySet().stream().map(QueueKey::topic), queues.topicStarts().keySet().stream())
                 .filter(InheritedRetention::isHeir)
@@ -74,7 +74,7 @@ final class InheritedRetention {
 
     /// Returns the offset below which no message of the queue is needed.
     long firstNeeded(QueueKey queue) {
-        return Names.isRetryTopic(queue.topic()) ? firstOwed(queue) : 0;
+        return Names.isRetryTopic(queue.topic()) ? firstUnfinishedOffset(queue) : 0;
     }
 
     /// Returns the position from which the topic's messages must not expire. Applies only to redrive markers, which
@@ -96,7 +96,7 @@ final class InheritedRetention {
 
     /// Returns the first offset in a retry queue that its group has not finished. Considers popped but
     /// unacknowledged messages, because a POP group's offset moves past them.
-    private long firstOwed(QueueKey queue) {
+    private long firstUnfinishedOffset(QueueKey queue) {
         var group = Names.groupOf(queue.topic()).orElseThrow();
         long first = state.get().offset(group, queue).orElse(0);
         for (var popped : state.get().deliveriesOf(group).entrySet())

@@ -29,7 +29,7 @@ final class LogWalker {
     long walk(long from, long to, int stepBytes, Visitor visitor) throws IOException {
         if (from >= to) return from;
         int bytes = (int) Math.min(stepBytes, to - from);
-        try (var view = log.glance(from, bytes)) {
+        try (var view = log.transientView(from, bytes)) {
             boolean isOld = from < checkedTo;
             var records =
                     isOld ? RecordReader.verifying(view.bytes(), from) : RecordReader.trusting(view.bytes(), from);

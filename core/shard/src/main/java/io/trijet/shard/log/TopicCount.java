@@ -38,7 +38,7 @@ final class TopicCount {
     /// Starts a round that counts the messages now in the queues. Messages below the position `begin` are no longer
     /// served.
     void begin(long begin) throws IOException {
-        size.leaveBelow(begin);
+        size.removeBelow(begin);
         cursors.clear();
         long to = queues.position();
         for (var queue : QueueKey.ofTopic(queues.ranges(), topic).keySet()) {
@@ -53,7 +53,7 @@ final class TopicCount {
     }
 
     /// Counts up to `maxMessages` more messages. Returns false when the round is complete.
-    boolean goOn(int maxMessages) throws IOException {
+    boolean countSome(int maxMessages) throws IOException {
         for (int i = 0; i < maxMessages; i++) {
             var cursor = cursors.poll();
             if (cursor == null) return false;

@@ -23,7 +23,7 @@ public final class TopicMessageSizes {
     /// How long the averages continue to be refreshed after a request.
     private static final long INTEREST_NANOS = Duration.ofMinutes(1).toNanos();
     /// The pause between two sampling rounds over all topics.
-    private static final long REST_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long ROUND_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final long STEP_NANOS = Duration.ofNanos(500_000).toNanos();
     private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
@@ -36,10 +36,10 @@ public final class TopicMessageSizes {
     private final Log log;
     private final ConsumeQueues queues;
     private volatile Map<String, Integer> averages = Map.of();
-    private volatile boolean isAsked;
+    private volatile boolean isRequested;
     private long interestUntilNanos = Long.MIN_VALUE;
-    private long restUntilNanos = Long.MIN_VALUE;
-    private boolean isUnderWay;
+    private long nextRoundNanos = Long.MIN_VALUE;
+    private boolean isSampling;
     /// The queues that the current round has yet to sample.
     private SortedMap<QueueKey, QueueRange> left = Collections.emptySortedMap();
 
@@ -54,19 +54,19 @@ public final class TopicMessageSizes {
     /// Returns the average message size by topic. Thread-safe. The result is empty at first, because sampling
     /// starts on demand and takes a second or more.
     public Map<String, Integer> averages() {
-        isAsked = true;
+        isRequested = true;
         return averages;
     }
 
     /// Starts a sampling round if one is due. Must be called on the shard's lane.
     public void everySecond() {
         long now = context.clock().nanos();
-        if (isAsked) {
-            isAsked = false;
+        if (isRequested) {
+            isRequested = false;
             interestUntilNanos = now + INTEREST_NANOS;
         }
-        if (isUnderWay || now >= interestUntilNanos || now < restUntilNanos) return;
-        isUnderWay = true;
+        if (isSampling || now >= interestUntilNanos || now < nextRoundNanos) return;
+        isSampling = true;
         left = queues.ranges();
         step();
     }
@@ -82,36 +82,36 @@ public final class TopicMessageSizes {
                 return;
             }
             var topic = left.firstKey().topic();
-            look(topic, QueueKey.ofTopic(left, topic));
+            sampleTopic(topic, QueueKey.ofTopic(left, topic));
             left = left.tailMap(new QueueKey(topic + '\0', Integer.MIN_VALUE));
         }
         context.after(PAUSE_NANOS, this::step);
     }
 
     private void end() {
-        isUnderWay = false;
-        restUntilNanos = context.clock().nanos() + REST_NANOS;
+        isSampling = false;
+        nextRoundNanos = context.clock().nanos() + ROUND_INTERVAL_NANOS;
         averages = Collections.unmodifiableMap(found);
         found = new HashMap<>();
     }
 
-    private void look(String topic, SortedMap<QueueKey, QueueRange> ranges) {
+    private void sampleTopic(String topic, SortedMap<QueueKey, QueueRange> ranges) {
         long count =
                 ranges.values().stream().mapToLong(TopicMessageSizes::count).sum();
         long bytes = 0;
-        int looked = 0;
+        int sampled = 0;
         int sample = 0;
         long before = 0;
         for (var queue : ranges.entrySet()) {
             long end = before + count(queue.getValue());
-            for (; sample < SAMPLES && place(sample, count) < end; sample++) {
-                int size = size(queue.getKey(), queue.getValue().minOffset() + place(sample, count) - before);
+            for (; sample < SAMPLES && sampleIndex(sample, count) < end; sample++) {
+                int size = size(queue.getKey(), queue.getValue().minOffset() + sampleIndex(sample, count) - before);
                 bytes += size;
-                if (size > 0) looked++;
+                if (size > 0) sampled++;
             }
             before = end;
         }
-        if (looked > 0) found.put(topic, (int) (bytes / looked));
+        if (sampled > 0) found.put(topic, (int) (bytes / sampled));
     }
 
     private static long count(QueueRange range) {
@@ -119,7 +119,7 @@ public final class TopicMessageSizes {
     }
 
     /// Returns the index of the message, out of `count`, to read for this sample.
-    private static long place(int sample, long count) {
+    private static long sampleIndex(int sample, long count) {
         return count * (2 * sample + 1) / (2 * SAMPLES);
     }
 

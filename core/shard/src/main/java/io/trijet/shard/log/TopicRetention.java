@@ -55,7 +55,7 @@ public final class TopicRetention {
     private static final long STEP_NANOS = Duration.ofMillis(1).toNanos();
     /// How long a topic keeps its start position after its own retention appears to be removed, because this node's
     /// catalog may be stale.
-    private static final long PATIENCE_NANOS = Duration.ofMinutes(10).toNanos();
+    private static final long STALE_CATALOG_GRACE_NANOS = Duration.ofMinutes(10).toNanos();
 
     /// The size up to which records of topic start positions are appended without checking disk space. Like any
     /// small record, they fit in the log's preallocated space on a full disk.
@@ -98,7 +98,7 @@ public final class TopicRetention {
     /// The log position at which the current leadership started.
     private long leadsFrom = -1;
     /// For each topic that has a start position but no retention of its own, the time when this was first noticed.
-    private final Map<String, Long> strays = new HashMap<>();
+    private final Map<String, Long> orphanedSinceNanos = new HashMap<>();
 
     public TopicRetention(ShardContext context, ClusterRetention cluster, Sources sources) {
         this.cluster = cluster;
@@ -128,7 +128,7 @@ public final class TopicRetention {
             sizes.count();
         }
         var found = new TreeMap<String, Long>();
-        while (!left.isEmpty() && context.clock().nanos() - now < STEP_NANOS) look(left.removeFirst(), found);
+        while (!left.isEmpty() && context.clock().nanos() - now < STEP_NANOS) advanceStart(left.removeFirst(), found);
         sizes.forEachStart((topic, start) -> {
             if (start > begin(topic)) found.merge(topic, start, Math::max);
         });
@@ -150,12 +150,12 @@ public final class TopicRetention {
             // Each leader logs all topic starts again once, because a replica may have lost one in a truncation.
             if (loggedBegin == 0 && start != TopicStarts.OF_THE_LOG) found.put(topic, start);
             boolean isOver =
-                    start != TopicStarts.OF_THE_LOG && start < position && !isKeptBesides(topic, start, before);
-            if (isOver && !isDoubtful(topic, start >= before)) found.put(topic, TopicStarts.OF_THE_LOG);
+                    start != TopicStarts.OF_THE_LOG && start < position && !isKeptOutsideLog(topic, start, before);
+            if (isOver && !isInGracePeriod(topic, start >= before)) found.put(topic, TopicStarts.OF_THE_LOG);
         });
-        if (longestMillis > 0) for (var heir : inherited.heirs()) keepNeeded(heir, position, found);
+        if (longestMillis > 0) for (var heir : inherited.inheritingTopics()) keepNeeded(heir, position, found);
         if (!log(found)) return false;
-        strays.keySet().removeIf(topic -> start(topic) == TopicStarts.OF_THE_LOG);
+        orphanedSinceNanos.keySet().removeIf(topic -> start(topic) == TopicStarts.OF_THE_LOG);
         loggedBegin = position;
         return true;
     }
@@ -173,7 +173,7 @@ public final class TopicRetention {
     /// the log.
     private void keepNeeded(String heir, long position, Map<String, Long> found) {
         if (!inherits(heir)) return;
-        strays.remove(heir);
+        orphanedSinceNanos.remove(heir);
         if (begin(heir) >= position) return;
         long needed = Math.max(begin(heir), inherited.neededFrom(heir, logStart()));
         long start = needed < position ? needed : TopicStarts.OF_THE_LOG;
@@ -193,7 +193,7 @@ public final class TopicRetention {
 
     /// Returns whether the topic's messages are kept outside the log. Messages that are already kept stay until
     /// they expire, even if the log's retention has since become longer.
-    private boolean isKeptBesides(String topic, long start, long logStart) {
+    private boolean isKeptOutsideLog(String topic, long start, long logStart) {
         return isKeptLonger(topic) || inherits(topic) || (retentions.containsKey(topic) && start < logStart);
     }
 
@@ -211,11 +211,11 @@ public final class TopicRetention {
                 && sources.isCatalogKnown.getAsBoolean();
         // Records can be truncated only once the leadership ends; they outlast a failed transfer.
         if (!sources.appender.isLeading() || sources.queues.position() >= loggedEnd) logged.clear();
-        if (isReady) learn(sources.catalog.get());
+        if (isReady) refreshFrom(sources.catalog.get());
         return isReady;
     }
 
-    private void learn(Catalog catalog) {
+    private void refreshFrom(Catalog catalog) {
         if (catalog.topicsVersion() == topicsVersion) return;
         topicsVersion = catalog.topicsVersion();
         retentions.clear();
@@ -228,7 +228,7 @@ public final class TopicRetention {
         }
         sizes.limit(maxBytes);
         longestMillis = longestMillis(catalog);
-        strays.keySet().removeAll(retentions.keySet());
+        orphanedSinceNanos.keySet().removeAll(retentions.keySet());
     }
 
     static long longestMillis(Catalog catalog) {
@@ -282,10 +282,10 @@ public final class TopicRetention {
 
     /// Returns whether the topic's retention setting disappeared so recently that the cause may be stale metadata
     /// on this node. `isInLog` is true if none of its messages is kept outside the log.
-    private boolean isDoubtful(String topic, boolean isInLog) {
+    private boolean isInGracePeriod(String topic, boolean isInLog) {
         if (retentions.containsKey(topic) || (isInLog && sizes.isLimited(topic))) return false;
         long now = context.clock().nanos();
-        return now - strays.computeIfAbsent(topic, _ -> now) < PATIENCE_NANOS;
+        return now - orphanedSinceNanos.computeIfAbsent(topic, _ -> now) < STALE_CATALOG_GRACE_NANOS;
     }
 
     private long start(String topic) {
@@ -300,7 +300,7 @@ public final class TopicRetention {
     }
 
     /// Computes a new start position past the topic's expired messages, and adds it to `found`.
-    private void look(String topic, Map<String, Long> found) {
+    private void advanceStart(String topic, Map<String, Long> found) {
         if (!retentions.containsKey(topic) && !inherits(topic)) return;
         long keepMillis = retentions.getOrDefault(
                 topic, Math.max(longestMillis, cluster.limits().keep().toMillis()));
@@ -311,7 +311,7 @@ public final class TopicRetention {
         try {
             long end = begin(topic);
             for (var queue : QueueKey.ofTopic(sources.queues.ranges(), topic).keySet())
-                end = Math.max(end, endOfOld(queue, keepMillis));
+                end = Math.max(end, endOfExpired(queue, keepMillis));
             end = Math.min(pastExpiredFile(end, keepMillis), inherited.expiresBelow(topic));
             if (end <= begin(topic)) return;
             // A topic with inherited retention is known to be empty, and can drop its start, only if it starts
@@ -319,7 +319,7 @@ public final class TopicRetention {
             boolean isOver = inherits(topic) && inherited.endsBelow(topic, end);
             found.put(topic, isOver ? Math.max(end, logStart()) : end);
         } catch (CorruptRecordException e) {
-            if (e instanceof ArchivedRecordException archived && archived.isOnItsWay()) return;
+            if (e instanceof ArchivedRecordException archived && archived.isBeingFetched()) return;
             logger.warn(
                     "retention of a topic is blocked by a corrupt record: {} topic={} node={}",
                     e.getMessage(),
@@ -340,7 +340,7 @@ public final class TopicRetention {
 
     /// Returns the end position of the queue's last expired message, or 0 if there is none. Earlier messages are at
     /// least as old.
-    private long endOfOld(QueueKey queue, long keepMillis) throws IOException {
+    private long endOfExpired(QueueKey queue, long keepMillis) throws IOException {
         long low = sources.queues.minOffset(queue);
         long high = sources.queues.maxOffset(queue);
         if (low == high || !isOld(queue, low, keepMillis)) return 0;

@@ -25,7 +25,7 @@ final class TopicSize {
     private final ArrayDeque<Piece> pieces = new ArrayDeque<>();
     private long bytes;
     private long lastRecord = -1;
-    private boolean isCut;
+    private boolean isTrimmed;
 
     TopicSize(long maxBytes) {
         this.maxBytes = maxBytes;
@@ -47,13 +47,13 @@ final class TopicSize {
         bytes += messageBytes;
         while (bytes > maxBytes && pieces.size() > 1) {
             bytes -= pieces.removeFirst().bytes;
-            isCut = true;
+            isTrimmed = true;
         }
     }
 
     /// Removes the chunks that lie entirely below `position`, whose messages were deleted for a reason other than
     /// size.
-    void leaveBelow(long position) {
+    void removeBelow(long position) {
         while (pieces.size() > 1 && secondRecord() <= position) bytes -= pieces.removeFirst().bytes;
     }
 
@@ -65,6 +65,6 @@ final class TopicSize {
 
     /// Returns the position of the oldest record within the size limit, or empty if the limit was never exceeded.
     OptionalLong start() {
-        return isCut ? OptionalLong.of(pieces.getFirst().record) : OptionalLong.empty();
+        return isTrimmed ? OptionalLong.of(pieces.getFirst().record) : OptionalLong.empty();
     }
 }

@@ -92,7 +92,7 @@ final class TopicSizes {
         if (isPosted || !log.isOpen()) return;
         long until = context.clock().nanos() + STEP_NANOS;
         for (int counted = 0; counted < stepMessages && context.clock().nanos() < until; counted += batchMessages)
-            if (!goOn()) return;
+            if (!countBatch()) return;
         isPosted = true;
         context.after(PAUSE_NANOS, () -> {
             isPosted = false;
@@ -101,12 +101,12 @@ final class TopicSizes {
     }
 
     /// Counts the next batch of messages. Returns false if no work remains.
-    private boolean goOn() {
+    private boolean countBatch() {
         var count = current == null ? waiting.poll() : current;
         if (count == null) return false;
         try {
             if (current == null) count.begin(begins.applyAsLong(count.topic()));
-            current = count.goOn(batchMessages) ? count : null;
+            current = count.countSome(batchMessages) ? count : null;
         } catch (CorruptRecordException e) {
             current = null;
             logger.warn(

@@ -72,7 +72,7 @@ public final class MessageFinder {
         record Message(MemorySegment bytes) implements Found {}
 
         /// A failed lookup: there is no such committed message, or access is denied. The response gives the reason.
-        record Rejected(Response answer) implements Found {}
+        record Rejected(Response response) implements Found {}
     }
 
     /// Looks up the message that a request names, and checks the sender's permission. A message in an internal
@@ -113,7 +113,7 @@ public final class MessageFinder {
     /// Starts fetching the record if possible.
     public Optional<ArchivedRecordException> archived(long position) {
         if (position >= log.startPosition() || !isArchived.test(position)) return Optional.empty();
-        try (var _ = log.glance(position, 1)) {
+        try (var _ = log.transientView(position, 1)) {
             return Optional.empty();
         } catch (ArchivedRecordException e) {
             return Optional.of(e);

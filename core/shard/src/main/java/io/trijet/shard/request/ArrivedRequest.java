@@ -148,12 +148,12 @@ public record ArrivedRequest(
     }
 
     /// Returns a two-way copy of the request whose response goes to another connection.
-    public ArrivedRequest askedBy(Connection other) {
+    public ArrivedRequest replyingTo(Connection other) {
         return new ArrivedRequest(command, content, fields, body, format.twoWay(), other, arrivedNanos, submission);
     }
 
     /// Returns a copy whose response reaches the same client through `path`.
-    public ArrivedRequest answeredOver(Connection path) {
+    public ArrivedRequest withResponsePath(Connection path) {
         return new ArrivedRequest(command, content, fields, body, format, path, arrivedNanos, submission);
     }
 
@@ -180,7 +180,7 @@ public record ArrivedRequest(
                 .add(SIGNED_COMMIT_OFFSET, String.valueOf(fields.get(COMMIT_OFFSET)))
                 .build();
         return new ArrivedRequest(
-                command, pull.withoutProgress(), changed, body, format, connection, arrivedNanos, submission);
+                command, pull.withoutOffsetCommit(), changed, body, format, connection, arrivedNanos, submission);
     }
 
     /// Returns a copy with the fields as the sender signed them, undoing `delayed`. Use it only to verify the

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. `answer` or `abandon` is called once; the response to a one-way request is dropped.
 public final class Exchange {
     private ArrivedRequest request;
-    private final ResponseWriter answers;
-    private final Consumer<ArrivedRequest> again;
+    private final ResponseWriter responses;
+    private final Consumer<ArrivedRequest> resubmit;
     private final RequestGuard guard;
     private boolean answered;
     /// True once the response has been sent, or the request has been abandoned or rerouted.
@@ -33,13 +33,13 @@ public final class Exchange {
     /// The task that releases the handler's resources when the exchange ends; null if none.
     private @Nullable Runnable whenEnded;
 
-    /// Creates an exchange. `again` resubmits the request to this node.
+    /// Creates an exchange. `resubmit` resubmits the request to this node.
     public Exchange(
-            ArrivedRequest request, ResponseWriter answers, Consumer<ArrivedRequest> again, RequestGuard guard) {
+            ArrivedRequest request, ResponseWriter responses, Consumer<ArrivedRequest> resubmit, RequestGuard guard) {
         this.guard = guard;
         this.request = request;
-        this.answers = answers;
-        this.again = again;
+        this.responses = responses;
+        this.resubmit = resubmit;
     }
 
     /// Runs a step of this request. If the step throws, sends an error response (see `RequestGuard`) and returns
@@ -87,14 +87,14 @@ public final class Exchange {
 
     /// Sends the response. All responses on a connection during one event loop iteration are flushed together.
     public void answer(Result result) {
-        if (markAnswered() && !request.isOneWay()) answers.send(request, result);
+        if (markAnswered() && !request.isOneWay()) responses.send(request, result);
         isComplete = true;
     }
 
     /// Sends a response whose body is the concatenation of the log views. Takes ownership of the views, and closes
     /// them once their bytes are sent.
     public void answer(Response response, List<LogView> body) {
-        if (markAnswered() && !request.isOneWay()) answers.send(request, response, body);
+        if (markAnswered() && !request.isOneWay()) responses.send(request, response, body);
         else body.forEach(LogView::close);
         isComplete = true;
     }
@@ -118,8 +118,8 @@ public final class Exchange {
 
     /// Routes the request again as if it had just arrived, because the node that may serve it has changed. Only for
     /// requests that need no body, and that were not executed or are repeatable.
-    public void askAgain() {
-        if (markAnswered()) again.accept(request.withBody(Response.NO_BODY));
+    public void reroute() {
+        if (markAnswered()) resubmit.accept(request.withBody(Response.NO_BODY));
         isComplete = true;
     }
 

@@ -26,7 +26,7 @@ public final class InternalConnection implements Connection {
     private final Address remote;
     private final Limits limits;
     private final Consumer<Optional<Frame>> whenKnown;
-    private final AtomicBoolean heard = new AtomicBoolean();
+    private final AtomicBoolean isCompleted = new AtomicBoolean();
     private final CloseListeners closings = new CloseListeners();
 
     public InternalConnection(Address remote, Limits limits, Consumer<Optional<Frame>> whenKnown) {
@@ -57,7 +57,7 @@ public final class InternalConnection implements Connection {
     }
 
     private void receive(Optional<Frame> answer) {
-        if (heard.getAndSet(true)) return;
+        if (isCompleted.getAndSet(true)) return;
         closings.end();
         whenKnown.accept(answer);
     }

@@ -26,16 +26,16 @@ public final class PendingRequestLimit {
 
     /// Acquires capacity for a request of this size, or returns false if that would exceed a bound. Always succeeds
     /// if no other request is waiting.
-    public boolean take(long size) {
+    public boolean tryAcquire(long size) {
         int others = count.getAndIncrement();
         long before = bytes.getAndAdd(size);
         if (others == 0 || (others < maxCount && before + size <= maxBytes)) return true;
-        give(size);
+        release(size);
         return false;
     }
 
     /// Releases the capacity acquired for a request of this size.
-    public void give(long size) {
+    public void release(long size) {
         count.decrementAndGet();
         bytes.addAndGet(-size);
     }

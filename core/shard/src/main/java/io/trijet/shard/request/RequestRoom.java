@@ -27,18 +27,18 @@ public final class RequestRoom {
 
     /// Acquires capacity for a request that uses `bytes` of the limit. Returns an error message on failure,
     /// otherwise empty.
-    public Optional<String> take(ArrivedRequest request, long bytes) {
+    public Optional<String> tryAcquire(ArrivedRequest request, long bytes) {
         var part = partOf(request);
         if (!part.memory.admits(request)) return Optional.of(part.memory.reject());
-        if (!part.limit.take(bytes)) return Optional.of(part.limit.rejection());
+        if (!part.limit.tryAcquire(bytes)) return Optional.of(part.limit.rejection());
         part.memory.hold(request);
         return Optional.empty();
     }
 
-    /// Releases the capacity that `take` acquired for the same arguments.
-    public void give(ArrivedRequest request, long bytes) {
+    /// Releases the capacity that `tryAcquire` acquired for the same arguments.
+    public void release(ArrivedRequest request, long bytes) {
         var part = partOf(request);
-        part.limit.give(bytes);
+        part.limit.release(bytes);
         part.memory.release(request);
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record ChangeEvents(NodeEvents events) {
     private static final int MAX_NAMES = 5;
 
-    void made(List<StateChange> changes, ArrivedRequest request) {
+    void recordChanges(List<StateChange> changes, ArrivedRequest request) {
         if (request.remote().port() == 0) return;
         var user = request.user();
         var who = (user == null ? "a client" : user) + " at " + request.remote().host();

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The cluster's topics, or its subscription groups, by name, with their per-shard differences.
 ///
-/// Immutable. `stored` is what the log contains; `apart` is its decoded form for the entries that differ between
+/// Immutable. `stored` is what the log contains; `perBroker` is its decoded form for the entries that differ between
 /// shards. The version counts the changes.
 public record ConfigTable<C extends NamedConfig<C>>(
-        SizedMap<String, C> stored, SizedMap<String, PerBroker<C>> apart, long version) {
+        SizedMap<String, C> stored, SizedMap<String, PerBroker<C>> perBroker, long version) {
 
     static <C extends NamedConfig<C>> ConfigTable<C> empty() {
         return new ConfigTable<>(
@@ -24,7 +24,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
     }
 
     long bytes() {
-        return stored.bytes() + apart.bytes();
+        return stored.bytes() + perBroker.bytes();
     }
 
     ConfigTable<C> with(List<C> configs) {
@@ -37,34 +37,34 @@ public record ConfigTable<C extends NamedConfig<C>>(
         var each = PerBroker.read(config);
         return new ConfigTable<>(
                 stored.with(config.name(), config),
-                each == null ? apart.without(config.name()) : apart.with(config.name(), each),
+                each == null ? perBroker.without(config.name()) : perBroker.with(config.name(), each),
                 version);
     }
 
     /// Returns a table without the named entry. If the entry is marked for deletion from a single shard, it is
     /// removed from that shard only.
     ConfigTable<C> without(String name) {
-        var each = apart.get(name);
+        var each = perBroker.get(name);
         var left = each == null ? null : each.withoutLeaving();
         return left == null
-                ? new ConfigTable<>(stored.without(name), apart.without(name), version + 1)
+                ? new ConfigTable<>(stored.without(name), perBroker.without(name), version + 1)
                 : with(left.stored()).withVersion(version + 1);
     }
 
     ConfigTable<C> withVersion(long newVersion) {
-        return new ConfigTable<>(stored, apart, newVersion);
+        return new ConfigTable<>(stored, perBroker, newVersion);
     }
 
     /// Returns the entry's config on the first shard that has it, or null if none does.
     @Nullable
     C anywhere(String name) {
-        var each = apart.get(name);
+        var each = perBroker.get(name);
         return each == null ? stored.get(name) : each.common();
     }
 
     @Nullable
     C on(String broker, String name) {
-        var each = apart.get(name);
+        var each = perBroker.get(name);
         return each == null ? stored.get(name) : each.on(broker);
     }
 
@@ -88,7 +88,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
 
     /// Returns the entries that exist on any shard, sorted by name.
     Collection<C> allAnywhere() {
-        if (apart.isEmpty()) return stored.values();
+        if (perBroker.isEmpty()) return stored.values();
         return stored.map().keySet().stream()
                 .map(this::anywhere)
                 .filter(Objects::nonNull)
@@ -97,7 +97,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
 
     /// Returns the entries on one shard, sorted by name.
     Collection<C> allOn(String broker) {
-        if (apart.isEmpty()) return stored.values();
+        if (perBroker.isEmpty()) return stored.values();
         return stored.map().keySet().stream()
                 .map(name -> on(broker, name))
                 .filter(Objects::nonNull)
@@ -106,7 +106,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
 
     /// Returns the names of the entries whose deletion from one shard was started but not completed.
     public List<String> leaving() {
-        return apart.values().stream()
+        return perBroker.values().stream()
                 .filter(each -> each.leaving().isPresent())
                 .map(each -> each.common().name())
                 .toList();

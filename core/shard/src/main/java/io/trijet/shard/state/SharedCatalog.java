@@ -7,30 +7,30 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Publishes the first shard's topics and subscription groups to the other shards of this node.
 ///
-/// `shown` and the methods marked thread-safe may be called from any thread; everything else is owned by the first
+/// `published` and the methods marked thread-safe may be called from any thread; everything else is owned by the first
 /// shard's lane. Only committed state is published, and never an older one than before, unless the log itself was
 /// truncated below it. So a shard that acts on the catalog, for example by storing a message in a topic, acts on
 /// durable state.
 public final class SharedCatalog implements StoredSettings.Source {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    private volatile Catalog shown = Catalog.EMPTY;
+    private volatile Catalog published = Catalog.EMPTY;
     private volatile boolean known;
     private volatile boolean current;
     private volatile boolean isNeededCurrent;
     private long position;
-    private volatile long shownEnd;
+    private volatile long publishedEnd;
     private long requiredEnd = Long.MAX_VALUE;
-    private int lapses;
-    private boolean isVoid;
+    private int staleCount;
+    private boolean isInvalidated;
 
     /// Returns the latest published catalog, which is committed. Thread-safe.
-    public Catalog shown() {
-        return shown;
+    public Catalog published() {
+        return published;
     }
 
     @Override
     public SettingsTable settings() {
-        return shown.settings();
+        return published.settings();
     }
 
     /// Returns whether all changes that were committed when this process started are published. Until then, a topic
@@ -41,13 +41,13 @@ public final class SharedCatalog implements StoredSettings.Source {
 
     /// Returns whether all changes below the log position `end` are published. Thread-safe.
     public boolean hasReached(long end) {
-        return shownEnd >= end;
+        return publishedEnd >= end;
     }
 
     /// Returns whether any record has been applied; false on a new disk until the first records arrive.
     /// Thread-safe.
-    public boolean showsAnyRecord() {
-        return shownEnd > 0;
+    public boolean hasAnyRecord() {
+        return publishedEnd > 0;
     }
 
     /// Returns whether the published catalog includes every change that the cluster had committed when this node
@@ -69,27 +69,27 @@ public final class SharedCatalog implements StoredSettings.Source {
     }
 
     /// Marks the catalog as possibly stale, because the node was isolated and may have missed changes.
-    public void lapse() {
-        lapses++;
+    public void markStale() {
+        staleCount++;
         requiredEnd = Long.MAX_VALUE;
         current = false;
     }
 
     /// Returns how many times the catalog has been marked as possibly stale.
-    public int lapses() {
-        return lapses;
+    public int staleCount() {
+        return staleCount;
     }
 
-    /// Marks the catalog as up to date once all changes below the log position `end` are published. `asOfLapses` is
-    /// an earlier result of `lapses`; the call is ignored if the catalog has been marked stale since then.
-    public void require(long end, int asOfLapses) {
-        if (asOfLapses != lapses) return;
+    /// Marks the catalog as up to date once all changes below the log position `end` are published. `asOfStaleCount` is
+    /// an earlier result of `staleCount`; the call is ignored if the catalog has been marked stale since then.
+    public void require(long end, int asOfStaleCount) {
+        if (asOfStaleCount != staleCount) return;
         requiredEnd = Math.min(requiredEnd, end);
-        judge();
+        updateCurrent();
     }
 
-    private void judge() {
-        if (current || shownEnd < requiredEnd) return;
+    private void updateCurrent() {
+        if (current || publishedEnd < requiredEnd) return;
         current = true;
         report();
     }
@@ -103,27 +103,27 @@ public final class SharedCatalog implements StoredSettings.Source {
 
     /// Publishes the committed catalog as of `safePosition`. `isWhole` is true if it includes all changes that were
     /// committed when this process started.
-    public void show(Catalog catalog, long safePosition, boolean isWhole) {
-        boolean isNews = isVoid || !shown.hasVersionsOf(catalog);
-        if (safePosition >= position && isNews) {
-            isVoid = false;
+    public void publish(Catalog catalog, long safePosition, boolean isWhole) {
+        boolean hasChanged = isInvalidated || !published.hasVersionsOf(catalog);
+        if (safePosition >= position && hasChanged) {
+            isInvalidated = false;
             position = safePosition;
-            shown = catalog;
+            published = catalog;
             report();
         }
-        if (safePosition >= position) shownEnd = Math.max(shownEnd, safePosition);
+        if (safePosition >= position) publishedEnd = Math.max(publishedEnd, safePosition);
         if (isWhole && !known) {
             known = true;
             report();
         }
-        judge();
+        updateCurrent();
     }
 
     /// Called when the first shard's log is truncated, after which it may no longer match the published catalog.
-    public void cut(long cutAt) {
-        isVoid = true;
-        position = Math.min(position, cutAt);
-        shownEnd = Math.min(shownEnd, cutAt);
+    public void truncated(long truncatedAt) {
+        isInvalidated = true;
+        position = Math.min(position, truncatedAt);
+        publishedEnd = Math.min(publishedEnd, truncatedAt);
     }
 
     private void report() {

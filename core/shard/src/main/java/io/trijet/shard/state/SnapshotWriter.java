@@ -86,8 +86,8 @@ public final class SnapshotWriter {
         once(() -> out.int64(catalog.topicsVersion())
                 .int64(catalog.groupsVersion())
                 .int32(changeCount(state)));
-        if (isLevelReported(state)) once(() -> change(new StateChange.LevelRaised(state.level())));
-        if (areNodesNotified(state)) once(() -> change(state.nodesListed()));
+        if (includesLevel(state)) once(() -> change(new StateChange.LevelRaised(state.level())));
+        if (includesNodes(state)) once(() -> change(state.nodesListed()));
         change(
                 StateChangeCodec.TOPICS_PUT,
                 catalog.topicCount(),
@@ -126,7 +126,7 @@ public final class SnapshotWriter {
                 state.starts().elements(),
                 start -> change(new StateChange.GroupStarted(start.name(), start.key(), start.value())));
         add(state.dropTable());
-        if (areSettingsReported(state)) add(catalog.settings());
+        if (includesSettings(state)) add(catalog.settings());
         each(state.archived().values().iterator(), file -> change(new StateChange.FileArchived(file)));
         each(
                 state.releasedObjects().entrySet().iterator(),
@@ -155,23 +155,23 @@ public final class SnapshotWriter {
 
     /// Returns whether the feature level is written. The first level is omitted, so that members of version 0.1.0
     /// can read the checkpoint.
-    private static boolean isLevelReported(BrokerState state) {
+    private static boolean includesLevel(BrokerState state) {
         return state.level() > FeatureLevel.FIRST;
     }
 
-    private static boolean areNodesNotified(BrokerState state) {
+    private static boolean includesNodes(BrokerState state) {
         return !state.nodesListed().list().isAsFormed();
     }
 
-    private static boolean areSettingsReported(BrokerState state) {
+    private static boolean includesSettings(BrokerState state) {
         return state.catalog().settings().version() > 0;
     }
 
     private static int changeCount(BrokerState state) {
         var access = state.catalog().access();
-        return (isLevelReported(state) ? 1 : 0)
-                + (areNodesNotified(state) ? 1 : 0)
-                + (areSettingsReported(state)
+        return (includesLevel(state) ? 1 : 0)
+                + (includesNodes(state) ? 1 : 0)
+                + (includesSettings(state)
                         ? 1 + state.catalog().settings().scopes().size()
                         : 0)
                 + access.users().size()

@@ -50,10 +50,10 @@ public final class StateMachine {
     private final int shard;
     private final StateMemory memory;
     private final StateAdmission admission;
-    private final Map<OffsetKey, Long> gathered = new LinkedHashMap<>();
+    private final Map<OffsetKey, Long> batchedOffsets = new LinkedHashMap<>();
     private final StateHistory history;
     /// The number of batched offsets for queues in which their group has no offset yet.
-    private int gatheredAnew;
+    private int newBatchedCount;
     private Lane.@Nullable Timer batchTimer;
     private Function<StateChange, List<StateChange>> withDrops = List::of;
 
@@ -119,7 +119,7 @@ public final class StateMachine {
     public Optional<String> fault(String group, Collection<QueueKey> queues) {
         long added = addedOffsets(group, queues);
         if (added == 0) return Optional.empty();
-        boolean fits = (gatheredAnew + added) * StateSizes.OFFSET <= admission.freeBytes();
+        boolean fits = (newBatchedCount + added) * StateSizes.OFFSET <= admission.freeBytes();
         return countFault(added).or(() -> fits ? Optional.empty() : Optional.of(admission.reject()));
     }
 
@@ -136,7 +136,7 @@ public final class StateMachine {
 
     private Optional<String> countFault(long added) {
         int maxOffsets = config.limits().count(Limit.MAX_CONSUMER_OFFSETS);
-        if (added == 0 || state().offsetCount() + gatheredAnew + added <= maxOffsets) return Optional.empty();
+        if (added == 0 || state().offsetCount() + newBatchedCount + added <= maxOffsets) return Optional.empty();
         return Optional.of("the maximum of " + maxOffsets
                 + " consumer offsets is reached: max-consumer-offsets; delete unused groups");
     }
@@ -167,16 +167,16 @@ public final class StateMachine {
     public boolean commitOffset(String group, QueueKey queue, long queueOffset) {
         assert lane.isCurrent();
         if (!appender.isOpen() || state().pendingReset(group, queue).isPresent()) return false;
-        var before = gathered.put(new OffsetKey(group, queue), queueOffset);
-        if (before == null && state().offset(group, queue).isEmpty()) gatheredAnew++;
-        if (gathered.size() >= maxBatchedOffsets) flushOffsets();
+        var before = batchedOffsets.put(new OffsetKey(group, queue), queueOffset);
+        if (before == null && state().offset(group, queue).isEmpty()) newBatchedCount++;
+        if (batchedOffsets.size() >= maxBatchedOffsets) flushOffsets();
         else if (batchTimer == null) batchTimer = lane.at(clock.nanos() + offsetBatchNanos, this::flushOffsets);
         return true;
     }
 
     /// Returns the group's consumer offset in the queue, including commits that are still being batched.
     public OptionalLong offset(String group, QueueKey queue) {
-        var fresh = gathered.get(new OffsetKey(group, queue));
+        var fresh = batchedOffsets.get(new OffsetKey(group, queue));
         return fresh == null ? state().offset(group, queue) : OptionalLong.of(fresh);
     }
 
@@ -187,16 +187,16 @@ public final class StateMachine {
             batchTimer.cancel();
             batchTimer = null;
         }
-        if (gathered.isEmpty() || !appender.isOpen()) return;
-        var offsets = new ArrayList<GroupOffset>(gathered.size());
-        gathered.forEach((key, queueOffset) -> offsets.add(new GroupOffset(key.group, key.queue, queueOffset)));
-        forgetGathered();
+        if (batchedOffsets.isEmpty() || !appender.isOpen()) return;
+        var offsets = new ArrayList<GroupOffset>(batchedOffsets.size());
+        batchedOffsets.forEach((key, queueOffset) -> offsets.add(new GroupOffset(key.group, key.queue, queueOffset)));
+        clearBatch();
         append(new StateChange.OffsetsCommitted(offsets), AppendListener.NOBODY);
     }
 
-    private void forgetGathered() {
-        gathered.clear();
-        gatheredAnew = 0;
+    private void clearBatch() {
+        batchedOffsets.clear();
+        newBatchedCount = 0;
     }
 
     /// Applies the payload of a STATE record that was read from the log and ends at `end`.
@@ -224,14 +224,14 @@ public final class StateMachine {
     public void rewind() {
         history.rewind();
         account();
-        forgetGathered();
+        clearBatch();
     }
 
     /// Resets the state machine to `state`, the committed state at `position`.
     public void restart(long position, BrokerState state) {
         history.restart(position, state);
         account();
-        forgetGathered();
+        clearBatch();
     }
 
     private void append(StateChange proposed, AppendListener whenKnown) {

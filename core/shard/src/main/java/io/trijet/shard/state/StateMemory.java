@@ -30,7 +30,7 @@ public final class StateMemory {
 
     /// Another node, with its state limit and a bitmap of the shards that it replicates.
     public record Peer(NodeId node, long limitBytes, int shards) {
-        boolean keeps(int shard) {
+        boolean hasReplica(int shard) {
             return (shards >> shard & 1) != 0;
         }
     }
@@ -77,7 +77,7 @@ public final class StateMemory {
     /// Returns the smallest heap size among the nodes that replicate the shard.
     public long smallestHeapBytes(int shard) {
         long limit = limitBytes();
-        for (var peer : peers) if (peer.keeps(shard)) limit = Math.min(limit, peer.limitBytes);
+        for (var peer : peers) if (peer.hasReplica(shard)) limit = Math.min(limit, peer.limitBytes);
         return MemoryShare.STATE.heapBytesFor(limit);
     }
 
@@ -153,9 +153,9 @@ public final class StateMemory {
         for (int shard = 0; shard < count; shard++) free -= isKept(shard) ? knownBytes(shard, led) : bytes(shard);
         var least = new Room(config.self(), limitBytes(), free);
         for (var peer : peers) {
-            if (!peer.keeps(led)) continue;
+            if (!peer.hasReplica(led)) continue;
             free = peer.limitBytes;
-            for (int shard = 0; shard < count; shard++) if (peer.keeps(shard)) free -= knownBytes(shard, led);
+            for (int shard = 0; shard < count; shard++) if (peer.hasReplica(shard)) free -= knownBytes(shard, led);
             if (free < least.freeBytes) least = new Room(peer.node, peer.limitBytes, free);
         }
         return least;
@@ -163,7 +163,7 @@ public final class StateMemory {
 
     /// Returns an error message if a node lacks the memory for the replicas that `next` assigns to it, otherwise
     /// empty. A node that is not a member yet has reported no limit, and passes the check.
-    public Optional<String> objection(NodeList before, NodeList next) {
+    public Optional<String> placementError(NodeList before, NodeList next) {
         var limits = new TreeMap<>(Map.of(config.self(), limitBytes()));
         for (var peer : peers) limits.put(peer.node, peer.limitBytes);
         boolean isRepair = !before.with(NodeList.Role.AWAY).containsAll(next.with(NodeList.Role.AWAY));
@@ -181,7 +181,7 @@ public final class StateMemory {
     private long placedBytes(NodeList list, NodeId node) {
         long bytes = 0;
         for (int shard = 0; shard < config.shards().size(); shard++)
-            if (list.keeps(shard, node)) bytes += parts.get(shard).knownBytes();
+            if (list.hasReplica(shard, node)) bytes += parts.get(shard).knownBytes();
         return bytes;
     }
 
@@ -191,7 +191,7 @@ public final class StateMemory {
     }
 
     private boolean isKept(int shard) {
-        return config.nodes().keeps(shard, config.self());
+        return config.nodes().hasReplica(shard, config.self());
     }
 
     BrokerState state(int shard) {

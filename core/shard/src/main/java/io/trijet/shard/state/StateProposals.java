@@ -42,13 +42,13 @@ public final class StateProposals {
     /// Proposes a change, and responds with `whenSafe` once it is committed and visible on every live member.
     /// Rejects the request if this node is not the leader, or the change does not fit into one record or into a
     /// replica's memory. If the change is stored locally but not committed, the response says so.
-    public void make(StateChange change, Exchange exchange, Response whenSafe) {
-        make(List.of(change), exchange, whenSafe);
+    public void propose(StateChange change, Exchange exchange, Response whenSafe) {
+        propose(List.of(change), exchange, whenSafe);
     }
 
     /// Proposes several changes in order, either all or none, and responds when the last one's outcome is known.
-    public void make(List<StateChange> changes, Exchange exchange, Response whenSafe) {
-        if (admit(changes, exchange)) free(changes, exchange, whenSafe);
+    public void propose(List<StateChange> changes, Exchange exchange, Response whenSafe) {
+        if (admit(changes, exchange)) proposeIgnoringBudget(changes, exchange, whenSafe);
     }
 
     /// Returns whether every replica has memory for the changes, and rejects the request if not.
@@ -59,9 +59,9 @@ public final class StateProposals {
         return false;
     }
 
-    /// Like `make`, but without the memory check, so that deletions and resets still work when the budget is
+    /// Like `propose`, but without the memory check, so that deletions and resets still work when the budget is
     /// exhausted.
-    public void free(List<StateChange> changes, Exchange exchange, Response whenSafe) {
+    public void proposeIgnoringBudget(List<StateChange> changes, Exchange exchange, Response whenSafe) {
         commit(changes, changes, exchange, () -> exchange.answer(whenSafe));
     }
 
@@ -82,7 +82,7 @@ public final class StateProposals {
         if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault)) return;
         for (var before : changes.subList(0, changes.size() - 1)) machine.propose(before, AppendListener.NOBODY);
         boolean proposed = machine.propose(changes.getLast(), appender.untilServed(outcome -> {
-            if (outcome != AppendOutcome.UNKNOWN) events.made(shown, exchange.request());
+            if (outcome != AppendOutcome.UNKNOWN) events.recordChanges(shown, exchange.request());
             report(outcome, exchange, whenSafe);
         }));
         if (!proposed) exchange.answer(leadership.notLeader());

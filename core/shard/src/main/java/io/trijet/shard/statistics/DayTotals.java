@@ -33,7 +33,7 @@ public final class DayTotals {
 
     /// Rolls the totals over if a new day has started. Called every second. Setting the wall clock back does not
     /// repeat a rollover.
-    public void look() {
+    public void rollOver() {
         long now = dayOf(clock);
         if (now <= day) return;
         yesterday = now == day + 1 ? today : now();

@@ -26,17 +26,17 @@ public final class DayTrafficSearch {
     private final Map<String, Row> ofTopics = new HashMap<>();
     private final Map<String, Row> ofSenders = new HashMap<>();
     private final Map<String, Row> ofConsumers = new HashMap<>();
-    private final int beat;
+    private final int tick;
 
-    DayTrafficSearch(List<Counted> topics, List<Counted> senders, List<Counted> consumers, int beat) {
+    DayTrafficSearch(List<Counted> topics, List<Counted> senders, List<Counted> consumers, int tick) {
         this.topics = new ArrayDeque<>(topics);
         this.senders = new ArrayDeque<>(senders);
         this.consumers = new ArrayDeque<>(consumers);
-        this.beat = beat;
+        this.tick = tick;
     }
 
     /// Processes the next batch of entries. Returns false if none was left.
-    public boolean goOn() {
+    public boolean step() {
         return addSome(topics, ofTopics) || addSome(senders, ofSenders) || addSome(consumers, ofConsumers);
     }
 
@@ -44,13 +44,13 @@ public final class DayTrafficSearch {
         if (left.isEmpty()) return false;
         for (int i = 0; i < AT_ONCE && !left.isEmpty(); i++) {
             var next = left.remove();
-            var day = next.counts.sums(Window.DAY, beat, 0);
+            var day = next.counts.sums(Window.DAY, tick, 0);
             if (day.messages() > 0) rows.merge(next.name, new Row(next.name, day.messages(), day.bytes()), Row::plus);
         }
         return true;
     }
 
-    public DayTraffic found() {
+    public DayTraffic result() {
         return new DayTraffic(greatest(ofTopics), greatest(ofSenders), greatest(ofConsumers));
     }
 

@@ -25,19 +25,19 @@ public final class RollingCounts {
     /// The counts of the unfinished sample period of each window (minute, hour, day). A longer window's counts
     /// exclude those that a shorter window has not yet rolled up into it.
     private final long[] open = new long[WINDOWS.length * COUNTS];
-    private int beat;
-    private int activeBeat;
+    private int tick;
+    private int activeTick;
 
-    RollingCounts(int beat) {
-        this.beat = beat;
-        this.activeBeat = beat;
+    RollingCounts(int tick) {
+        this.tick = tick;
+        this.activeTick = tick;
     }
 
     /// Records one call with its message count, size and duration. `now` may be slightly behind the time of the
     /// last query.
     void add(int now, int messages, long bytes, long millis) {
-        if (now > beat) closeUntil(now);
-        activeBeat = now;
+        if (now > tick) closeUntil(now);
+        activeTick = now;
         open[CALLS]++;
         open[MESSAGES] += messages;
         open[BYTES] += bytes;
@@ -46,31 +46,31 @@ public final class RollingCounts {
 
     /// Returns whether there has been no traffic for a day, so that all sums are 0.
     boolean isIdle(int now) {
-        return now - activeBeat > Window.DAY.beats();
+        return now - activeTick > Window.DAY.ticks();
     }
 
-    /// Returns the totals of a window. `sinceBeat` is the elapsed fraction, from 0 to 1, of the 10 s tick `now`.
-    Sums sums(Window window, int now, double sinceBeat) {
-        if (now > beat) closeUntil(now);
+    /// Returns the totals of a window. `sinceTick` is the elapsed fraction, from 0 to 1, of the 10 s tick `now`.
+    Sums sums(Window window, int now, double sinceTick) {
+        if (now > tick) closeUntil(now);
         var sums = new long[COUNTS];
         var complete = samples[window.number()];
         complete.addTo(sums);
         for (int i = 0; i < (window.number() + 1) * COUNTS; i++) sums[i % COUNTS] += open[i];
         // A new counter is treated as if it had existed for one full sample period.
-        double beats = complete.count() == 0
-                ? window.sampleBeats()
-                : complete.count() * window.sampleBeats() + now % window.sampleBeats() + sinceBeat;
-        double seconds = beats * Window.BEAT.toSeconds();
+        double ticks = complete.count() == 0
+                ? window.sampleTicks()
+                : complete.count() * window.sampleTicks() + now % window.sampleTicks() + sinceTick;
+        double seconds = ticks * Window.TICK.toSeconds();
         return new Sums(sums[CALLS], sums[MESSAGES], sums[BYTES], sums[MILLIS], seconds);
     }
 
     private void closeUntil(int now) {
         for (var window : WINDOWS) {
-            int ended = now / window.sampleBeats() - beat / window.sampleBeats();
+            int ended = now / window.sampleTicks() - tick / window.sampleTicks();
             if (ended == 0) break;
             close(window, ended);
         }
-        beat = now;
+        tick = now;
     }
 
     /// Completes the window's current sample after `ended` sample periods have elapsed, and appends an empty sample

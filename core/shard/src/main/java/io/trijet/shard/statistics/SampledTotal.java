@@ -33,7 +33,7 @@ public final class SampledTotal {
     }
 
     /// Returns the rate per second over the last ten seconds.
-    public double lately() {
+    public double recentRate() {
         return rate(10);
     }
 

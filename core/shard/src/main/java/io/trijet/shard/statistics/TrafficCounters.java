@@ -88,7 +88,7 @@ public final class TrafficCounters {
         totals.forEach(SampledTotal::sample);
         statistics.sample();
         readers.trim();
-        days.look();
+        days.rollOver();
     }
 
     /// Releases the statistics' memory to the budget when the replica is closed.

@@ -62,7 +62,7 @@ public final class TrafficStatistics {
     private final RecentCounts<String> endedPops;
     private final RecentCounts<QueueConsumption> queueConsumptions;
     /// The number of 10 s ticks since startup, updated every second.
-    private int beat;
+    private int tick;
 
     public TrafficStatistics(Clock clock, TrafficMemory memory) {
         this.clock = clock;
@@ -84,28 +84,28 @@ public final class TrafficStatistics {
 
     /// Advances the current tick and evicts idle entries. Called every second.
     public void sample() {
-        beat = (int) beats();
-        topics.forgetIdle(beat);
-        senders.forgetIdle(beat);
-        producers.forgetIdle(beat);
-        consumptions.forgetIdle(beat);
-        sentBack.forgetIdle(beat);
-        failures.forgetIdle(beat);
-        endedPops.forgetIdle(beat);
-        queueConsumptions.forgetIdle(beat);
+        tick = (int) ticks();
+        topics.forgetIdle(tick);
+        senders.forgetIdle(tick);
+        producers.forgetIdle(tick);
+        consumptions.forgetIdle(tick);
+        sentBack.forgetIdle(tick);
+        failures.forgetIdle(tick);
+        endedPops.forgetIdle(tick);
+        queueConsumptions.forgetIdle(tick);
     }
 
     /// Counts the messages that one request stored in a topic.
     public void put(String topic, int messages, long bytes) {
-        put.add(beat, messages, bytes, 0);
-        if (!Names.isSystemTopic(topic)) putByUsers.add(beat, messages, bytes, 0);
-        topics.of(topic, beat).add(beat, messages, bytes, 0);
+        put.add(tick, messages, bytes, 0);
+        if (!Names.isSystemTopic(topic)) putByUsers.add(tick, messages, bytes, 0);
+        topics.of(topic, tick).add(tick, messages, bytes, 0);
     }
 
     /// Attributes stored messages to their producer.
     public void sentBy(Producer producer, int messages, long bytes) {
-        senders.of(producer.sender, beat).add(beat, messages, bytes, 0);
-        producers.of(producer, beat).add(beat, messages, bytes, 0);
+        senders.of(producer.sender, tick).add(tick, messages, bytes, 0);
+        producers.of(producer, tick).add(tick, messages, bytes, 0);
     }
 
     /// Returns the producers that sent to the topic within the last day, limited to the `MAX_LISTED` most recent.
@@ -124,41 +124,41 @@ public final class TrafficStatistics {
     /// Counts a pull that returned messages and took `millis`.
     public void got(String group, QueueKey queue, int messages, long bytes, long millis) {
         var topic = queue.topic();
-        got.add(beat, messages, bytes, millis);
-        queueConsumptions.of(new QueueConsumption(group, queue), beat).add(beat, messages, bytes, millis);
-        if (!Names.isSystemTopic(topic)) gotByUsers.add(beat, messages, bytes, millis);
-        consumptions.of(new Consumption(group, topic), beat).add(beat, messages, bytes, millis);
+        got.add(tick, messages, bytes, millis);
+        queueConsumptions.of(new QueueConsumption(group, queue), tick).add(tick, messages, bytes, millis);
+        if (!Names.isSystemTopic(topic)) gotByUsers.add(tick, messages, bytes, millis);
+        consumptions.of(new Consumption(group, topic), tick).add(tick, messages, bytes, millis);
     }
 
     public void sentBack(String group, String topic) {
-        sentBack.of(new Consumption(group, topic), beat).add(beat, 1, 0, 0);
-        failures.of(group, beat).add(beat, 1, 0, 0);
+        sentBack.of(new Consumption(group, topic), tick).add(tick, 1, 0, 0);
+        failures.of(group, tick).add(tick, 1, 0, 0);
     }
 
     public void acknowledged(String group) {
-        endedPops.of(group, beat).add(beat, 1, 0, 0);
+        endedPops.of(group, tick).add(tick, 1, 0, 0);
     }
 
     /// Counts messages that were popped again, which means that their previous attempts failed.
     public void redelivered(String group, int messages) {
         if (messages == 0) return;
-        endedPops.of(group, beat).add(beat, messages, 0, 0);
-        failures.of(group, beat).add(beat, messages, 0, 0);
+        endedPops.of(group, tick).add(tick, messages, 0, 0);
+        failures.of(group, tick).add(tick, messages, 0, 0);
     }
 
     /// Returns the number of messages that the group sent back or popped again in the last minute.
     public long failures(String group) {
-        return ofMinute(failures.find(group, beat));
+        return ofMinute(failures.find(group, tick));
     }
 
     /// Returns the number of messages that the group acknowledged or popped again in the last minute.
     public long endedPops(String group) {
-        return ofMinute(endedPops.find(group, beat));
+        return ofMinute(endedPops.find(group, tick));
     }
 
     /// Returns the number of the topic's messages that the group received in the last minute.
     public long gotCount(String group, String topic) {
-        return ofMinute(consumptions.find(new Consumption(group, topic), beat));
+        return ofMinute(consumptions.find(new Consumption(group, topic), tick));
     }
 
     /// Returns up to `max` groups with the most failures in the last minute.
@@ -201,7 +201,7 @@ public final class TrafficStatistics {
                 consumptions.all().stream()
                         .map(each -> new Counted(each.getKey().group(), each.getValue()))
                         .toList(),
-                beat);
+                tick);
     }
 
     private static boolean isInternal(String topic) {
@@ -210,12 +210,12 @@ public final class TrafficStatistics {
 
     /// Returns the messages per second produced to the topic over the last minute.
     public double putPerSecond(String topic) {
-        return perSecond(topics.find(topic, beat));
+        return perSecond(topics.find(topic, tick));
     }
 
     /// Returns the messages per second that the group received from the topic over the last minute.
     public double gotPerSecond(String group, String topic) {
-        return perSecond(consumptions.find(new Consumption(group, topic), beat));
+        return perSecond(consumptions.find(new Consumption(group, topic), tick));
     }
 
     private double perSecond(@Nullable RollingCounts counts) {
@@ -226,23 +226,23 @@ public final class TrafficStatistics {
 
     /// Returns the topic's produce statistics, or empty if it had no recent traffic.
     public Optional<BrokerStats> ofTopic(String topic, TrafficKind figure) {
-        return stats(topics.find(topic, beat), figure);
+        return stats(topics.find(topic, tick), figure);
     }
 
     /// Returns the group's consume statistics for the topic, or empty if there was no recent traffic.
     public Optional<BrokerStats> ofConsumer(String group, String topic, TrafficKind figure) {
-        return stats(consumptions.find(new Consumption(group, topic), beat), figure);
+        return stats(consumptions.find(new Consumption(group, topic), tick), figure);
     }
 
     /// Returns the group's consume statistics for the queue, or empty if there was no recent traffic.
     public Optional<BrokerStats> ofConsumer(String group, QueueKey queue, TrafficKind figure) {
-        return stats(queueConsumptions.find(new QueueConsumption(group, queue), beat), figure);
+        return stats(queueConsumptions.find(new QueueConsumption(group, queue), tick), figure);
     }
 
     /// Returns the statistics of the topic's messages that the group sent back, or empty if there were none
     /// recently.
     public Optional<BrokerStats> ofSentBack(String group, String topic) {
-        return stats(sentBack.find(new Consumption(group, topic), beat), TrafficKind.MESSAGES);
+        return stats(sentBack.find(new Consumption(group, topic), tick), TrafficKind.MESSAGES);
     }
 
     /// Returns the statistics of all produced messages.
@@ -267,8 +267,8 @@ public final class TrafficStatistics {
     }
 
     private BrokerStats.Span span(RollingCounts counts, Window window, TrafficKind figure) {
-        double beats = beats();
-        var sums = counts.sums(window, (int) beats, beats % 1);
+        double ticks = ticks();
+        var sums = counts.sums(window, (int) ticks, ticks % 1);
         long sum = switch (figure) {
             case MESSAGES -> sums.messages();
             case BYTES -> sums.bytes();
@@ -277,8 +277,8 @@ public final class TrafficStatistics {
         return new BrokerStats.Span(sum, sum / sums.seconds(), sums.calls() == 0 ? 0 : (double) sum / sums.calls());
     }
 
-    /// Returns the time since startup, in units of `Window.BEAT`.
-    private double beats() {
-        return (double) (clock.nanos() - startNanos) / Window.BEAT.toNanos();
+    /// Returns the time since startup, in units of `Window.TICK`.
+    private double ticks() {
+        return (double) (clock.nanos() - startNanos) / Window.TICK.toNanos();
     }
 }

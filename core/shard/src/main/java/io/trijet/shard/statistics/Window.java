@@ -10,17 +10,17 @@ public enum Window {
     DAY(2, 360, 24);
 
     /// The length of a tick: the shortest sample period, and the unit in which time is counted.
-    static final Duration BEAT = Duration.ofSeconds(10);
+    static final Duration TICK = Duration.ofSeconds(10);
 
     /// The window's index, starting with 0 for the shortest.
     private final int number;
 
-    private final int sampleBeats;
+    private final int sampleTicks;
     private final int samples;
 
-    Window(int number, int sampleBeats, int samples) {
+    Window(int number, int sampleTicks, int samples) {
         this.number = number;
-        this.sampleBeats = sampleBeats;
+        this.sampleTicks = sampleTicks;
         this.samples = samples;
     }
 
@@ -29,8 +29,8 @@ public enum Window {
     }
 
     /// Returns the length of one sample, in 10 s ticks.
-    int sampleBeats() {
-        return sampleBeats;
+    int sampleTicks() {
+        return sampleTicks;
     }
 
     /// Returns the number of complete samples retained, which excludes the sample in progress.
@@ -38,7 +38,7 @@ public enum Window {
         return samples - 1;
     }
 
-    int beats() {
-        return samples * sampleBeats;
+    int ticks() {
+        return samples * sampleTicks;
     }
 }

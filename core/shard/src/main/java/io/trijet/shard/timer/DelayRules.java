@@ -40,10 +40,10 @@ public final class DelayRules {
                 nowMillis + limits.levels().of(level).toMillis());
     }
 
-    /// Returns the delay level for a message that has already failed `tries` times. `asked` is the level that the
+    /// Returns the delay level for a message that has already failed `tries` times. `requestedLevel` is the level that the
     /// consumer requested; 0 lets the broker choose.
-    public static int retryLevel(int asked, int tries) {
-        return asked > 0 ? asked : FIRST_RETRY_LEVEL + tries;
+    public static int retryLevel(int requestedLevel, int tries) {
+        return requestedLevel > 0 ? requestedLevel : FIRST_RETRY_LEVEL + tries;
     }
 
     /// Returns the redelivery time of a message that a remoting consumer has sent back for the `retry`-th time,

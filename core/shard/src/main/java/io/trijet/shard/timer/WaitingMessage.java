@@ -27,7 +27,7 @@ public final class WaitingMessage {
     private WaitingMessage() {}
 
     /// Returns whether the properties request a delay or a delivery time.
-    public static boolean isAskedFor(MessageProperties properties) {
+    public static boolean isDelayRequested(MessageProperties properties) {
         return properties.containsAny(DELAYS);
     }
 
@@ -52,7 +52,7 @@ public final class WaitingMessage {
 
     /// Returns the properties without those that request a delay.
     public static MessageProperties withoutDelay(MessageProperties properties) {
-        if (!isAskedFor(properties)) return properties;
+        if (!isDelayRequested(properties)) return properties;
         var editor = properties.edit();
         for (var name : DELAYS) editor.remove(name);
         return editor.build();
@@ -69,7 +69,7 @@ public final class WaitingMessage {
     }
 
     /// Builds a copy of a pending message, so that the log can delete the original.
-    public static MessageDraft again(StoredMessage waiting, long position) {
+    public static MessageDraft copyOf(StoredMessage waiting, long position) {
         return successor(waiting, position, waiting.topic(), waiting.queueId(), waiting.properties(), waiting.body());
     }
 

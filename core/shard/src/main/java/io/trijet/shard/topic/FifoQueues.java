@@ -38,7 +38,7 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         var onEach = state.catalog().topicOnEach(config.shards(), topic);
         for (var broker : config.shards()) {
             var own = onEach.get(broker);
-            if (own == null || isComing(broker)) continue;
+            if (own == null || isBeingAdded(broker)) continue;
             var counts = QueueCounts.of(broker, own);
             queues.add(isClosed(broker) ? counts.without(Permission.WRITE) : counts);
         }
@@ -47,7 +47,7 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
 
     /// Returns whether the shard is still being added. Also checks the state, because a node may learn of a new
     /// shard before it applies the record that keeps FIFO topics off that shard.
-    private boolean isComing(String broker) {
+    private boolean isBeingAdded(String broker) {
         int number = config.shardNumber(broker);
         if (config.added().of(number).isEmpty()) return false;
         return config.added().isComing(number)

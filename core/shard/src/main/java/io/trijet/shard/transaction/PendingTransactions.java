@@ -199,7 +199,7 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
     }
 
     /// Records that the leader has just sent a check, and schedules the next one after the check interval.
-    public void asked(PendingTransaction transaction) {
+    public void checkSent(PendingTransaction transaction) {
         put(transaction.due(nextDueNanos()));
     }
 
@@ -298,7 +298,7 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
     }
 
     @Override
-    public void writeOn() {
+    public void flushStep() {
         if (position > savedPosition && writing == null) save();
     }
 
@@ -306,13 +306,13 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         savedPosition = position;
         var snapshot = new PendingSnapshot(pending.values());
         writing = snapshot;
-        writeOn(snapshot, position);
+        flushStep(snapshot, position);
     }
 
-    private void writeOn(PendingSnapshot snapshot, long at) {
+    private void flushStep(PendingSnapshot snapshot, long at) {
         if (writing != snapshot) return;
         if (!snapshot.writeSome(context.tuned(STEP))) {
-            context.lane().yieldThen(() -> writeOn(snapshot, at));
+            context.lane().yieldThen(() -> flushStep(snapshot, at));
             return;
         }
         writing = null;

@@ -30,19 +30,19 @@ public record ShardStatus(
             long startedWallMillis,
             Optional<String> shutBecause,
             boolean drained,
-            List<ShardStatus> pictures) {
+            List<ShardStatus> statuses) {
         var shards = new ArrayList<ShardView>();
         var counters = new TreeMap<String, Long>();
         long wanted = IntStream.range(0, config.shards().size())
                 .filter(number -> !config.added().isComing(number))
                 .count();
-        boolean serving = pictures.size() == wanted;
+        boolean serving = statuses.size() == wanted;
         double diskUsed = 0;
-        for (var picture : pictures) {
-            shards.add(picture.shard);
-            picture.counters.forEach((name, value) -> counters.merge(name, value, Long::sum));
-            serving &= picture.serving;
-            diskUsed = Math.max(diskUsed, picture.diskUsed);
+        for (var status : statuses) {
+            shards.add(status.shard);
+            status.counters.forEach((name, value) -> counters.merge(name, value, Long::sum));
+            serving &= status.serving;
+            diskUsed = Math.max(diskUsed, status.diskUsed);
         }
         return new NodeView(
                 config.cluster(),
@@ -54,8 +54,8 @@ public record ShardStatus(
                 startedWallMillis,
                 diskUsed,
                 shards,
-                () -> pictures.stream()
-                        .flatMap(picture -> picture.clients.get().stream())
+                () -> statuses.stream()
+                        .flatMap(status -> status.clients.get().stream())
                         .toList(),
                 counters);
     }

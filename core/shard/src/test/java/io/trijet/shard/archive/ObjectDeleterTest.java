@@ -112,7 +112,7 @@ final class ObjectDeleterTest {
     @Test
     void a_failed_deletion_is_repeated() {
         releaseLongAgo(OBJECT);
-        shard.objects.breakDown(Duration.ofMillis(500).toNanos());
+        shard.objects.startOutage(Duration.ofMillis(500).toNanos());
 
         assertThat(deletions()).isZero();
         assertThat(deletions()).isOne();

@@ -110,7 +110,7 @@ final class HousekeepingTest {
         assertThat(pair.leader().log.startPosition()).isEqualTo(2 * SEGMENT);
         assertThat(follower.log.startPosition()).isZero();
 
-        follower.checkpointer.forget();
+        follower.checkpointer.reset();
         follower.runSeconds(4);
         assertThat(follower.log.startPosition()).isEqualTo(2 * SEGMENT);
     }
@@ -156,11 +156,11 @@ final class HousekeepingTest {
         var disk = shard.node.disk();
         shard.housekeeping.estimateReclaimable(_ -> disk.totalBytes() / 2);
         shard.on(shard.housekeeping::awaitState);
-        disk.leave(disk.totalBytes() / 10);
+        disk.limitFreeSpace(disk.totalBytes() / 10);
         shard.startHousekeeping();
         assertThat(startAfter(Duration.ZERO)).isZero();
 
-        disk.leaveAll();
+        disk.restoreFreeSpace();
         shard.on(shard.housekeeping::forgetCopies);
         assertThat(startAfter(Duration.ZERO)).isEqualTo(SEGMENT);
     }

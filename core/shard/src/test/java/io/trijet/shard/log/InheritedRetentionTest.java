@@ -76,7 +76,7 @@ final class InheritedRetentionTest {
         assertThat(successor.appender.isOpen()).isTrue();
         successor.startHousekeeping();
         successor.runSeconds(5);
-        successor.checkpointer.forget();
+        successor.checkpointer.reset();
         successor.runSeconds(8);
 
         for (var replica : List.of(leader, successor)) {

@@ -42,7 +42,7 @@ final class TopicSizeTest {
     @Test
     void what_left_for_another_reason_makes_room() {
         for (int i = 0; i < 1000; i++) size.add(i, 1024);
-        size.leaveBelow(500);
+        size.removeBelow(500);
         for (int i = 1000; i < 1500; i++) size.add(i, 1024);
         assertThat(size.start()).isEmpty();
         for (int i = 1500; i < 1600; i++) size.add(i, 1024);

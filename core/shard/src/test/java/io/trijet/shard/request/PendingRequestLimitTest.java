@@ -10,21 +10,21 @@ class PendingRequestLimitTest {
 
     @Test
     void holds_as_many_and_as_much_as_its_limits_say() {
-        assertThat(room.take(50)).isTrue();
-        assertThat(room.take(51)).isFalse();
-        assertThat(room.take(50)).isTrue();
-        assertThat(room.take(0)).isFalse();
+        assertThat(room.tryAcquire(50)).isTrue();
+        assertThat(room.tryAcquire(51)).isFalse();
+        assertThat(room.tryAcquire(50)).isTrue();
+        assertThat(room.tryAcquire(0)).isFalse();
 
-        room.give(50);
+        room.release(50);
 
-        assertThat(room.take(50)).isTrue();
+        assertThat(room.tryAcquire(50)).isTrue();
         assertThat(room.count()).isEqualTo(2);
     }
 
     @Test
     void one_alone_always_fits() {
-        assertThat(room.take(1_000)).isTrue();
-        assertThat(room.take(1)).isFalse();
+        assertThat(room.tryAcquire(1_000)).isTrue();
+        assertThat(room.tryAcquire(1)).isFalse();
     }
 
     @Test

@@ -13,7 +13,7 @@ class SharedCatalogTest {
     private final List<Integer> reported = new ArrayList<>();
 
     SharedCatalogTest() {
-        catalog.listen(() -> reported.add(catalog.shown().topicCount()));
+        catalog.listen(() -> reported.add(catalog.published().topicCount()));
     }
 
     private static Catalog with(String... topics) {
@@ -24,11 +24,11 @@ class SharedCatalogTest {
 
     @Test
     void each_change_is_reported_once_and_that_all_is_known_too() {
-        catalog.show(with("A"), 100, false);
-        catalog.show(with("A"), 120, false);
+        catalog.publish(with("A"), 100, false);
+        catalog.publish(with("A"), 120, false);
         assertThat(catalog.isKnown()).isFalse();
-        catalog.show(with("A", "B"), 140, true);
-        catalog.show(with("A", "B"), 160, true);
+        catalog.publish(with("A", "B"), 140, true);
+        catalog.publish(with("A", "B"), 160, true);
 
         assertThat(catalog.isKnown()).isTrue();
         assertThat(reported).containsExactly(1, 2, 2);
@@ -36,30 +36,30 @@ class SharedCatalogTest {
 
     @Test
     void it_is_notified_that_there_is_no_topic() {
-        catalog.show(Catalog.EMPTY, 100, true);
+        catalog.publish(Catalog.EMPTY, 100, true);
 
         assertThat(reported).containsExactly(0);
     }
 
     @Test
     void nothing_older_is_shown_again_while_a_state_is_rebuilt() {
-        catalog.show(with("A"), 100, true);
+        catalog.publish(with("A"), 100, true);
 
-        catalog.show(Catalog.EMPTY, 50, false);
-        assertThat(catalog.shown().topicCount()).isEqualTo(1);
+        catalog.publish(Catalog.EMPTY, 50, false);
+        assertThat(catalog.published().topicCount()).isEqualTo(1);
 
-        catalog.cut(40);
-        catalog.show(Catalog.EMPTY, 50, true);
-        assertThat(catalog.shown().topicCount()).isZero();
+        catalog.truncated(40);
+        catalog.publish(Catalog.EMPTY, 50, true);
+        assertThat(catalog.published().topicCount()).isZero();
     }
 
     @Test
     void after_a_cut_an_equal_count_of_changes_does_not_hide_other_content() {
-        catalog.show(with("A"), 100, true);
-        catalog.cut(0);
+        catalog.publish(with("A"), 100, true);
+        catalog.truncated(0);
 
-        catalog.show(with("B"), 100, true);
+        catalog.publish(with("B"), 100, true);
 
-        assertThat(catalog.shown().topic("B")).isNotNull();
+        assertThat(catalog.published().topic("B")).isNotNull();
     }
 }

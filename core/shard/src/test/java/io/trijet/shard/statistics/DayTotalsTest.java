@@ -17,7 +17,7 @@ final class DayTotalsTest {
 
     private void pass(long millis) {
         clock.jumpWall(millis);
-        totals.look();
+        totals.rollOver();
     }
 
     @Test

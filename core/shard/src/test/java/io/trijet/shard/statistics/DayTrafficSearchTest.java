@@ -22,8 +22,8 @@ final class DayTrafficSearchTest {
     private DayTraffic found() {
         statistics.sample();
         var search = statistics.ofDay();
-        while (search.goOn()) {}
-        return search.found();
+        while (search.step()) {}
+        return search.result();
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class RollingCountsTest {
-    private static final int HOUR = Window.DAY.sampleBeats();
+    private static final int HOUR = Window.DAY.sampleTicks();
 
     private final RollingCounts counts = new RollingCounts(0);
 
@@ -45,7 +45,7 @@ final class RollingCountsTest {
             var sums = counts.sums(window, 30 * HOUR, 0);
             assertThat(sums.messages() / sums.seconds()).isEqualTo(4.0);
             assertThat(sums.bytes() / sums.messages()).isEqualTo(100);
-            assertThat(sums.seconds()).isBetween(0.8 * 10 * window.beats(), 10.0 * window.beats());
+            assertThat(sums.seconds()).isBetween(0.8 * 10 * window.ticks(), 10.0 * window.ticks());
         }
     }
 
@@ -60,7 +60,7 @@ final class RollingCountsTest {
             counts.add(beat, 1 + random.nextInt(300), bytes, 0);
             last.add(new long[] {beat, bytes});
             for (var window : Window.values()) {
-                int begin = (beat / window.sampleBeats() - window.keptSamples()) * window.sampleBeats();
+                int begin = (beat / window.sampleTicks() - window.keptSamples()) * window.sampleTicks();
                 if (window == Window.DAY) while (last.getFirst()[0] < begin) last.removeFirst();
                 if (i % 100 != 0) continue;
                 long expected = last.stream()

@@ -50,7 +50,7 @@ public final class Checkpoints {
 
     private long sequence;
     private boolean saving;
-    private long cutAt = Long.MAX_VALUE;
+    private long truncatedAt = Long.MAX_VALUE;
 
     private Checkpoints(StorageContext context, Disk disk, Consumer<IOException> failed) {
         this.context = context;
@@ -70,7 +70,7 @@ public final class Checkpoints {
             sequence = Math.max(sequence, Long.parseLong(name));
             var content = read(disk, name, context.tuning());
             if (content.isPresent()) {
-                writeAgain(name, content.get());
+                rewrite(name, content.get());
                 durable.put(Long.parseLong(name), content.get().get(RunFile.LONG, POSITION));
                 continue;
             }
@@ -94,7 +94,7 @@ public final class Checkpoints {
 
     /// Rewrites and fsyncs the file. After a process crash the page cache may show bytes that are not on disk, and
     /// after a failed fsync it treats them as clean.
-    private void writeAgain(String name, MemorySegment content) throws IOException {
+    private void rewrite(String name, MemorySegment content) throws IOException {
         try (var file = disk.open(name)) {
             int pieceBytes = context.tuned(Spool.MAX_HEAP_BYTES);
             // Copy each chunk first, because `content` may be a mapping of this same file.
@@ -154,12 +154,12 @@ public final class Checkpoints {
     /// if another checkpoint is being written or the disk is too full: the log has the same information, and needs
     /// the remaining space.
     public boolean save(long position, MemorySegment state, Runnable whenDurable) throws IOException {
-        if (saving || isPutOff(state.byteSize())) return false;
+        if (saving || skipIfDiskFull(state.byteSize())) return false;
         long number = ++sequence;
         var file = create(number, position, state);
         saving = true;
-        cutAt = Long.MAX_VALUE;
-        var named = Fsynced.then(() -> settle(number, position, whenDurable), failed);
+        truncatedAt = Long.MAX_VALUE;
+        var named = Fsynced.then(() -> onDurable(number, position, whenDurable), failed);
         var written = Fsynced.then(
                 () -> {
                     file.close();
@@ -176,7 +176,7 @@ public final class Checkpoints {
     }
 
     /// Returns true, and counts a skipped checkpoint, if the disk has no room for a state of this size.
-    public boolean isPutOff(long stateBytes) throws IOException {
+    public boolean skipIfDiskFull(long stateBytes) throws IOException {
         if (disk.usableBytes() >= HEADER_BYTES + stateBytes + LEFT_FOR_THE_LOG_BYTES) return false;
         context.meter().add(StorageMetric.CHECKPOINTS_PUT_OFF, 1);
         return true;
@@ -201,10 +201,10 @@ public final class Checkpoints {
         return (int) crc.getValue();
     }
 
-    private void settle(long number, long position, Runnable whenDurable) throws IOException {
+    private void onDurable(long number, long position, Runnable whenDurable) throws IOException {
         assert saving : "checkpoint " + number + " at " + position + " completed twice";
         saving = false;
-        if (position > cutAt) {
+        if (position > truncatedAt) {
             disk.delete(RunFile.name(number));
             disk.fsyncNames();
             return;
@@ -216,7 +216,7 @@ public final class Checkpoints {
 
     /// Deletes the checkpoints above `position`, where the log was truncated.
     public void truncateAfter(long position) throws IOException {
-        cutAt = Math.min(cutAt, position);
+        truncatedAt = Math.min(truncatedAt, position);
         for (var each : durable.entrySet()) if (each.getValue() > position) disk.delete(RunFile.name(each.getKey()));
         durable.values().removeIf(each -> each > position);
         disk.fsyncNames();
@@ -225,7 +225,7 @@ public final class Checkpoints {
     /// Replaces all checkpoints with the given one, for a replica that installs a snapshot. Blocks; durable on
     /// return.
     public void replaceAll(long position, MemorySegment state) throws IOException {
-        cutAt = -1;
+        truncatedAt = -1;
         long number = ++sequence;
         try (var file = create(number, position, state)) {
             file.fsync();

@@ -106,7 +106,7 @@ final class ConsumeQueue {
     /// Discards all entries and continues at `nextOffset`.
     void restartAt(long nextOffset) {
         storedBetween(0, 0);
-        cutPendingTo(0);
+        trimPendingTo(0);
         minOffset = nextOffset;
         pendingFirst = nextOffset;
     }
@@ -126,8 +126,8 @@ final class ConsumeQueue {
         return run.to() > storedFrom && run.from() < storedTo;
     }
 
-    private void cutPendingTo(int remaining) {
-        if (remaining < pending.count()) pending.cutTo(remaining);
+    private void trimPendingTo(int remaining) {
+        if (remaining < pending.count()) pending.truncateTo(remaining);
         if (remaining == 0) pending = EntryBuffer.NONE;
     }
 
@@ -147,7 +147,7 @@ final class ConsumeQueue {
         storedBetween(hasStored() ? storedFrom : run.from(), run.to());
         pendingFirst += count;
         if (count < pending.count()) pending.dropFirst(count);
-        else cutPendingTo(0);
+        else trimPendingTo(0);
     }
 
     /// Writes the pending entries from `first` to `end`, at most a block of them.
@@ -213,14 +213,14 @@ final class ConsumeQueue {
 
     /// Forgets pending messages whose record lies at or above `position`.
     void truncatePending(long position) {
-        cutPendingTo(pendingBelow(position));
+        trimPendingTo(pendingBelow(position));
         minOffset = Math.min(minOffset, maxOffset());
     }
 
     /// Drops this queue's entries in the newest index file, which is being deleted. Entries for records below
     /// `position` are loaded back into memory.
     void dropExtent(RunFile run, long position, QueueRuns runs, RowBlocks blocks) throws IOException {
-        cutPendingTo(0);
+        trimPendingTo(0);
         if (!spans(run)) return;
         var extent = runs.extent(this, run);
         long end = extent.firstAtOrAbove(position);

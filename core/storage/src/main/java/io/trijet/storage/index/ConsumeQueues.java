@@ -38,9 +38,9 @@ public final class ConsumeQueues extends RunIndex {
     private final RowBlocks blocks = new RowBlocks(EntryBuffer.WORDS, tuning);
     private final QueueRanges ranges = new QueueRanges();
     private final KnownQueues queues = new KnownQueues(ranges);
-    private final DeletedQueues forgotten = new DeletedQueues(queues, ranges);
+    private final DeletedQueues deleted = new DeletedQueues(queues, ranges);
     private final TopicStarts starts = new TopicStarts(queues, ranges);
-    private final OlderOffsets older = new OlderOffsets(forgotten, starts, ranges);
+    private final OlderOffsets older = new OlderOffsets(deleted, starts, ranges);
 
     private @Nullable PendingQueues nextContent;
     private TablePages mergedPages = new TablePages();
@@ -59,7 +59,7 @@ public final class ConsumeQueues extends RunIndex {
         super(context, files, config, memory, EntryLayout.BYTES, failed);
         runs.load(queues);
         ranges.restart(queues.values());
-        for (var deletion : forgotten.deletions().entrySet()) hide(deletion.getKey(), deletion.getValue());
+        for (var deletion : deleted.deletions().entrySet()) hide(deletion.getKey(), deletion.getValue());
         for (var start : starts.all().entrySet()) hide(start.getKey(), start.getValue());
         account();
     }
@@ -103,15 +103,15 @@ public final class ConsumeQueues extends RunIndex {
     }
 
     /// Sets the index of the messages retained in separate files below the log's start.
-    public void continueInto(OlderMessages messages) {
+    public void setOlderMessages(OlderMessages messages) {
         older.from(messages);
-        older.lookAgain(queues.values());
+        older.refresh(queues.values());
     }
 
     /// Updates the first offsets of the given topics' queues after their messages retained beyond the commit log
     /// have changed.
     public void olderChanged(Collection<String> topics) {
-        topics.forEach(older::lookAgain);
+        topics.forEach(older::refresh);
     }
 
     /// Adds one message. `queueOffset` must be the queue's `maxOffset`; an empty queue begins at any offset.
@@ -130,7 +130,7 @@ public final class ConsumeQueues extends RunIndex {
     private ConsumeQueue begin(QueueKey key, @Nullable ConsumeQueue known, long queueOffset) throws IOException {
         if (known != null) {
             // The run being written may contain entries of the queue that is about to be replaced.
-            next.settle();
+            next.finishOrAbort();
             if (!isForgottenByLeader(known, queueOffset)) return known;
             pending -= known.pendingCount();
         }
@@ -141,7 +141,7 @@ public final class ConsumeQueues extends RunIndex {
     /// starts at a higher offset than expected here (see `DeletedQueues`). This can happen if the leader's index is
     /// damaged or the leader runs another version.
     private boolean isForgottenByLeader(ConsumeQueue queue, long queueOffset) throws IOException {
-        return queueOffset > queue.maxOffset() && isEmptyFrom(queue, forgotten.logStart());
+        return queueOffset > queue.maxOffset() && isEmptyFrom(queue, deleted.logStart());
     }
 
     /// Applies a topic deletion from the record at `at`, and hides the topic's messages. Its queues stay known
@@ -149,20 +149,20 @@ public final class ConsumeQueues extends RunIndex {
     public void topicDeleted(String topic, long at) throws IOException {
         if (at < position) return;
         queues.topicDeleted(topic);
-        forgotten.topicDeleted(topic, at);
+        deleted.topicDeleted(topic, at);
         starts.topicDeleted(topic, at);
         hide(topic, at);
-        older.lookAgain(topic);
+        older.refresh(topic);
     }
 
     private void recomputeHidden(String topic) throws IOException {
-        forgotten.queuesOf(topic).forEach(ConsumeQueue::showAll);
+        deleted.queuesOf(topic).forEach(ConsumeQueue::showAll);
         hide(topic, Math.max(keptFrom, servedFrom(topic)));
     }
 
     private void hide(String topic, long below) throws IOException {
         try {
-            for (var queue : forgotten.queuesOf(topic)) {
+            for (var queue : deleted.queuesOf(topic)) {
                 queue.hideBelow(below, runs);
                 ranges.changed(queue);
             }
@@ -174,7 +174,7 @@ public final class ConsumeQueues extends RunIndex {
     /// Returns the position of the last record that deleted the topic, 0 if the log has none. Messages below it are
     /// hidden.
     public long deletedAt(String topic) {
-        return forgotten.deletedAt(topic);
+        return deleted.deletedAt(topic);
     }
 
     /// Returns true if the queue still has all messages since its topic was created.
@@ -196,7 +196,7 @@ public final class ConsumeQueues extends RunIndex {
         boolean mayShow = start != TopicStarts.OF_THE_LOG && (before == TopicStarts.OF_THE_LOG || start < before);
         if (mayShow) recomputeHidden(topic);
         else hide(topic, start);
-        older.lookAgain(topic);
+        older.refresh(topic);
     }
 
     /// Returns the topic's own start position, or `TopicStarts.OF_THE_LOG` if it has none.
@@ -213,13 +213,13 @@ public final class ConsumeQueues extends RunIndex {
     /// Returns the queue's first offset whose record is in the log, or its `maxOffset` if there is none.
     public long firstInLog(QueueKey key) {
         var queue = queues.get(key);
-        return queue == null ? forgotten.floor(key) : queue.firstInLog();
+        return queue == null ? deleted.floor(key) : queue.firstInLog();
     }
 
     /// Returns the position in the last indexed `LOG_START` record, or 0 if there was none or the index was reset
     /// without its earlier state.
     public long logStart() {
-        return forgotten.logStart();
+        return deleted.logStart();
     }
 
     /// Returns false if the `LOG_START` record that allowed the last segment deletion is not indexed yet, as after
@@ -238,22 +238,22 @@ public final class ConsumeQueues extends RunIndex {
     /// messages.
     public void logBegins(long start, long at) throws IOException {
         if (at < position) return;
-        next.settle();
-        long before = forgotten.logStart();
+        next.finishOrAbort();
+        long before = deleted.logStart();
         Predicate<String> isKept = topic -> starts.beginsBelow(topic, before);
-        for (var queue : forgotten.logBegins(start, isKept)) {
+        for (var queue : deleted.logBegins(start, isKept)) {
             if (!isEmptyFrom(queue, before)) {
                 // The topic was recreated.
-                forgotten.forgetDeletions(queue.key().topic(), before);
+                deleted.forgetDeletions(queue.key().topic(), before);
                 continue;
             }
             // Raise the floor even if the queue is retained: older versions drop it here, and all replicas must
             // have the same floor.
-            forgotten.raiseFloor(queue);
+            deleted.raiseFloor(queue);
             if (isKept.test(queue.key().topic())) continue;
 
             pending -= queue.pendingCount();
-            forgotten.drop(queue);
+            deleted.drop(queue);
         }
     }
 
@@ -301,21 +301,21 @@ public final class ConsumeQueues extends RunIndex {
     /// `maxOffset` if the queue is empty.
     public long minOffset(QueueKey key) {
         var queue = queues.get(key);
-        return queue == null ? forgotten.floor(key) : queue.minOffset();
+        return queue == null ? deleted.floor(key) : queue.minOffset();
     }
 
     /// Returns the offset of the queue's next message. For an unknown queue this is above every offset it ever had,
     /// and usually 0.
     public long maxOffset(QueueKey key) {
         var queue = queues.get(key);
-        return queue == null ? forgotten.floor(key) : queue.maxOffset();
+        return queue == null ? deleted.floor(key) : queue.maxOffset();
     }
 
     /// Returns the offset after the queue's last message; 0 if it had none, or was deleted so long ago that its end
     /// is no longer known.
     public long usedEnd(QueueKey key) {
         var queue = queues.get(key);
-        return queue == null ? forgotten.recentEnd(key) : queue.maxOffset();
+        return queue == null ? deleted.recentEnd(key) : queue.maxOffset();
     }
 
     /// Returns the offset range of every known queue, as an immutable, thread-safe map. The cost is proportional to
@@ -386,7 +386,7 @@ public final class ConsumeQueues extends RunIndex {
         } catch (DamagedRunException e) {
             throw discard(e);
         }
-        if (files.wouldDeleteBelow(below)) merger.giveUp();
+        if (files.wouldDeleteBelow(below)) merger.abort();
         files.deleteBelow(below);
         runs.dropClosed();
     }
@@ -395,7 +395,7 @@ public final class ConsumeQueues extends RunIndex {
     /// end offset as of the start of that file, because offsets must never be reused.
     private IOException discard(DamagedRunException damage) throws IOException {
         LOG.error("{}", damage.getMessage());
-        merger.giveUp();
+        merger.abort();
         var lines = new ArrayList<QueueTable.Line>();
         try {
             for (var queue : queues.values())
@@ -411,21 +411,21 @@ public final class ConsumeQueues extends RunIndex {
     public void truncateAfter(long cut) throws IOException {
         if (cut >= position) return;
         LOG.warn("consume queues truncated at={} from={}", cut, position);
-        merger.giveUp();
-        next.giveUp();
+        merger.abort();
+        next.abort();
         for (var queue : queues.values()) queue.truncatePending(cut);
         boolean changed = files.position() > cut;
         while (files.position() > cut) dropLast(cut);
         if (changed) files.fsyncNames();
         runs.dropClosed();
         queues.removeIf(queue -> queue.maxOffset() == 0);
-        var undeleted = forgotten.truncateAfter(keptFrom, cut);
+        var undeleted = deleted.truncateAfter(keptFrom, cut);
         starts.truncateAfter(keptFrom, cut, undeleted);
         pending = queues.values().stream().mapToInt(ConsumeQueue::pendingCount).sum();
         ranges.restart(queues.values());
         position = cut;
         for (var topic : undeleted) recomputeHidden(topic);
-        older.lookAgain(queues.values());
+        older.refresh(queues.values());
         // Flush now, because messages that have left the log could not be reindexed after a crash.
         if (files.position() < keptFrom) flush();
     }
@@ -453,14 +453,14 @@ public final class ConsumeQueues extends RunIndex {
 
     /// Resets the index to empty at `start`, with the given end offsets, for a replica that installs a snapshot.
     public void resetTo(long start, SortedMap<QueueKey, Long> maxOffsets) throws IOException {
-        merger.giveUp();
-        next.giveUp();
+        merger.abort();
+        next.abort();
         queues.removeIf(_ -> true);
         pending = 0;
         position = start;
         keptFrom = start;
         maxOffsets.forEach(queues::create);
-        older.lookAgain(queues.values());
+        older.refresh(queues.values());
         ranges.restart(queues.values());
         var content = new PendingQueues(queues.values(), config.stepEntries(), tuning);
         files.resetTo(start, content);

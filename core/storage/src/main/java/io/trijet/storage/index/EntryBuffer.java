@@ -44,8 +44,8 @@ final class EntryBuffer {
     }
 
     /// Drops all but the first `remaining` entries.
-    void cutTo(int remaining) {
-        rows.cutTo(remaining);
+    void truncateTo(int remaining) {
+        rows.truncateTo(remaining);
     }
 
     /// Writes the entries from `first` to `end`, at most a block of them, to `out`. The entry at 0 has the queue offset

@@ -58,8 +58,8 @@ final class KeyEntries {
         rows.dropFirst(dropped);
     }
 
-    void cutTo(int remaining) {
-        rows.cutTo(remaining);
+    void truncateTo(int remaining) {
+        rows.truncateTo(remaining);
     }
 
     /// Writes the entries `order[from]` to `order[end - 1]` to `out`. They are scattered in memory, so a separate

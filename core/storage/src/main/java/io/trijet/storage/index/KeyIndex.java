@@ -125,7 +125,7 @@ public final class KeyIndex extends RunIndex {
     }
 
     /// Sets the key index of the messages retained in separate files below the log's start.
-    public void continueInto(OlderKeys keys) {
+    public void setOlderKeys(OlderKeys keys) {
         older = keys;
     }
 
@@ -148,7 +148,7 @@ public final class KeyIndex extends RunIndex {
     @Override
     public void deleteBelow(long below) throws IOException {
         startPosition = Math.max(startPosition, below);
-        if (files.wouldDeleteBelow(below)) merger.giveUp();
+        if (files.wouldDeleteBelow(below)) merger.abort();
         files.deleteBelow(below);
         runs.removeIf(run -> !files.runs().contains(run.file()));
     }
@@ -157,15 +157,15 @@ public final class KeyIndex extends RunIndex {
     public void truncateAfter(long cut) throws IOException {
         if (cut >= position) return;
         LOG.warn("key index truncated at={} from={}", cut, position);
-        next.giveUp();
-        merger.giveUp();
+        next.abort();
+        merger.abort();
         int kept = pending.count();
         while (kept > 0 && pending.record(kept - 1) >= cut) kept--;
-        pending.cutTo(kept);
+        pending.truncateTo(kept);
         boolean changed = false;
         position = cut;
         while (files.position() > cut) {
-            pending.cutTo(0);
+            pending.truncateTo(0);
             var run = runs.removeLast();
             // Keys that do not fit in memory are added again from the log.
             if (fitsInMemory(run.count())) run.copyBelow(cut, pending);
@@ -179,9 +179,9 @@ public final class KeyIndex extends RunIndex {
 
     /// Resets the index to empty at `start`.
     public void resetTo(long start) throws IOException {
-        next.giveUp();
-        merger.giveUp();
-        pending.cutTo(0);
+        next.abort();
+        merger.abort();
+        pending.truncateTo(0);
         runs.clear();
         startPosition = start;
         position = start;

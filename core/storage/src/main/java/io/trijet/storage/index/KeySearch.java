@@ -16,7 +16,7 @@ public final class KeySearch {
     private final KeyIndex.Query query;
     private final List<KeyIndex.Hit> found = new ArrayList<>();
     /// The log position at and above which all records have been searched.
-    private long lookedFrom = Long.MAX_VALUE;
+    private long searchedFrom = Long.MAX_VALUE;
 
     KeySearch(KeyIndex keys, OlderKeys older, KeyIndex.Query query) {
         this.keys = keys;
@@ -26,9 +26,9 @@ public final class KeySearch {
 
     /// Performs the next step, and returns false when the search is complete. A step that throws
     /// `ArchivedRecordException` can be retried.
-    public boolean goOn() throws IOException {
-        lookedFrom = lookedFrom == Long.MAX_VALUE ? keys.query(query, found) : older.find(query, lookedFrom, found);
-        return lookedFrom > query.startPosition() && found.size() < query.maxCount();
+    public boolean step() throws IOException {
+        searchedFrom = searchedFrom == Long.MAX_VALUE ? keys.query(query, found) : older.find(query, searchedFrom, found);
+        return searchedFrom > query.startPosition() && found.size() < query.maxCount();
     }
 
     /// Returns the hits found so far. Only hashes are compared, so a hit may belong to a different key.

@@ -24,7 +24,7 @@ public interface LogIndex extends AutoCloseable {
 
     /// Writes some of the in-memory entries, however few there are, so that old log segments can be deleted. Called
     /// every second until `durablePosition` is high enough.
-    void writeOn() throws IOException;
+    void flushStep() throws IOException;
 
     /// Frees memory that exceeds this index's share of the budget, which shrinks as other indexes grow. Called
     /// every second.

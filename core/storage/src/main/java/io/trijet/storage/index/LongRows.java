@@ -84,7 +84,7 @@ final class LongRows {
         begin += dropped;
         count -= dropped;
         for (; begin >= pool.blockRows(); begin -= pool.blockRows()) pool.release(blocks.removeFirst());
-        if (count == 0) cutTo(0);
+        if (count == 0) truncateTo(0);
         else if (count < pool.blockRows()) compact();
     }
 
@@ -98,7 +98,7 @@ final class LongRows {
     }
 
     /// Drops all but the first `remaining` rows.
-    void cutTo(int remaining) {
+    void truncateTo(int remaining) {
         count = Math.min(count, remaining);
         if (count == 0) begin = 0;
         while (blocks.size() > Math.ceilDiv(begin + count, pool.blockRows())) pool.release(blocks.removeLast());

@@ -17,7 +17,7 @@ final class MergeRule {
     static final Tunable MAX_BYTES = new Tunable("MergeRule.MAX_BYTES", 1 << 30, 1024);
 
     /// The minimum number of files that are worth merging.
-    private static final int FEWEST = 3;
+    private static final int MIN_FILES = 3;
 
     private static final Tunable SMALL_BYTES = new Tunable("MergeRule.SMALL_BYTES", 8 << 20, 128);
 
@@ -52,7 +52,7 @@ final class MergeRule {
         long bytes = 0;
         for (int i = 0; i < sizes.size(); i++) {
             bytes += sizes.get(i);
-            if (bytes > maxBytes && i - from >= FEWEST) return new Range(from, i);
+            if (bytes > maxBytes && i - from >= MIN_FILES) return new Range(from, i);
             boolean isLargeEnough = sizes.get(i) > maxBytes / 2;
             while (bytes > maxBytes || (isLargeEnough && from <= i)) bytes -= sizes.get(from++);
         }

@@ -84,13 +84,13 @@ final class MergedQueues implements RunFile.Content {
         private long next;
 
         /// Prepares to copy a queue, given its row in the queue table of the newest input file.
-        Copy(QueueTable.Line youngest) throws DamagedRunException {
-            key = youngest.key();
+        Copy(QueueTable.Line newestLine) throws DamagedRunException {
+            key = newestLine.key();
             var queue = queues.get(key);
             for (var run : old) if (queue != null && queue.spans(run)) extents.add(runs.extent(queue, run));
             // A queue that was dropped meanwhile, or has no messages, is listed with only its end offset.
             firstOffset = extents.isEmpty()
-                    ? youngest.firstOffset() + youngest.count()
+                    ? newestLine.firstOffset() + newestLine.count()
                     : extents.getFirst().firstOffset();
             next = firstOffset;
         }

@@ -13,15 +13,15 @@ final class MergedTimers implements RunFile.Content {
 
     private final TimerMerge merge;
     private final boolean hasOlder;
-    private final TimerRun.Summary youngest;
+    private final TimerRun.Summary newest;
     private final int pieceEntries;
     private long count;
 
-    MergedTimers(TimerMerge merge, boolean hasOlder, TimerRun.Summary youngest, Tuning tuning) {
+    MergedTimers(TimerMerge merge, boolean hasOlder, TimerRun.Summary newest, Tuning tuning) {
         pieceEntries = tuning.get(PIECE_ENTRIES);
         this.merge = merge;
         this.hasOlder = hasOlder;
-        this.youngest = youngest;
+        this.newest = newest;
     }
 
     @Override
@@ -33,7 +33,7 @@ final class MergedTimers implements RunFile.Content {
     public boolean write(RunWriter out) throws IOException {
         for (int looked = 0; looked < pieceEntries; looked++) {
             if (!merge.next()) return false;
-            boolean isKept = merge.isLeft() && (hasOlder || !merge.isMark());
+            boolean isKept = merge.isUncancelled() && (hasOlder || !merge.isMark());
             if (!isKept) continue;
             TimerRun.write(out.next(TimerRun.BYTES), merge.key(), merge.isMark());
             count++;
@@ -43,6 +43,6 @@ final class MergedTimers implements RunFile.Content {
 
     @Override
     public MemorySegment table() {
-        return TimerRun.table(count, youngest);
+        return TimerRun.table(count, newest);
     }
 }

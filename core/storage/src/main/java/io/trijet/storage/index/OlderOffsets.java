@@ -25,11 +25,11 @@ final class OlderOffsets {
 
     /// Recomputes, for each of the topic's queues, the first offset retained beyond the commit log. Called when the
     /// topic's start position may have moved.
-    void lookAgain(String topic) {
-        lookAgain(queues.queuesOf(topic));
+    void refresh(String topic) {
+        refresh(queues.queuesOf(topic));
     }
 
-    void lookAgain(Collection<ConsumeQueue> some) {
+    void refresh(Collection<ConsumeQueue> some) {
         for (var queue : some) {
             boolean hasNothing = messages.isEmpty() && queue.olderFrom() == OlderMessages.NOTHING;
             if (hasNothing) continue;

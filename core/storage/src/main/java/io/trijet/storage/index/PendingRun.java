@@ -53,7 +53,7 @@ final class PendingRun {
     }
 
     /// Completes the index file, or aborts it if the disk is too full. Called before its entries change.
-    void settle() throws IOException {
+    void finishOrAbort() throws IOException {
         if (draft != null && write(draft, Integer.MAX_VALUE)) finish();
     }
 
@@ -67,7 +67,7 @@ final class PendingRun {
             if (index.files.hasRoom(0)) throw e;
         }
         if (index.files.hasRoom(0)) return !hasMore;
-        giveUp();
+        abort();
         return false;
     }
 
@@ -80,12 +80,12 @@ final class PendingRun {
     }
 
     /// Aborts and deletes the unfinished index file, for example because its range of the log is truncated.
-    void giveUp() throws IOException {
+    void abort() throws IOException {
         var begun = draft;
         draft = null;
         if (begun == null) return;
         index.aborted();
-        begun.giveUp();
+        begun.abort();
     }
 
     /// Closes the unfinished file, which the next startup deletes.

@@ -27,10 +27,10 @@ public final class QueueCursor implements Comparable<QueueCursor> {
         this.queue = queue;
         this.offset = offset;
         this.to = to;
-        readOn();
+        readAhead();
     }
 
-    private void readOn() throws IOException {
+    private void readAhead() throws IOException {
         at = 0;
         // Skip messages that have expired in the meantime.
         offset = Math.max(offset, queues.minOffset(queue));
@@ -60,7 +60,7 @@ public final class QueueCursor implements Comparable<QueueCursor> {
     public void advance() throws IOException {
         offset++;
         at++;
-        if (at == read.size()) readOn();
+        if (at == read.size()) readAhead();
     }
 
     @Override

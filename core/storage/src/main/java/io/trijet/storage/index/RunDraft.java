@@ -56,7 +56,7 @@ final class RunDraft {
         file.close();
     }
 
-    void giveUp() throws IOException {
+    void abort() throws IOException {
         close();
         disk.delete(name);
     }

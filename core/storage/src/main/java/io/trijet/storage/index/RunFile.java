@@ -104,7 +104,7 @@ final class RunFile {
         var file = disk.open(name);
         try {
             var found = read(file, magic, layout, name);
-            if (found.isPresent() && (isFsynced || found.get().writeAgain())) return found;
+            if (found.isPresent() && (isFsynced || found.get().rewrite())) return found;
         } catch (IOException _) {
             // An unreadable file counts as corrupt and is rebuilt from the log.
         }
@@ -126,7 +126,7 @@ final class RunFile {
     }
 
     /// Rewrites and fsyncs the whole file. Returns false if the data does not match its checksum.
-    private boolean writeAgain() throws IOException {
+    private boolean rewrite() throws IOException {
         var crc = new CRC32C();
         long dataStart = (long) HEADER_BYTES + tableBytes;
         long size = dataStart + dataBytes;

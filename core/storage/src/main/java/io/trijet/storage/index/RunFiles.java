@@ -166,14 +166,14 @@ final class RunFiles implements AutoCloseable {
     private Fsynced settling(RunFile run, Fsynced.Next next) {
         return Fsynced.then(
                 () -> {
-                    if (isHere(run)) next.run();
+                    if (isLive(run)) next.run();
                 },
                 why -> {
-                    if (isHere(run)) failed.accept(why);
+                    if (isLive(run)) failed.accept(why);
                 });
     }
 
-    private boolean isHere(RunFile run) {
+    private boolean isLive(RunFile run) {
         return !closed && runs.contains(run);
     }
 
@@ -206,7 +206,7 @@ final class RunFiles implements AutoCloseable {
     }
 
     /// Deletes replaced files once the name of the merged file is durable.
-    void settleReplaced() {
+    void deleteReplacedWhenDurable() {
         var names = List.copyOf(replaced);
         disk.fsyncNames(
                 context.lane(),
@@ -223,7 +223,7 @@ final class RunFiles implements AutoCloseable {
 
     /// Durably deletes the files that a merge replaced. Called before index files are deleted at either end, so
     /// that a leftover file cannot be mistaken for the oldest valid one.
-    private void settleNow() throws IOException {
+    private void deleteReplacedNow() throws IOException {
         if (replaced.isEmpty()) return;
         disk.fsyncNames();
         deleteReplaced(List.copyOf(replaced));
@@ -239,7 +239,7 @@ final class RunFiles implements AutoCloseable {
     void deleteBelow(long position) throws IOException {
         boolean changed = false;
         while (wouldDeleteBelow(position)) {
-            if (!changed) settleNow();
+            if (!changed) deleteReplacedNow();
             delete(runs.removeFirst());
             changed = true;
         }
@@ -253,7 +253,7 @@ final class RunFiles implements AutoCloseable {
 
     /// Deletes the newest file. A crash before the next `fsyncNames` may bring it back.
     void dropLast() throws IOException {
-        settleNow();
+        deleteReplacedNow();
         var run = runs.removeLast();
         deleteLast(run.name(), runs.isEmpty());
         run.close();
@@ -261,7 +261,7 @@ final class RunFiles implements AutoCloseable {
 
     /// Replaces the newest file by one that ends at `to`, durable on return.
     RunFile shortenLast(long to, RunFile.Content content) throws IOException {
-        settleNow();
+        deleteReplacedNow();
         var old = List.of(runs.getLast());
         var run = draft(old, to, content).end();
         run.file().fsync();

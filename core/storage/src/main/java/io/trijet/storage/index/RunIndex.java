@@ -84,7 +84,7 @@ abstract class RunIndex implements LogIndex {
         assert fed >= position : fed + " below " + position;
         position = fed;
         if (!next.isBegun() && isRunDue()) begin();
-        if (next.advance(unstoredCount())) merger.look();
+        if (next.advance(unstoredCount())) merger.maybeMerge();
         trim();
     }
 
@@ -92,10 +92,10 @@ abstract class RunIndex implements LogIndex {
     public void trim() throws IOException {
         if (isClosed) return;
         if (unstoredBytes() > maxUnstoredBytes()) {
-            next.settle();
+            next.finishOrAbort();
             if (isRunDue()) begin();
-            next.settle();
-            merger.look();
+            next.finishOrAbort();
+            merger.maybeMerge();
         }
         account();
     }
@@ -117,10 +117,10 @@ abstract class RunIndex implements LogIndex {
     }
 
     @Override
-    public void writeOn() throws IOException {
+    public void flushStep() throws IOException {
         boolean isAnyLeft = !next.isBegun() && position > files.position();
         if (isAnyLeft && files.hasRoom((long) unstoredCount() * entryBytes)) begin();
-        if (next.advance(unstoredCount())) merger.look();
+        if (next.advance(unstoredCount())) merger.maybeMerge();
     }
 
     /// Returns true if enough entries or log bytes have accumulated for an index file, and the disk has room for

@@ -49,14 +49,14 @@ final class RunMerger {
     }
 
     /// Begins a merge if there is something to merge and none is running.
-    void look() {
+    void maybeMerge() {
         if (draft != null) return;
-        var settled = settled();
+        var settled = mergeableRuns();
         var range = MergeRule.next(settled.stream().map(RunFile::fileBytes).toList(), context.tuning());
         if (range.isEmpty()) return;
         old = List.copyOf(settled.subList(range.from(), range.until()));
         attempt++;
-        orLater(() -> {
+        runOrAbort(() -> {
             if (!files.hasRoom(old.stream().mapToLong(RunFile::fileBytes).sum())) return;
             draft = files.draft(old, old.getLast().to(), index.merged(old));
             long of = attempt;
@@ -72,24 +72,24 @@ final class RunMerger {
     }
 
     /// Runs `work`, and aborts the merge if it fails. The merge is retried after the next file is written.
-    private void orLater(Work work) {
+    private void runOrAbort(Work work) {
         try {
             work.run();
         } catch (DamagedRunException e) {
             // The file stays. Queries that need the lost entries report the damage.
             LOG.error("damaged index file is not merged file={}", e.run().name());
             damaged.add(e.run());
-            giveUp();
-            context.lane().post(this::look);
+            abort();
+            context.lane().post(this::maybeMerge);
         } catch (IOException e) {
             LOG.warn("merging index files failed, will retry later why={}", e.toString());
-            giveUp();
+            abort();
         }
     }
 
     /// Returns the files that may be merged: those after the last damaged file, except for the newest ones, whose
     /// fsync may still be in flight.
-    private List<RunFile> settled() {
+    private List<RunFile> mergeableRuns() {
         var found = new ArrayList<RunFile>();
         var all = files.runs();
         for (var run : all.subList(0, Math.max(0, all.size() - RunFiles.MAX_UNSYNCED))) {
@@ -113,7 +113,7 @@ final class RunMerger {
     private void step() {
         var writing = draft;
         if (writing == null) return;
-        orLater(() -> {
+        runOrAbort(() -> {
             if (writing.write(context.clock(), context.clock().nanos() + STEP_NANOS)) pause();
             else finish(writing.end());
         });
@@ -132,18 +132,18 @@ final class RunMerger {
         forget();
         files.replace(merged, run);
         index.replaced(merged, run);
-        files.settleReplaced();
+        files.deleteReplacedWhenDurable();
         context.meter().add(StorageMetric.INDEX_RUNS_MERGED, merged.size());
-        look();
+        maybeMerge();
     }
 
     /// Aborts the current merge and deletes its file. Called before the index files are modified in any other way.
-    void giveUp() {
+    void abort() {
         var begun = draft;
         if (begun == null) return;
         forget();
         try {
-            begun.giveUp();
+            begun.abort();
         } catch (IOException e) {
             failed.accept(e);
         }

@@ -37,7 +37,7 @@ public final class TimerIndex extends RunIndex {
 
     private final ArrayList<TimerRun> runs = new ArrayList<>();
     /// The timers that are only in memory and have not been taken for delivery.
-    private final TreeSet<TimerKey> young = new TreeSet<>();
+    private final TreeSet<TimerKey> inMemory = new TreeSet<>();
     /// The tombstones, not yet written to disk, of completed timers that are stored in index files.
     private final TreeSet<TimerKey> marks = new TreeSet<>();
 
@@ -96,7 +96,7 @@ public final class TimerIndex extends RunIndex {
 
     /// Discards the in-memory state and reloads it from the index files.
     private void restore() {
-        young.clear();
+        inMemory.clear();
         marks.clear();
         taken.clear();
         var summary = runs.isEmpty() ? Summary.NOTHING : runs.getLast().summary();
@@ -140,7 +140,7 @@ public final class TimerIndex extends RunIndex {
 
     /// Adds the timer of a delayed message. Returns false if it was already present.
     public boolean add(TimerKey key) {
-        boolean isNew = young.add(key);
+        boolean isNew = inMemory.add(key);
         if (isNew) pending++;
         return isNew;
     }
@@ -150,7 +150,7 @@ public final class TimerIndex extends RunIndex {
     public boolean done(TimerKey key) {
         if (key.position() < begin) return false;
         boolean wasTaken = taken.remove(key);
-        boolean wasPending = key.position() < files.position() ? marks.add(key) : young.remove(key) || wasTaken;
+        boolean wasPending = key.position() < files.position() ? marks.add(key) : inMemory.remove(key) || wasTaken;
         if (wasPending) pending--;
         if (key.equals(first)) first = null;
         return wasPending;
@@ -160,10 +160,10 @@ public final class TimerIndex extends RunIndex {
     public void fedTo(long fed) throws IOException {
         assert fed >= position : fed + " below " + position;
         position = fed;
-        look(tuning.get(STEP_ENTRIES));
+        findFirstWaiting(tuning.get(STEP_ENTRIES));
         if (isRunDue()) {
             flush();
-            merger.look();
+            merger.maybeMerge();
         }
         account();
     }
@@ -183,34 +183,34 @@ public final class TimerIndex extends RunIndex {
 
     @Override
     int unstoredCount() {
-        return young.size() + marks.size();
+        return inMemory.size() + marks.size();
     }
 
     @Override
     void begin() throws IOException {
-        for (var key : taken) if (key.position() >= files.position()) young.add(key);
+        for (var key : taken) if (key.position() >= files.position()) inMemory.add(key);
         var summary = new Summary(pending, begin, firstPending());
-        next.begin(position, unstoredCount(), new PendingTimers(young, marks, summary));
+        next.begin(position, unstoredCount(), new PendingTimers(inMemory, marks, summary));
     }
 
     @Override
     void aborted() {
-        young.removeAll(taken);
+        inMemory.removeAll(taken);
     }
 
     @Override
     void written(RunFile run) throws IOException {
         runs.add(new TimerRun(run));
         raiseFloors();
-        readAgainFrom(young.isEmpty() ? passed : young.first());
-        young.clear();
+        readAgainFrom(inMemory.isEmpty() ? passed : inMemory.first());
+        inMemory.clear();
         marks.clear();
     }
 
     /// Returns a lower bound on the keys of all pending timers.
     private TimerKey firstPending() {
         var lowest = first == null ? passed : first;
-        if (!young.isEmpty()) lowest = min(lowest, young.first());
+        if (!inMemory.isEmpty()) lowest = min(lowest, inMemory.first());
         return taken.isEmpty() ? lowest : min(lowest, taken.first());
     }
 
@@ -220,7 +220,7 @@ public final class TimerIndex extends RunIndex {
 
     /// Searches the index files for the first timer that is neither completed nor being delivered. Returns false if
     /// the search is unfinished after `maxEntries`.
-    private boolean look(int maxEntries) throws IOException {
+    private boolean findFirstWaiting(int maxEntries) throws IOException {
         if (first != null) return true;
         try {
             if (merge == null) merge = new TimerMerge(runs, passed, tuning);
@@ -244,7 +244,7 @@ public final class TimerIndex extends RunIndex {
     /// Returns true if the reader's current entry is a timer that is neither completed nor being delivered, and its
     /// message is still in the log.
     boolean isWaiting(TimerMerge at) {
-        return at.isLeft()
+        return at.isUncancelled()
                 && !at.isMark()
                 && at.key().position() >= keptFrom
                 && !marks.contains(at.key())
@@ -255,11 +255,11 @@ public final class TimerIndex extends RunIndex {
     /// `nextDueMillis`.
     public List<TimerKey> take(long nowMillis, int maxCount) throws IOException {
         var due = new ArrayList<TimerKey>();
-        while (due.size() < maxCount && look(tuning.get(STEP_ENTRIES))) {
+        while (due.size() < maxCount && findFirstWaiting(tuning.get(STEP_ENTRIES))) {
             var next = next();
             if (next == null || next.dueMillis() > nowMillis) break;
             if (next.equals(first)) first = null;
-            else young.remove(next);
+            else inMemory.remove(next);
             taken.add(next);
             due.add(next);
         }
@@ -275,7 +275,7 @@ public final class TimerIndex extends RunIndex {
     /// just found it in them.
     boolean take(TimerKey key, boolean isKnown) {
         boolean isWaiting = key.position() >= files.position()
-                ? young.remove(key)
+                ? inMemory.remove(key)
                 : isKnown && !marks.contains(key) && !taken.contains(key);
         if (!isWaiting) return false;
         taken.add(key);
@@ -294,14 +294,14 @@ public final class TimerIndex extends RunIndex {
 
     /// Returns true if the timer is in the index and not done, whether or not it is taken for delivery.
     public boolean isPending(TimerKey key) throws IOException {
-        return taken.contains(key) || (key.position() >= files.position() ? young.contains(key) : isLeftInFiles(key));
+        return taken.contains(key) || (key.position() >= files.position() ? inMemory.contains(key) : isLeftInFiles(key));
     }
 
     /// Returns the first timer above `key` that is taken for delivery or only in memory, or `LAST` if there is
     /// none.
     TimerKey inMemoryAfter(TimerKey key) {
         return min(
-                Objects.requireNonNullElse(young.higher(key), TimerKey.LAST),
+                Objects.requireNonNullElse(inMemory.higher(key), TimerKey.LAST),
                 Objects.requireNonNullElse(taken.higher(key), TimerKey.LAST));
     }
 
@@ -318,7 +318,7 @@ public final class TimerIndex extends RunIndex {
 
     private @Nullable TimerKey next() {
         var inFiles = first == null ? passed : first;
-        var next = young.isEmpty() ? inFiles : min(inFiles, young.first());
+        var next = inMemory.isEmpty() ? inFiles : min(inFiles, inMemory.first());
         return next.equals(TimerKey.LAST) ? null : next;
     }
 
@@ -330,13 +330,13 @@ public final class TimerIndex extends RunIndex {
     }
 
     /// Releases all timers that are taken for delivery but not done, so that they can be taken again.
-    public void giveBack() {
-        for (var key : List.copyOf(taken)) giveBack(key);
+    public void release() {
+        for (var key : List.copyOf(taken)) release(key);
     }
 
-    public void giveBack(TimerKey key) {
+    public void release(TimerKey key) {
         if (!taken.remove(key)) return;
-        if (key.position() >= files.position()) young.add(key);
+        if (key.position() >= files.position()) inMemory.add(key);
         else readAgainFrom(key);
     }
 
@@ -350,9 +350,9 @@ public final class TimerIndex extends RunIndex {
     }
 
     /// Returns the in-memory timers, not yet taken for delivery, whose messages are below the position `limit`.
-    List<TimerKey> youngBelow(long limit) {
+    List<TimerKey> inMemoryBelow(long limit) {
         if (limit <= files.position()) return List.of();
-        return young.stream().filter(key -> key.position() < limit).toList();
+        return inMemory.stream().filter(key -> key.position() < limit).toList();
     }
 
     @Override
@@ -361,7 +361,7 @@ public final class TimerIndex extends RunIndex {
         // Timers between `position` and `below` will never be added, so their completion marks must not lower the
         // count.
         if (position < below) resetTo(below);
-        if (files.wouldDeleteBelow(below)) merger.giveUp();
+        if (files.wouldDeleteBelow(below)) merger.abort();
         files.deleteBelow(below);
         if (runs.removeIf(run -> !files.runs().contains(run.file()))) readAgainFrom(passed);
     }
@@ -370,7 +370,7 @@ public final class TimerIndex extends RunIndex {
     public void truncateAfter(long cut) throws IOException {
         if (cut >= position) return;
         LOG.warn("timer index truncated at={} from={}", cut, position);
-        merger.giveUp();
+        merger.abort();
         dropRunsAfter(cut);
         // The remaining runs may end before the log begins.
         if (position < keptFrom) resetTo(Math.min(keptFrom, cut));
@@ -392,7 +392,7 @@ public final class TimerIndex extends RunIndex {
 
     /// Resets the index to empty at `start`.
     public void resetTo(long start) throws IOException {
-        merger.giveUp();
+        merger.abort();
         runs.clear();
         var nothing = new Summary(0, start, TimerKey.FIRST);
         files.resetTo(start, new PendingTimers(new TreeSet<>(), new TreeSet<>(), nothing));
@@ -403,7 +403,7 @@ public final class TimerIndex extends RunIndex {
     /// Marks the damaged index file and all later ones to be rebuilt from the log at the next startup.
     IOException discard(DamagedRunException damage) throws IOException {
         LOG.error("{}", damage.getMessage());
-        merger.giveUp();
+        merger.abort();
         var before = new Summary(0, begin, TimerKey.FIRST);
         for (var run : runs) {
             if (run.file().equals(damage.run())) break;

@@ -93,7 +93,7 @@ final class TimerMerge {
     }
 
     /// Returns false if the index files contain both the current timer and its tombstone, which cancel each other.
-    boolean isLeft() {
+    boolean isUncancelled() {
         return isLeft;
     }
 

@@ -15,7 +15,7 @@ public final class TimerScan {
     private List<TimerRun> runs = List.of();
     private @Nullable TimerMerge merge;
     private TimerKey passed = TimerKey.FIRST;
-    private boolean hasLookedAtYoung;
+    private boolean hasScannedMemory;
     private boolean isOver;
 
     TimerScan(TimerIndex index, long limit) {
@@ -31,8 +31,8 @@ public final class TimerScan {
     /// below the log position `limit`. The first call also examines all in-memory timers.
     public List<TimerKey> next(int maxEntries) throws IOException {
         var found = new ArrayList<TimerKey>();
-        if (!hasLookedAtYoung) found.addAll(index.youngBelow(limit));
-        hasLookedAtYoung = true;
+        if (!hasScannedMemory) found.addAll(index.inMemoryBelow(limit));
+        hasScannedMemory = true;
         try {
             var reader = reader();
             for (int looked = 0; looked < maxEntries; looked++) {

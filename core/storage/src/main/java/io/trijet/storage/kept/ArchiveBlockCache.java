@@ -38,7 +38,7 @@ final class ArchiveBlockCache {
     private static final Tunable MAX_BLOCK_BYTES = new Tunable("ArchiveBlockCache.MAX_BLOCK_BYTES", 1 << 20, 2048);
     private static final Tunable MAX_BLOCKS = new Tunable("ArchiveBlockCache.MAX_BLOCKS", 256, 16);
     private static final Tunable MAX_UNDER_WAY = new Tunable("ArchiveBlockCache.MAX_UNDER_WAY", 8, 1);
-    private static final long REST_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long BACKOFF_NANOS = Duration.ofSeconds(5).toNanos();
     private static final String NO_SPACE = "not enough disk space to cache it";
 
     private final StorageContext context;
@@ -48,16 +48,16 @@ final class ArchiveBlockCache {
     private final int blockBytes;
     private final Consumer<String> whenReported;
     /// The slot of each cached block in the file, least recently used first.
-    private final Map<Block, Integer> places = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Block, Integer> slots = new LinkedHashMap<>(16, 0.75f, true);
     /// The slots that were freed because their blocks were corrupt.
     private final ArrayDeque<Integer> free = new ArrayDeque<>();
 
-    private int placeCount;
+    private int slotCount;
     /// True if a full disk kept the file from growing when it last needed to.
     private boolean isDiskFull;
-    private final Set<Block> underWay = new HashSet<>();
+    private final Set<Block> inFlight = new HashSet<>();
     /// The objects with a fetch that was deferred because too many fetches were in flight.
-    private final Set<String> putOff = new HashSet<>();
+    private final Set<String> deferred = new HashSet<>();
 
     private final Map<String, Rejection> rejections = new HashMap<>();
     /// The cache file; null until the first fetch completes.
@@ -69,7 +69,7 @@ final class ArchiveBlockCache {
     private record Rejection(String why, long untilNanos) {}
 
     /// A requested byte range of an object. Read-ahead stops at `end`.
-    record Wanted(String object, long position, long bytes, long end) {}
+    record ObjectRange(String object, long position, long bytes, long end) {}
 
     /// Creates an empty cache. `whenReported` receives the name of an object when one of its blocks has arrived, or
     /// cannot be fetched for now.
@@ -99,24 +99,24 @@ final class ArchiveBlockCache {
     }
 
     /// Returns the requested bytes if all are cached. Starts fetching any missing blocks and the read-ahead blocks.
-    Optional<MemorySegment> read(Wanted wanted) throws IOException {
+    Optional<MemorySegment> read(ObjectRange wanted) throws IOException {
         long first = wanted.position / blockBytes;
         long last = (wanted.position + wanted.bytes - 1) / blockBytes;
         // Blocks beyond the capacity would evict the requested ones, which would then be refetched forever.
-        long capacity = isDiskFull && !log.hasSpare(blockBytes) ? placeCount : context.tuned(MAX_BLOCKS);
+        long capacity = isDiskFull && !log.hasSpare(blockBytes) ? slotCount : context.tuned(MAX_BLOCKS);
         if (last - first >= capacity) {
             if (rejection(wanted.object).isEmpty()) reject(wanted.object, NO_SPACE);
             return Optional.empty();
         }
-        boolean isHere = true;
-        for (long number = first; number <= last; number++) isHere &= fetch(wanted, number);
+        boolean isCached = true;
+        for (long number = first; number <= last; number++) isCached &= fetch(wanted, number);
         long lastAhead = Math.min(last + context.tuned(AHEAD), first + capacity - 1);
         for (long number = last + 1; number <= lastAhead && number * blockBytes < wanted.end; number++)
             fetch(wanted, number);
-        return isHere ? Optional.of(copy(wanted)) : Optional.empty();
+        return isCached ? Optional.of(copy(wanted)) : Optional.empty();
     }
 
-    private MemorySegment copy(Wanted wanted) throws IOException {
+    private MemorySegment copy(ObjectRange wanted) throws IOException {
         var source = file;
         if (source == null) throw new IOException("no block has been fetched");
         var bytes = MemorySegment.ofArray(new byte[Math.toIntExact(wanted.bytes)]);
@@ -124,64 +124,64 @@ final class ArchiveBlockCache {
             long position = wanted.position + at;
             long inBlock = position % blockBytes;
             long size = Math.min(wanted.bytes - at, blockBytes - inBlock);
-            var place = places.get(new Block(wanted.object, position / blockBytes));
-            if (place == null) throw new IOException("a block was evicted");
-            source.read((long) place * blockBytes + inBlock, bytes.asSlice(at, size));
+            var slot = slots.get(new Block(wanted.object, position / blockBytes));
+            if (slot == null) throw new IOException("a block was evicted");
+            source.read((long) slot * blockBytes + inBlock, bytes.asSlice(at, size));
             at += size;
         }
         return bytes;
     }
 
     /// Returns true if the block is cached. Otherwise starts fetching it, if possible.
-    private boolean fetch(Wanted wanted, long number) {
+    private boolean fetch(ObjectRange wanted, long number) {
         var block = new Block(wanted.object, number);
-        if (places.get(block) != null) return true;
-        if (underWay.contains(block) || rejection(wanted.object).isPresent()) return false;
-        if (underWay.size() >= context.tuned(MAX_UNDER_WAY)) {
-            putOff.add(wanted.object);
+        if (slots.get(block) != null) return true;
+        if (inFlight.contains(block) || rejection(wanted.object).isPresent()) return false;
+        if (inFlight.size() >= context.tuned(MAX_UNDER_WAY)) {
+            deferred.add(wanted.object);
             return false;
         }
-        underWay.add(block);
+        inFlight.add(block);
         long position = number * blockBytes;
         int bytes = (int) Math.min(blockBytes, wanted.end - position);
-        archive.get(wanted.object, position, bytes, context.lane(), new ObjectStorage.Answer<>() {
+        archive.get(wanted.object, position, bytes, context.lane(), new ObjectStorage.Callback<>() {
             @Override
-            public void came(MemorySegment result) {
-                if (!underWay.remove(block)) return;
+            public void completed(MemorySegment result) {
+                if (!inFlight.remove(block)) return;
                 if (result.byteSize() == bytes) take(block, result);
                 else reject(block.object, "it ends prematurely at " + (position + result.byteSize()));
-                reportPutOff();
+                notifyDeferred();
             }
 
             @Override
             public void failed(IOException why) {
-                if (!underWay.remove(block)) return;
+                if (!inFlight.remove(block)) return;
                 reject(block.object, String.valueOf(why.getMessage()));
-                reportPutOff();
+                notifyDeferred();
             }
         });
         return false;
     }
 
     /// Notifies the readers of deferred fetches that another fetch can start.
-    private void reportPutOff() {
-        var all = List.copyOf(putOff);
-        putOff.clear();
+    private void notifyDeferred() {
+        var all = List.copyOf(deferred);
+        deferred.clear();
         all.forEach(whenReported);
     }
 
     private void take(Block block, MemorySegment bytes) {
         assert bytes.byteSize() <= blockBytes : bytes.byteSize() + " bytes exceed a slot of " + blockBytes;
         try {
-            int place = place();
-            if (place < 0) {
+            int slot = allocateSlot();
+            if (slot < 0) {
                 reject(block.object, NO_SPACE);
                 return;
             }
             var target = file;
             if (target == null) file = target = kept.disk().create(NAME, 0);
-            target.write((long) place * blockBytes, bytes);
-            places.put(block, place);
+            target.write((long) slot * blockBytes, bytes);
+            slots.put(block, slot);
             context.meter().add(StorageMetric.ARCHIVE_BYTES_FETCHED, bytes.byteSize());
             whenReported.accept(block.object);
         } catch (IOException e) {
@@ -192,30 +192,30 @@ final class ArchiveBlockCache {
 
     /// Allocates a slot for one block, evicting the least recently used block if necessary. Returns -1 if no slot
     /// is available.
-    private int place() throws IOException {
+    private int allocateSlot() throws IOException {
         if (!free.isEmpty()) return free.removeFirst();
-        if (placeCount < context.tuned(MAX_BLOCKS)) {
+        if (slotCount < context.tuned(MAX_BLOCKS)) {
             isDiskFull = !log.hasSpare(blockBytes);
-            if (!isDiskFull) return placeCount++;
+            if (!isDiskFull) return slotCount++;
         }
-        var oldest = places.entrySet().iterator();
+        var oldest = slots.entrySet().iterator();
         if (!oldest.hasNext()) return -1;
-        int place = oldest.next().getValue();
+        int slot = oldest.next().getValue();
         oldest.remove();
-        return place;
+        return slot;
     }
 
     /// Records a read failure and starts a backoff, during which the object is not requested.
     void reject(String object, String why) {
         context.meter().add(StorageMetric.ARCHIVE_READS_FAILED, 1);
         LOG.error("archived messages cannot be read object={} why={}", object, why);
-        rejections.put(object, new Rejection(why, context.clock().nanos() + REST_NANOS));
+        rejections.put(object, new Rejection(why, context.clock().nanos() + BACKOFF_NANOS));
         whenReported.accept(object);
     }
 
     /// Evicts all blocks of an object that turned out to be corrupt, and starts a backoff.
     void drop(String object, String why) {
-        places.entrySet().removeIf(known -> {
+        slots.entrySet().removeIf(known -> {
             boolean isOfIt = known.getKey().object.equals(object);
             if (isOfIt) free.add(known.getValue());
             return isOfIt;
@@ -225,16 +225,16 @@ final class ArchiveBlockCache {
 
     /// Discards the cache and abandons the fetches in flight, without notifying their readers.
     void close() {
-        underWay.clear();
-        putOff.clear();
+        inFlight.clear();
+        deferred.clear();
         discardBlocks();
     }
 
     /// Deletes the file. Fetches in progress continue into a new one, because readers are waiting for them.
     void discardBlocks() {
-        places.clear();
+        slots.clear();
         free.clear();
-        placeCount = 0;
+        slotCount = 0;
         var open = file;
         file = null;
         if (open == null) return;

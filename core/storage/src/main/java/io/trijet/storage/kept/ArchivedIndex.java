@@ -74,9 +74,9 @@ final class ArchivedIndex {
     }
 
     private void get(long position, int bytes, Next next) {
-        archive.get(archived.object(), position, bytes, context.lane(), new ObjectStorage.Answer<>() {
+        archive.get(archived.object(), position, bytes, context.lane(), new ObjectStorage.Callback<>() {
             @Override
-            public void came(MemorySegment result) {
+            public void completed(MemorySegment result) {
                 if (isOver) return;
                 try {
                     if (result.byteSize() == bytes) next.accept(result);
@@ -94,7 +94,7 @@ final class ArchivedIndex {
     }
 
     private void begin(MemorySegment frame) throws IOException {
-        var found = KeptShape.decode(frame, archived.bytes()).filter(this::isIt);
+        var found = KeptShape.decode(frame, archived.bytes()).filter(this::matches);
         if (found.isEmpty()) {
             fail("the object holds a different file");
             return;
@@ -107,17 +107,17 @@ final class ArchivedIndex {
         var target = kept.disk().create(NAME, 0);
         file = target;
         target.write(0, frame);
-        goOn(found.get(), target, found.get().keysAt());
+        fetchNext(found.get(), target, found.get().keysAt());
     }
 
-    private boolean isIt(KeptShape shape) {
+    private boolean matches(KeptShape shape) {
         return shape.from() == archived.from()
                 && shape.to() == archived.to()
                 && shape.wholeCrc() == archived.checksum()
                 && shape.fileBytes() == archived.bytes();
     }
 
-    private void goOn(KeptShape shape, DiskFile target, long position) {
+    private void fetchNext(KeptShape shape, DiskFile target, long position) {
         long left = archived.bytes() - position;
         if (left == 0) {
             end(target);
@@ -126,7 +126,7 @@ final class ArchivedIndex {
         get(position, (int) Math.min(context.tuned(PIECE_BYTES), left), bytes -> {
             checksum.update(bytes.asByteBuffer());
             target.write(position - shape.dataBytes(), bytes);
-            goOn(shape, target, position + bytes.byteSize());
+            fetchNext(shape, target, position + bytes.byteSize());
         });
     }
 
@@ -172,12 +172,12 @@ final class ArchivedIndex {
     }
 
     private void fail(String why) {
-        giveUp();
+        abort();
         outcome.failed(why);
     }
 
     private void diskFailed(IOException why) {
-        giveUp();
+        abort();
         outcome.diskFailed(why);
     }
 
@@ -185,7 +185,7 @@ final class ArchivedIndex {
         return isOver;
     }
 
-    void giveUp() {
+    void abort() {
         isOver = true;
         var open = file;
         file = null;

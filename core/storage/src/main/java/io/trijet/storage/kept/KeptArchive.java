@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 /// keeps them, however long that takes.
 public final class KeptArchive implements ArchivedRecords {
     private static final Logger LOG = LoggerFactory.getLogger(KeptArchive.class);
-    private static final long REST_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long BACKOFF_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final StorageContext context;
     private final Optional<ObjectStorage> archive;
@@ -53,7 +53,7 @@ public final class KeptArchive implements ArchivedRecords {
     /// The index download in progress; null if there is none.
     private @Nullable ArchivedIndex copying;
 
-    private long restUntilNanos;
+    private long backoffUntilNanos;
 
     /// Callbacks that notify the shard of archive events.
     public interface Listener {
@@ -91,14 +91,14 @@ public final class KeptArchive implements ArchivedRecords {
         this.log = log;
         this.kept = kept;
         this.listener = listener;
-        restUntilNanos = context.clock().nanos();
+        backoffUntilNanos = context.clock().nanos();
         blocks = archive.map(
                 storage -> new ArchiveBlockCache(context, storage, log, kept, segmentBytes, this::reported));
-        kept.continueInto(this, archive.isPresent());
+        kept.setArchive(this, archive.isPresent());
     }
 
     /// Sets the complete list of archived files, keyed by end position. The list must come from committed state.
-    public void become(SortedMap<Long, ArchivedFile> all) {
+    public void setFiles(SortedMap<Long, ArchivedFile> all) {
         files = all;
         if (isKnown) return;
         isKnown = true;
@@ -162,9 +162,9 @@ public final class KeptArchive implements ArchivedRecords {
                 rejection.isEmpty());
     }
 
-    private static ArchiveBlockCache.Wanted wanted(KeptFile file, String object, Place place) {
+    private static ArchiveBlockCache.ObjectRange wanted(KeptFile file, String object, Place place) {
         long end = KeptShape.BYTES + file.dataBytes();
-        return new ArchiveBlockCache.Wanted(object, KeptShape.BYTES + place.offset(), place.bytes(), end);
+        return new ArchiveBlockCache.ObjectRange(object, KeptShape.BYTES + place.offset(), place.bytes(), end);
     }
 
     private MemorySegment checked(MemorySegment bytes, String object, Place place) throws CorruptRecordException {
@@ -221,7 +221,7 @@ public final class KeptArchive implements ArchivedRecords {
         // Only a range below the log's start is final, because no more messages can be copied out of it.
         boolean isReady = oldest != kept.files().getLast()
                 && !kept.damage().has(oldest)
-                && !oldest.isCut()
+                && !oldest.isTrimmed()
                 && oldest.to() <= log.startPosition()
                 && oldest.to() > archivedEnd;
         return isReady ? upload(oldest) : Optional.empty();
@@ -230,7 +230,7 @@ public final class KeptArchive implements ArchivedRecords {
     /// Prepares the file's upload, or returns empty if the file is corrupt. Takes the last record's position from
     /// the record's header, because the positions in the file's index have no checksum.
     private Optional<Upload> upload(KeptFile file) {
-        assert !file.isArchived() && !file.isCut() : "upload of the archived or trimmed " + file.path();
+        assert !file.isArchived() && !file.isTrimmed() : "upload of the archived or trimmed " + file.path();
         var shape = file.shape();
         try {
             long lastRecord = RecordLayout.position(file.record(kept.lastRecord(file), this), 0);
@@ -264,7 +264,7 @@ public final class KeptArchive implements ArchivedRecords {
     /// local index is damaged. The downloaded index replaces the local data. Call periodically.
     public void replaceNext() {
         if (kept.isIncomplete()) return;
-        if (copying != null || archive.isEmpty() || context.clock().nanos() - restUntilNanos < 0) return;
+        if (copying != null || archive.isEmpty() || context.clock().nanos() - backoffUntilNanos < 0) return;
         var here = new TreeSet<Long>();
         for (var file : kept.files())
             if (isListed(file) && !kept.damage().has(file))
@@ -314,7 +314,7 @@ public final class KeptArchive implements ArchivedRecords {
 
         @Override
         public void failed(String why) {
-            rest();
+            backOff();
             context.meter().add(StorageMetric.ARCHIVE_READS_FAILED, 1);
             LOG.warn(
                     "kept messages remain on the local disk for now: cannot read archive object {} why={}",
@@ -329,15 +329,15 @@ public final class KeptArchive implements ArchivedRecords {
         }
     }
 
-    private void rest() {
+    private void backOff() {
         copying = null;
-        restUntilNanos = context.clock().nanos() + REST_NANOS;
+        backoffUntilNanos = context.clock().nanos() + BACKOFF_NANOS;
     }
 
     /// Aborts the index download and clears the list of archived files, after the log or the broker's state was
     /// truncated or replaced.
     public void forget() {
-        if (copying != null) copying.giveUp();
+        if (copying != null) copying.abort();
         copying = null;
         files = Collections.emptySortedMap();
         awaited.clear();

@@ -33,7 +33,7 @@ public final class KeptBackup {
 
     /// A running cluster that supplies the kept files (messages retained beyond the commit log) to back up.
     public interface Source {
-        KeptFetchResponse ask(KeptFetchRequest ask) throws IOException;
+        KeptFetchResponse fetch(KeptFetchRequest request) throws IOException;
     }
 
     /// Thrown if one of a backup's files in `kept/` is missing or corrupt.
@@ -117,7 +117,7 @@ public final class KeptBackup {
         var point = resumePoint();
         int attempts = 0;
         while (point.end() < until) {
-            switch (source.ask(new KeptFetchRequest(point, until, NO_FILE, 0))) {
+            switch (source.fetch(new KeptFetchRequest(point, until, NO_FILE, 0))) {
                 case KeptFetchResponse.Whole _ -> {
                     return;
                 }
@@ -128,7 +128,7 @@ public final class KeptBackup {
                 }
                 case KeptFetchResponse.Piece first -> {
                     if (isLast(first)
-                            || take(source, new KeptFetchRequest(point, until, first.file(), 0), first, copied)) {
+                            || download(source, new KeptFetchRequest(point, until, first.file(), 0), first, copied)) {
                         point = new KeptPoint(end(), -1, 0);
                         attempts = 0;
                     } else if (++attempts == MAX_ATTEMPTS) {
@@ -154,7 +154,7 @@ public final class KeptBackup {
             // The corrupt file will be copied again.
             return new KeptPoint(last.from(), -1, 0);
         } finally {
-            last.rest();
+            last.closeFile();
         }
     }
 
@@ -168,7 +168,7 @@ public final class KeptBackup {
 
     /// Downloads one file and adds it to the backup. Returns false if it is corrupt or the source switched to
     /// another file.
-    private boolean take(Source source, KeptFetchRequest ask, KeptFetchResponse.Piece first, LongConsumer copied)
+    private boolean download(Source source, KeptFetchRequest request, KeptFetchResponse.Piece first, LongConsumer copied)
             throws IOException {
         if (disk.usableBytes() < first.total())
             throw new IOException("the destination disk is full: free up space on it");
@@ -176,8 +176,8 @@ public final class KeptBackup {
         try (var target = disk.create(KeptExchange.NAME, 0)) {
             target.write(0, first.bytes());
             for (long at = first.bytes().byteSize(); at < first.total(); ) {
-                var answer = source.ask(new KeptFetchRequest(ask.point(), ask.until(), ask.file(), at));
-                if (!(answer instanceof KeptFetchResponse.Piece next) || !isNext(first, at, next)) return false;
+                var response = source.fetch(new KeptFetchRequest(request.point(), request.until(), request.file(), at));
+                if (!(response instanceof KeptFetchResponse.Piece next) || !isNext(first, at, next)) return false;
                 target.write(at, next.bytes());
                 at += next.bytes().byteSize();
             }

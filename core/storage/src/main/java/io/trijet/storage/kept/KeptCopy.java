@@ -190,7 +190,7 @@ final class KeptCopy {
     }
 
     private void copy(long record, int bytes, KeptDraft out) throws IOException {
-        try (var view = log.glance(record, bytes)) {
+        try (var view = log.transientView(record, bytes)) {
             var reader = RecordReader.verifying(view.bytes(), record);
             if (!reader.next()) throw new CorruptRecordException(record, "the log ends there");
             out.record(record, view.bytes().asSlice(0, reader.size()));
@@ -212,8 +212,8 @@ final class KeptCopy {
         return ended.end(end);
     }
 
-    void giveUp() throws IOException {
-        if (draft != null) draft.giveUp();
+    void abort() throws IOException {
+        if (draft != null) draft.abort();
         draft = null;
     }
 }

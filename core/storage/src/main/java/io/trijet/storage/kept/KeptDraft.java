@@ -165,7 +165,7 @@ final class KeptDraft {
         return file;
     }
 
-    void giveUp() throws IOException {
+    void abort() throws IOException {
         file.close();
         disk.delete(NAME);
     }

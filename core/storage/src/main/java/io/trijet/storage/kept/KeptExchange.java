@@ -33,20 +33,20 @@ public final class KeptExchange {
     private final Shard shard;
     private final Consumer<IOException> failed;
     /// The file that is being received; null if there is none.
-    private @Nullable Taking taking;
+    private @Nullable IncomingFile incoming;
 
-    private long takenTo;
+    private long receivedTo;
 
     /// Callbacks to the shard whose files are being sent or received.
     public interface Shard {
         /// Called when files with messages of the given topics were received from another replica, or deleted in
         /// order to be refetched.
-        void taken(Set<String> topics);
+        void keptMessagesChanged(Set<String> topics);
 
         /// Returns true if all messages below `position` that must outlive the commit log have been copied to
         /// `kept/`, even if they are also still in the log. Otherwise starts copying them if possible, and the
         /// caller should retry later. `isCurrent` is true if this replica is the leader and its log is complete.
-        boolean isSharedBelow(long position, boolean isCurrent) throws IOException;
+        boolean isFetchableBelow(long position, boolean isCurrent) throws IOException;
 
         /// Returns the position of a log record that must be copied to `kept/` for longer retention but cannot be
         /// read, if any. Other replicas may have already copied it and deleted it from their logs.
@@ -54,7 +54,7 @@ public final class KeptExchange {
     }
 
     /// The result of receiving one chunk of a file.
-    public enum Taken {
+    public enum ReceiveResult {
         /// The file is still incomplete, and the next chunk can be requested.
         PIECE,
         /// The last chunk has arrived, and the file is durable.
@@ -76,14 +76,14 @@ public final class KeptExchange {
     }
 
     /// A partially received file.
-    private static final class Taking {
+    private static final class IncomingFile {
         final KeptFetchResponse.Piece first;
         final DiskFile file;
         final KeptCheck check;
         /// True once the final fsync has started. Its callback closes the file.
         boolean isEnding;
 
-        Taking(KeptFetchResponse.Piece first, DiskFile file) {
+        IncomingFile(KeptFetchResponse.Piece first, DiskFile file) {
             this.first = first;
             this.file = file;
             check = new KeptCheck(first.total());
@@ -113,33 +113,33 @@ public final class KeptExchange {
 
     /// Handles a fetch request, returning up to `maxBytes` of the next file if there is one. `isCurrent` is true if
     /// no replica has a more recent log than this one.
-    public KeptFetchResponse after(KeptFetchRequest ask, int maxBytes, boolean isCurrent) throws IOException {
-        if (ask.point().record() >= log.writtenEnd()) return new KeptFetchResponse.Whole(0);
-        return next(ask, maxBytes, isCurrent);
+    public KeptFetchResponse handleFetch(KeptFetchRequest request, int maxBytes, boolean isCurrent) throws IOException {
+        if (request.point().record() >= log.writtenEnd()) return new KeptFetchResponse.Whole(0);
+        return next(request, maxBytes, isCurrent);
     }
 
     /// Handles a fetch request from a follower that replicates this log and knows no later term. If the follower's
-    /// last record lies beyond this log's end, its history has diverged. `after`, which serves other requesters,
+    /// last record lies beyond this log's end, its history has diverged. `handleFetch`, which serves other requesters,
     /// cannot conclude that.
-    public KeptFetchResponse forFollower(KeptFetchRequest ask, int maxBytes) throws IOException {
-        return ask.until() <= log.writtenEnd() ? next(ask, maxBytes, true) : after(ask, maxBytes, true);
+    public KeptFetchResponse handleFollowerFetch(KeptFetchRequest request, int maxBytes) throws IOException {
+        return request.until() <= log.writtenEnd() ? next(request, maxBytes, true) : handleFetch(request, maxBytes, true);
     }
 
-    private KeptFetchResponse next(KeptFetchRequest ask, int maxBytes, boolean isCurrent) throws IOException {
+    private KeptFetchResponse next(KeptFetchRequest request, int maxBytes, boolean isCurrent) throws IOException {
         if (isIncomplete()) return new KeptFetchResponse.Whole(0);
-        if (ask.point().record() >= 0 && kept.isAwaited(ask.point().record())) return new KeptFetchResponse.Whole(0);
-        if (!isKnown(ask.point()))
-            return isDamagedAt(ask.point().record()) ? new KeptFetchResponse.Whole(0) : new KeptFetchResponse.Unknown();
+        if (request.point().record() >= 0 && kept.isAwaited(request.point().record())) return new KeptFetchResponse.Whole(0);
+        if (!isKnown(request.point()))
+            return isDamagedAt(request.point().record()) ? new KeptFetchResponse.Whole(0) : new KeptFetchResponse.Unknown();
         for (var next : kept.files()) {
-            if (next.to() <= ask.point().end() || isReplaced(next)) continue;
-            boolean isSame = next.sequence() == ask.file() && ask.offset() < next.bytes();
-            long from = isSame ? ask.offset() : 0;
+            if (next.to() <= request.point().end() || isReplaced(next)) continue;
+            boolean isSame = next.sequence() == request.file() && request.offset() < next.bytes();
+            long from = isSame ? request.offset() : 0;
             return kept.piece(next, from, maxBytes)
                     .<KeptFetchResponse>map(
                             bytes -> new KeptFetchResponse.Piece(next.sequence(), next.bytes(), from, bytes))
                     .orElse(new KeptFetchResponse.Whole(0));
         }
-        return new KeptFetchResponse.Whole(shard.isSharedBelow(ask.until(), isCurrent) ? ask.until() : 0);
+        return new KeptFetchResponse.Whole(shard.isFetchableBelow(request.until(), isCurrent) ? request.until() : 0);
     }
 
     /// Returns true if other files have superseded all messages of `file`. It must not be sent: files are sent
@@ -184,12 +184,12 @@ public final class KeptExchange {
 
     /// Receives a chunk of another replica's file for the repair of `range`. The file is accepted even if it is
     /// damaged, because it may hold the records that are unreadable locally.
-    public void takeCopy(KeptFetchResponse.Piece piece, Damaged range, Consumer<Taken> outcome) throws IOException {
-        take(piece, new Purpose.Repair(range), outcome);
+    public void receiveCopy(KeptFetchResponse.Piece piece, Damaged range, Consumer<ReceiveResult> outcome) throws IOException {
+        receive(piece, new Purpose.Repair(range), outcome);
     }
 
     /// Retries the repair of `range` after another replica has sent all its files for that range.
-    public void copiesTaken(Damaged range) {
+    public void copiesReceived(Damaged range) {
         kept.damage().resume(range.from, range.to);
     }
 
@@ -243,14 +243,14 @@ public final class KeptExchange {
     }
 
     /// Returns the end position of the most recently received file.
-    public long takenTo() {
-        return takenTo;
+    public long receivedTo() {
+        return receivedTo;
     }
 
     /// Builds the request for the data after `point`: the next chunk of the file being received, or the start of a
     /// new file.
-    public KeptFetchRequest ask(KeptPoint point, long until) {
-        var now = taking;
+    public KeptFetchRequest nextRequest(KeptPoint point, long until) {
+        var now = incoming;
         return now == null
                 ? new KeptFetchRequest(point, until, NO_FILE, 0)
                 : new KeptFetchRequest(point, until, now.first.file(), now.check.position());
@@ -264,23 +264,23 @@ public final class KeptExchange {
 
     /// Durably marks the `kept/` directory as incomplete. Called before the log's start advances past records that
     /// this replica has not copied there.
-    public void passedOver() throws IOException {
+    public void markIncomplete() throws IOException {
         kept.markIncomplete(true);
     }
 
     /// Durably marks the `kept/` directory as complete: it holds all messages below the log's start that must still
     /// be retained.
-    public void complete() throws IOException {
+    public void markComplete() throws IOException {
         kept.markIncomplete(false);
     }
 
     /// Deletes all local message files in `kept/`. Called when they turn out to belong to a different log history.
     public void clear() throws IOException {
-        forget();
+        abortTransfer();
         var topics = new TreeSet<String>();
         kept.files().forEach(file -> topics.addAll(file.topics()));
         kept.clear();
-        if (!topics.isEmpty()) shard.taken(topics);
+        if (!topics.isEmpty()) shard.keptMessagesChanged(topics);
     }
 
     /// Receives a chunk of the next file after log position `from`. Reports the outcome immediately or, for the
@@ -288,53 +288,53 @@ public final class KeptExchange {
     ///
     /// A damaged file is rejected unless `isLastChance` is set. It is then stored and marked as damaged, since most
     /// of it is still readable.
-    public void take(KeptFetchResponse.Piece piece, long from, boolean isLastChance, Consumer<Taken> outcome)
+    public void receive(KeptFetchResponse.Piece piece, long from, boolean isLastChance, Consumer<ReceiveResult> outcome)
             throws IOException {
-        take(piece, new Purpose.Replace(from, isLastChance), outcome);
+        receive(piece, new Purpose.Replace(from, isLastChance), outcome);
     }
 
-    private void take(KeptFetchResponse.Piece piece, Purpose purpose, Consumer<Taken> outcome) throws IOException {
-        var now = taking;
+    private void receive(KeptFetchResponse.Piece piece, Purpose purpose, Consumer<ReceiveResult> outcome) throws IOException {
+        var now = incoming;
         if (now == null || !now.isNext(piece)) {
-            forget();
+            abortTransfer();
             if (piece.offset() > 0) {
-                outcome.accept(Taken.PIECE);
+                outcome.accept(ReceiveResult.PIECE);
                 return;
             }
             if (!log.hasSpare(piece.total())) {
-                outcome.accept(Taken.NO_ROOM);
+                outcome.accept(ReceiveResult.NO_ROOM);
                 return;
             }
             kept.disk().delete(NAME);
-            taking = now = new Taking(piece, kept.disk().create(NAME, 0));
+            incoming = now = new IncomingFile(piece, kept.disk().create(NAME, 0));
         }
         now.write(piece);
         if (now.check.isDone()) end(now, purpose, outcome);
-        else outcome.accept(Taken.PIECE);
+        else outcome.accept(ReceiveResult.PIECE);
     }
 
-    private void end(Taking whole, Purpose purpose, Consumer<Taken> outcome) {
+    private void end(IncomingFile whole, Purpose purpose, Consumer<ReceiveResult> outcome) {
         whole.isEnding = true;
         whole.file.fsync(
                 context.lane(),
                 Fsynced.then(
                         () -> {
                             whole.file.close();
-                            if (taking != whole) return;
-                            taking = null;
+                            if (incoming != whole) return;
+                            incoming = null;
                             var file = KeptFile.open(kept.disk(), NAME, kept.tuning());
                             if (file.isPresent()) use(file.get(), whole.check, purpose, outcome);
-                            else outcome.accept(Taken.DAMAGED);
+                            else outcome.accept(ReceiveResult.DAMAGED);
                         },
                         failed));
     }
 
-    private void use(KeptFile file, KeptCheck check, Purpose purpose, Consumer<Taken> outcome) throws IOException {
+    private void use(KeptFile file, KeptCheck check, Purpose purpose, Consumer<ReceiveResult> outcome) throws IOException {
         var fault = check.fault(file.shape(), kept.indexChecksum(file));
         switch (purpose) {
             case Purpose.Replace(long from, boolean isLastChance) -> {
                 if (fault.isEmpty() || isLastChance) name(from, fault, outcome);
-                else outcome.accept(Taken.DAMAGED);
+                else outcome.accept(ReceiveResult.DAMAGED);
             }
             case Purpose.Repair(var range) -> {
                 if (fault.isEmpty() && isIndexOf(file, range)) {
@@ -342,8 +342,8 @@ public final class KeptExchange {
                     return;
                 }
                 kept.peerCopies().add(NAME);
-                takenTo = file.to();
-                outcome.accept(Taken.FILE);
+                receivedTo = file.to();
+                outcome.accept(ReceiveResult.FILE);
             }
         }
     }
@@ -357,7 +357,7 @@ public final class KeptExchange {
                         .isPresent();
     }
 
-    private void name(long from, Optional<String> fault, Consumer<Taken> outcome) throws IOException {
+    private void name(long from, Optional<String> fault, Consumer<ReceiveResult> outcome) throws IOException {
         var name = kept.nextName();
         kept.disk().rename(NAME, name);
         kept.disk()
@@ -366,7 +366,7 @@ public final class KeptExchange {
                         Fsynced.then(
                                 () -> {
                                     add(name, from, fault);
-                                    outcome.accept(Taken.FILE);
+                                    outcome.accept(ReceiveResult.FILE);
                                 },
                                 failed));
     }
@@ -375,15 +375,15 @@ public final class KeptExchange {
         var file = kept.openWritten(name);
         kept.add(file, Math.min(from, file.from()));
         fault.ifPresent(why -> kept.damage().found(file, "it arrived damaged from every member: " + why));
-        takenTo = file.to();
-        shard.taken(file.topics());
+        receivedTo = file.to();
+        shard.keptMessagesChanged(file.topics());
         LOG.info("kept messages received from={} to={} bytes={} file={}", file.from(), file.to(), file.bytes(), name);
     }
 
     /// Aborts the incoming transfer, if there is one.
-    public void forget() {
-        var now = taking;
-        taking = null;
+    public void abortTransfer() {
+        var now = incoming;
+        incoming = null;
         if (now == null || now.isEnding) return;
         try {
             now.file.close();

@@ -148,19 +148,19 @@ final class KeptExtent {
 
     /// Drops the messages at or above `position`, which another extent now holds. Corrupt entries that might be
     /// below `position` are retained.
-    void cutTo(long position, Consumer<IOException> damaged) {
+    void trimTo(long position, Consumer<IOException> damaged) {
         end = boundary(position, damaged).high;
     }
 
     /// Drops the messages below `position`, which another extent now holds. Corrupt entries that might be above
     /// `position` are retained.
-    void cutBelow(long position, Consumer<IOException> damaged) {
+    void trimBelow(long position, Consumer<IOException> damaged) {
         firstOffset = boundary(position, damaged).low;
     }
 
     /// Trims this extent so that its queue offsets do not overlap those of `other`, which comes from a different
     /// range of the log.
-    void yieldTo(KeptExtent other) {
+    void trimOverlapWith(KeptExtent other) {
         if (other.file.from() < file.from()) firstOffset = Math.clamp(other.end, firstOffset, end);
         else end = Math.clamp(other.firstOffset, firstOffset, end);
     }

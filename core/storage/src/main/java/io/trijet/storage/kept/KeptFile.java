@@ -192,7 +192,7 @@ final class KeptFile {
     }
 
     /// Returns true if other files have superseded part of this file's range.
-    boolean isCut() {
+    boolean isTrimmed() {
         return from != shape.from() || to != shape.to();
     }
 
@@ -222,16 +222,16 @@ final class KeptFile {
     }
 
     /// Trims the range to end at `position`, because another file holds the later records.
-    void cutTo(long position, Consumer<IOException> damaged) {
+    void trimTo(long position, Consumer<IOException> damaged) {
         assert from < position && position < to : position + " outside " + from + ".." + to + " of " + path();
-        for (var extent : extents) extent.cutTo(position, damaged);
+        for (var extent : extents) extent.trimTo(position, damaged);
         to = position;
     }
 
     /// Trims the range to start at `position`, because another file holds the earlier records.
-    void cutBelow(long position, Consumer<IOException> damaged) {
+    void trimBelow(long position, Consumer<IOException> damaged) {
         assert from < position && position < to : position + " outside " + from + ".." + to + " of " + path();
-        for (var extent : extents) extent.cutBelow(position, damaged);
+        for (var extent : extents) extent.trimBelow(position, damaged);
         from = position;
     }
 
@@ -248,7 +248,7 @@ final class KeptFile {
     }
 
     /// Closes the file until it is needed again.
-    void rest() {
+    void closeFile() {
         var known = open;
         open = null;
         block = MemorySegment.ofArray(new byte[0]);

@@ -43,7 +43,7 @@ final class KeptKeySearch implements OlderKeys {
                 add(query, record, here);
             } catch (ArchivedRecordException e) {
                 // Continue, so that the remaining records are fetched concurrently.
-                if (archived == null || !e.isOnItsWay()) archived = e;
+                if (archived == null || !e.isBeingFetched()) archived = e;
             }
         }
         if (archived != null) throw archived;

@@ -22,7 +22,7 @@ final class KeptKeysDraft {
     private final int[] counts = new int[BUCKETS];
     private int count;
     /// The number of hash buckets whose keys `next` has already sorted and returned.
-    private int left;
+    private int emitted;
 
     private final GrowingBytes rows = new GrowingBytes();
     private final CRC32C checksum = new CRC32C();
@@ -36,7 +36,7 @@ final class KeptKeysDraft {
     }
 
     void add(long hash, int place) {
-        assert left == 0 : "key of record " + place + " added after " + left + " buckets were emitted";
+        assert emitted == 0 : "key of record " + place + " added after " + emitted + " buckets were emitted";
         long key = KeptKeys.key(hash, place);
         int bucket = (int) (key >>> BUCKET_SHIFT);
         int at = counts[bucket]++;
@@ -48,10 +48,10 @@ final class KeptKeysDraft {
 
     /// Returns the next batch of sorted keys, or an empty segment once all have been emitted.
     MemorySegment next() {
-        while (left < BUCKETS && counts[left] == 0) left++;
-        if (left == BUCKETS) return NOTHING;
-        var keys = Arrays.copyOf(buckets[left], counts[left]);
-        buckets[left++] = new long[0];
+        while (emitted < BUCKETS && counts[emitted] == 0) emitted++;
+        if (emitted == BUCKETS) return NOTHING;
+        var keys = Arrays.copyOf(buckets[emitted], counts[emitted]);
+        buckets[emitted++] = new long[0];
         Arrays.sort(keys);
         var bytes = MemorySegment.ofArray(new byte[keys.length * Long.BYTES]);
         for (int i = 0; i < keys.length; i++) bytes.set(LONG, (long) i * Long.BYTES, keys[i]);
@@ -80,7 +80,7 @@ final class KeptKeysDraft {
 
     /// Returns the block directory and its checksum, which follow the keys in the file.
     MemorySegment blocks() {
-        assert left == BUCKETS : "only " + left + " of " + BUCKETS + " buckets were emitted";
+        assert emitted == BUCKETS : "only " + emitted + " of " + BUCKETS + " buckets were emitted";
         if (inBlock > 0) endBlock();
         var all = rows.bytes();
         var ended = MemorySegment.ofArray(new byte[Math.toIntExact(all.byteSize() + Integer.BYTES)]);

@@ -52,7 +52,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     private boolean isIncomplete;
     private ArchivedRecords archive = ArchivedRecords.NONE;
     /// True if partly superseded files must be rewritten without the superseded part.
-    private boolean areCutFilesWritten;
+    private boolean rewritesTrimmedFiles;
 
     private KeptMessages(StorageContext context, KeyReader keyReader) throws IOException {
         this.context = context;
@@ -105,28 +105,28 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     /// power failure right after a repair can undo the deletion of the damaged original.
     private void deleteIfReplaced(String name) throws IOException {
         var shape = KeptFile.frame(disk, name);
-        if (shape.isEmpty() || !isCoveredByYounger(shape.get(), name))
+        if (shape.isEmpty() || !isCoveredByNewer(shape.get(), name))
             throw new IOException("the file " + DIRECTORY + "/" + name
                     + " is damaged; it holds messages of topics with a longer retention than the log. "
                     + DataDirectory.REPLACEMENT);
         disk.delete(name);
     }
 
-    private boolean isCoveredByYounger(KeptShape shape, String name) {
+    private boolean isCoveredByNewer(KeptShape shape, String name) {
         long position = shape.from();
         while (position < shape.to()) {
-            var younger = fileAt(position).filter(file -> file.name().compareTo(name) > 0);
-            if (younger.isEmpty()) return false;
-            position = younger.get().to();
+            var newer = fileAt(position).filter(file -> file.name().compareTo(name) > 0);
+            if (newer.isEmpty()) return false;
+            position = newer.get().to();
         }
         return true;
     }
 
     /// Sets the source of archived records. `isOpen` is true if archiving is enabled. Partly superseded files are
     /// then rewritten, because they cannot be archived as they are.
-    void continueInto(ArchivedRecords records, boolean isOpen) {
+    void setArchive(ArchivedRecords records, boolean isOpen) {
         archive = records;
-        areCutFilesWritten = isOpen;
+        rewritesTrimmedFiles = isOpen;
     }
 
     /// Returns true while files must be fetched from another replica. The fetch resumes after the last file, so
@@ -217,8 +217,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
             if (other.to() <= from || other.from() >= to) continue;
             use(other);
             if (other.from() >= from && other.to() <= to) remove(other, true);
-            else if (other.from() >= from) other.cutBelow(to, why -> unreadable(other, why));
-            else if (other.to() <= to) other.cutTo(from, why -> unreadable(other, why));
+            else if (other.from() >= from) other.trimBelow(to, why -> unreadable(other, why));
+            else if (other.to() <= to) other.trimTo(from, why -> unreadable(other, why));
             else split(other, from, to);
         }
         insert(file);
@@ -229,9 +229,9 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     /// file may lie in the middle of a local one.
     private void split(KeptFile file, long from, long to) {
         var rest = file.copy();
-        file.cutTo(from, why -> unreadable(file, why));
+        file.trimTo(from, why -> unreadable(file, why));
         use(rest);
-        rest.cutBelow(to, why -> unreadable(file, why));
+        rest.trimBelow(to, why -> unreadable(file, why));
         insert(rest);
     }
 
@@ -245,7 +245,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     private void remove(KeptFile file, boolean isReplaced) throws IOException {
         files.remove(file);
         open.remove(file);
-        file.rest();
+        file.closeFile();
         queues.remove(file);
         scrub.forget(file);
         if (files.stream().anyMatch(other -> other.name().equals(file.name()))) return;
@@ -355,7 +355,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
                     served,
                     file.shape().entries(),
                     file.shape().keys(),
-                    file.hasKeys() && !(areCutFilesWritten && file.isCut())));
+                    file.hasKeys() && !(rewritesTrimmedFiles && file.isTrimmed())));
         }
         return loads;
     }
@@ -406,7 +406,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     /// Handles a failed record read. For an archived file the cause may also be the archive or an invalid position,
     /// so the scrubber decides whether the file is damaged.
     private void recordFailed(KeptFile file, long position, CorruptRecordException why) {
-        if (why instanceof ArchivedRecordException archived && archived.isOnItsWay()) return;
+        if (why instanceof ArchivedRecordException archived && archived.isBeingFetched()) return;
         if (file.isArchived()) scrub.suspect(file);
         else if (file.mayHold(position)) unreadable(file, why);
     }
@@ -448,12 +448,12 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         if (file.isOpen()) return;
         open.remove(file);
         open.add(file);
-        if (open.size() > context.tuned(MAX_OPEN)) open.removeFirst().rest();
+        if (open.size() > context.tuned(MAX_OPEN)) open.removeFirst().closeFile();
     }
 
     @Override
     public void close() {
-        open.forEach(KeptFile::rest);
+        open.forEach(KeptFile::closeFile);
         open.clear();
     }
 }

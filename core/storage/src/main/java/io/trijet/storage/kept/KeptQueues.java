@@ -24,7 +24,7 @@ final class KeptQueues implements OlderMessages {
         for (var extent : file.extents()) {
             if (extent.firstOffset() == extent.end()) continue;
             var all = extents.computeIfAbsent(extent.queue(), _ -> new ArrayList<>());
-            if (!file.isCut()) resolveOverlaps(all, extent);
+            if (!file.isTrimmed()) resolveOverlaps(all, extent);
             all.removeIf(other -> other.firstOffset() == other.end());
             all.add(extentOf(all, extent.firstOffset()) + 1, extent);
         }
@@ -34,7 +34,7 @@ final class KeptQueues implements OlderMessages {
     /// when a file is trimmed where its index entries are corrupt: the exact boundary is unknown, so the file
     /// retains all of those entries.
     private void resolveOverlaps(List<KeptExtent> all, KeptExtent exact) {
-        for (var other : all) if (other.file().isCut() && kept.damage().has(other.file())) other.yieldTo(exact);
+        for (var other : all) if (other.file().isTrimmed() && kept.damage().has(other.file())) other.trimOverlapWith(exact);
     }
 
     void remove(KeptFile file) {

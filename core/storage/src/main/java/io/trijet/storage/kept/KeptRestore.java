@@ -82,7 +82,7 @@ public final class KeptRestore {
             }
             draft.message(message.queue, message.queueOffset, message.entry);
         }
-        file.rest();
+        file.closeFile();
         while (draft.writeKeys()) {
             // Each call writes one batch of keys.
         }

@@ -37,7 +37,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private static final long PAUSE_NANOS = Duration.ofMillis(2).toNanos();
 
     /// The interval between repair attempts while a file is damaged.
-    private static final long REPAIR_EVERY_NANOS = Duration.ofMillis(500).toNanos();
+    private static final long REPAIR_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
     private final StorageContext context;
     private final CommitLog log;
@@ -88,10 +88,10 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         this.kept = kept;
         this.sizes = KeptCopy.Sizes.of(segmentBytes, context.tuning());
         this.failed = failed;
-        log.continueInto(kept);
+        log.setOlderRecords(kept);
         kept.damage().onFound(this::repairSoon);
-        log.scrubAlso(kept.scrub());
-        queues.continueInto(kept.queues());
+        log.addScrubbedFiles(kept.scrub());
+        queues.setOlderMessages(kept.queues());
     }
 
     /// Returns the disk space used by messages retained beyond the commit log.
@@ -127,9 +127,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
             var copy = KeptCopy.ofLog(sources(), topics, to);
             if (copy.isDone()) return true;
             copying = copy;
-            goOn(copy, whenDone);
+            continueCopy(copy, whenDone);
         } catch (CorruptRecordException e) {
-            putOff(e);
+            defer(e);
         }
         return false;
     }
@@ -145,7 +145,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// the `LOG_START` record for `position` is indexed. If the requester's log starts later because it installed a
     /// snapshot, only the replica with the most recent log (`isCurrent`) can determine them.
     @Override
-    public boolean isSharedBelow(long position, boolean isCurrent) throws IOException {
+    public boolean isFetchableBelow(long position, boolean isCurrent) throws IOException {
         if (position <= Math.max(keptTo, log.startPosition())) return true;
         boolean isKnown =
                 position <= queues.position() && (isCurrent || position <= queues.logStart()) && knowsTopics();
@@ -156,7 +156,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     }
 
     @Override
-    public void taken(Set<String> topics) {
+    public void keptMessagesChanged(Set<String> topics) {
         queues.olderChanged(topics);
         unreadable = -1;
     }
@@ -190,7 +190,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         repairing = null;
         if (copy == null) return;
         try {
-            copy.giveUp();
+            copy.abort();
         } catch (IOException e) {
             failed.accept(e);
         }
@@ -214,7 +214,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     private void repairSoon() {
         if (repairTimer != null || !mayRepair || kept.damage().damaged().isEmpty()) return;
-        repairTimer = context.lane().at(context.clock().nanos() + REPAIR_EVERY_NANOS, () -> {
+        repairTimer = context.lane().at(context.clock().nanos() + REPAIR_INTERVAL_NANOS, () -> {
             repairTimer = null;
             try {
                 repair();
@@ -253,9 +253,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 return;
             }
             copying = copy;
-            goOn(copy, () -> repairing = null);
+            continueCopy(copy, () -> repairing = null);
         } catch (CorruptRecordException e) {
-            putOff(e);
+            defer(e);
         }
     }
 
@@ -267,7 +267,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         kept.close();
     }
 
-    private void goOn(KeptCopy copy, Runnable whenDone) {
+    private void continueCopy(KeptCopy copy, Runnable whenDone) {
         if (copying != copy) return;
         try {
             if (!log.hasSpare(copy.maxBytes())) {
@@ -278,12 +278,12 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 isFullReported = true;
                 drop();
             } else if (copy.step(context.clock(), context.clock().nanos() + STEP_NANOS)) {
-                context.lane().at(context.clock().nanos() + PAUSE_NANOS, () -> goOn(copy, whenDone));
+                context.lane().at(context.clock().nanos() + PAUSE_NANOS, () -> continueCopy(copy, whenDone));
             } else {
                 fsync(copy, copy.end(), whenDone);
             }
         } catch (CorruptRecordException e) {
-            putOff(e);
+            defer(e);
         } catch (IOException e) {
             failed.accept(e);
         }
@@ -291,7 +291,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     /// Aborts the copy at a corrupt record. By the next attempt, the record may have been repaired or received in
     /// another replica's file.
-    private void putOff(CorruptRecordException damage) {
+    private void defer(CorruptRecordException damage) {
         if (repairing != null) {
             LOG.warn(
                     "a kept file can be repaired only from another replica file={} why={}",
@@ -349,7 +349,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
             unreadable = -1;
             whenDone.run();
         } else {
-            goOn(copy, whenDone);
+            continueCopy(copy, whenDone);
         }
     }
 }

@@ -81,7 +81,7 @@ final class PeerCopies {
         } catch (IOException _) {
             return Optional.empty();
         } finally {
-            copy.rest();
+            copy.closeFile();
         }
     }
 }

@@ -69,14 +69,14 @@ final class CheckpointsTest {
         var checkpoints = open();
         assertThat(save(checkpoints, 10)).isTrue();
         settle();
-        directory().leave(512);
+        directory().limitFreeSpace(512);
 
         assertThat(save(checkpoints, 20)).isFalse();
         settle();
 
         assertThat(node.meter().count(StorageMetric.CHECKPOINTS_PUT_OFF)).isEqualTo(1);
         assertIsAt(checkpoints, 10);
-        directory().leaveAll();
+        directory().restoreFreeSpace();
         assertThat(save(checkpoints, 30)).isTrue();
         settle();
         assertIsAt(checkpoints, 30);
@@ -109,7 +109,7 @@ final class CheckpointsTest {
             assertThat(save(checkpoints, position)).isTrue();
             settle();
         }
-        directory().spoil(directory().names().getLast(), 600);
+        directory().makeUnreadable(directory().names().getLast(), 600);
         assertIsAt(checkpoints, 10);
         node.kill();
         node.start();

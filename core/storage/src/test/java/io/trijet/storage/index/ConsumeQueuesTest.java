@@ -225,7 +225,7 @@ final class ConsumeQueuesTest {
         node.start();
         var directory = node.disk().directory("group-0").directory("queues");
         var oldest = directory.names().getFirst();
-        directory.shorten(oldest, directory.bytes(oldest).length - 1);
+        directory.truncate(oldest, directory.bytes(oldest).length - 1);
         var again = open();
         assertThat(again.position()).isZero();
         feed(again, 75);

@@ -74,7 +74,7 @@ final class KeyIndexTest {
         node.start();
         var directory = node.disk().directory("group-0").directory("keys");
         var oldest = directory.names().getFirst();
-        directory.shorten(oldest, directory.bytes(oldest).length - 1);
+        directory.truncate(oldest, directory.bytes(oldest).length - 1);
         var again = open();
         assertThat(again.position()).isZero();
         feed(again, 75);
@@ -235,7 +235,7 @@ final class KeyIndexTest {
         feed(keys, 57);
         keys.deleteBelow(4_000);
         var search = keys.search("topic#0", 100, 0, Long.MAX_VALUE, 0);
-        for (int step = 0; search.goOn(); step++) assertThat(step).isLessThan(10);
+        for (int step = 0; search.step(); step++) assertThat(step).isLessThan(10);
         assertThat(search.found()).extracting(KeyIndex.Hit::record).containsExactly(5600L, 4900L, 4200L);
     }
 }

@@ -37,7 +37,7 @@ final class LongRowsTest {
                 model.subList(0, some).clear();
             }
             case 1 -> {
-                rows.cutTo(some);
+                rows.truncateTo(some);
                 model.subList(some, model.size()).clear();
             }
             default -> {

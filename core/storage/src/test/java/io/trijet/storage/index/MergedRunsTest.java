@@ -217,7 +217,7 @@ final class MergedRunsTest {
         var queues = queues();
         ConsumeQueuesTest.feed(queues, 110);
         settle();
-        files("queues").spoil(RunFile.name(0), 500);
+        files("queues").makeUnreadable(RunFile.name(0), 500);
         ConsumeQueuesTest.feed(queues, 400);
         settle();
         assertThat(queues.get(ConsumeQueuesTest.key(399), 399 / 5)).contains(ConsumeQueuesTest.entry(399));
@@ -237,7 +237,7 @@ final class MergedRunsTest {
         var keys = keys();
         KeyIndexTest.feed(keys, 110);
         settle();
-        files("keys").spoil(RunFile.name(0), 500);
+        files("keys").makeUnreadable(RunFile.name(0), 500);
         KeyIndexTest.feed(keys, 400);
         settle();
         assertThat(files("keys").names()).contains(RunFile.name(0)).hasSizeLessThanOrEqualTo(FEW + 1);

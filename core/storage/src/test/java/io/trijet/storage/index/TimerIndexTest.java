@@ -80,10 +80,10 @@ final class TimerIndexTest {
     /// Takes all, in steps, and gives them back.
     private static List<TimerKey> takeAll(TimerIndex index) throws IOException {
         var all = new ArrayList<TimerKey>();
-        index.giveBack();
+        index.release();
         while (index.nextDueMillis().isPresent()) all.addAll(index.take(Long.MAX_VALUE, 7));
         assertThat(index.takenCount()).isEqualTo(all.size());
-        index.giveBack();
+        index.release();
         return all;
     }
 
@@ -137,7 +137,7 @@ final class TimerIndexTest {
         var log = log(1, 5);
         var index = open();
         feed(index, log, 5);
-        index.writeOn();
+        index.flushStep();
         index.close();
 
         var reopened = open();
@@ -189,7 +189,7 @@ final class TimerIndexTest {
                 feed(index, log, until);
                 if (random.nextInt(8) == 0) world.runFor(1_000_000_000);
                 if (random.nextInt(8) == 0) index.take(1000 + random.nextInt(40), random.nextInt(40));
-                if (random.nextInt(30) == 0) index.giveBack();
+                if (random.nextInt(30) == 0) index.release();
                 var ahead = pending(log, until).stream()
                         .filter(key -> !cursor.hasPassed(key))
                         .toList();
@@ -312,9 +312,9 @@ final class TimerIndexTest {
         for (long free = 0;
                 node.disk().directory("group-0").directory("timers").names().isEmpty();
                 free += 1 << 15) {
-            node.disk().leaveAll();
-            node.disk().leave(free);
-            index.writeOn();
+            node.disk().restoreFreeSpace();
+            node.disk().limitFreeSpace(free);
+            index.flushStep();
             assertThat(index.take(50, 1)).as("%d bytes free", free).isEmpty();
         }
 

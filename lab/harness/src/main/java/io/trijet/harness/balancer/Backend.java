@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// One node behind the built-in load balancer: its health, its ports, and the connections to it. Thread-safe.
 final class Backend {
-    private static final Duration ANSWERS_WITHIN = Duration.ofMillis(500);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(500);
     private static final int FAILURES_UNTIL_DOWN = 3;
     private static final int AVOIDED_STATUS = 404;
 
@@ -78,7 +78,7 @@ final class Backend {
     /// Returns the HTTP status of a GET request for `path`, or 0 if the node does not respond.
     private int status(String path) throws InterruptedException {
         try {
-            http.get(node, path, ANSWERS_WITHIN);
+            http.get(node, path, RESPONSE_TIMEOUT);
             return 200;
         } catch (NodeApiClient.Rejected e) {
             return e.status();

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class BuiltInBalancer implements AutoCloseable {
     private static final Logger LOG = System.getLogger(BuiltInBalancer.class.getName());
     private static final Duration CHECKS_EVERY = Duration.ofMillis(500);
-    private static final Duration CHECKS_AGAIN = Duration.ofMillis(100);
+    private static final Duration RECHECK_INTERVAL = Duration.ofMillis(100);
     private static final int CHECKS_BETWEEN_LEARNING = 4;
     private static final int CONNECTS_WITHIN_MILLIS = 500;
     private static final int BACKLOG = 1024;
@@ -95,7 +95,7 @@ public final class BuiltInBalancer implements AutoCloseable {
                 var backend = new Backend(node, http);
                 if (backends.putIfAbsent(node, backend) == null) run(() -> watch(node, backend));
             }
-            Thread.sleep(CHECKS_AGAIN);
+            Thread.sleep(RECHECK_INTERVAL);
         }
     }
 
@@ -106,7 +106,7 @@ public final class BuiltInBalancer implements AutoCloseable {
                 backend.learnPorts(address);
                 used(backend).forEach(port -> listen(port.publicPort()));
             }
-            Thread.sleep(isUp ? CHECKS_EVERY : CHECKS_AGAIN);
+            Thread.sleep(isUp ? CHECKS_EVERY : RECHECK_INTERVAL);
         }
     }
 

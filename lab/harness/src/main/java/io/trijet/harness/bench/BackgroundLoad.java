@@ -33,14 +33,14 @@ interface BackgroundLoad extends AutoCloseable {
     void begin() throws Failure, IOException, InterruptedException;
 
     /// Returns a one-sentence summary of the load's results so far.
-    String reported();
+    String summary();
 
     @Override
     void close();
 
     /// Idle connections, spread over all leaders.
     record IdleConnections(ClusterAdmin admin, int count, List<SilentConnection> open) implements BackgroundLoad {
-        private static final Duration PATIENCE = Duration.ofSeconds(10);
+        private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
         IdleConnections(ClusterAdmin admin, int count) {
             this(admin, count, new ArrayList<>());
@@ -50,12 +50,12 @@ interface BackgroundLoad extends AutoCloseable {
         public void begin() throws Failure, IOException {
             var brokers = admin.leaders().values().stream().distinct().toList();
             while (open.size() < count)
-                open.add(SilentConnection.open(brokers.get(open.size() % brokers.size()), PATIENCE));
+                open.add(SilentConnection.open(brokers.get(open.size() % brokers.size()), CONNECT_TIMEOUT));
         }
 
         @Override
-        public String reported() {
-            return open.stream().filter(SilentConnection::stands).count() + " of " + count
+        public String summary() {
+            return open.stream().filter(SilentConnection::isOpen).count() + " of " + count
                     + " idle connections were still open at the end";
         }
 
@@ -77,9 +77,9 @@ interface BackgroundLoad extends AutoCloseable {
         private final LoadPlan plan;
         private final int count;
         private final List<Connected> readers = new ArrayList<>();
-        private final AtomicLong cut = new AtomicLong();
-        private final AtomicLong asked = new AtomicLong();
-        private final RepeatedTask asking = RepeatedTask.resting(PAUSE, "slow-readers", this::askAll);
+        private final AtomicLong disconnectCount = new AtomicLong();
+        private final AtomicLong requestCount = new AtomicLong();
+        private final RepeatedTask asking = RepeatedTask.withFixedDelay(PAUSE, "slow-readers", this::askAll);
         private List<Map.Entry<String, Address>> leaders = List.of();
 
         /// An open connection. `questions` holds the request bytes of the current round that are not written yet.
@@ -130,15 +130,15 @@ interface BackgroundLoad extends AutoCloseable {
                 reader.channel.write(reader.questions);
                 if (reader.questions.hasRemaining()) return;
                 reader.questions.rewind();
-                asked.addAndGet(REQUESTS_AT_A_TIME);
+                requestCount.addAndGet(REQUESTS_AT_A_TIME);
             } catch (IOException e) {
                 // The channel is closed only after a failed reconnect, which must not count as another disconnect.
-                if (reader.channel.isOpen()) cut.incrementAndGet();
-                again(number);
+                if (reader.channel.isOpen()) disconnectCount.incrementAndGet();
+                reconnect(number);
             }
         }
 
-        private void again(int number) {
+        private void reconnect(int number) {
             Quietly.close(readers.get(number).channel);
             try {
                 readers.set(number, connect(number));
@@ -148,8 +148,8 @@ interface BackgroundLoad extends AutoCloseable {
         }
 
         @Override
-        public String reported() {
-            return asked + " requests were sent without reading the responses; the brokers closed " + cut
+        public String summary() {
+            return requestCount + " requests were sent without reading the responses; the brokers closed " + disconnectCount
                     + " connections";
         }
 
@@ -181,12 +181,12 @@ interface BackgroundLoad extends AutoCloseable {
             for (int i = 0; i < count; i++) {
                 var leader = leaders.get(i % leaders.size());
                 var pull = new Pull(leader.getKey(), TOPIC, i / leaders.size() % QUEUES);
-                consumers.start(consumers.connect(leader.getValue()), pull, 0, Pull.PATIENCE, (_, offset) -> offset);
+                consumers.start(consumers.connect(leader.getValue()), pull, 0, Pull.LONG_POLL_TIMEOUT, (_, offset) -> offset);
             }
         }
 
         @Override
-        public String reported() {
+        public String summary() {
             return (count - consumers.errors().size()) + " of " + count + " consumers were still waiting at the end";
         }
 
@@ -245,7 +245,7 @@ interface BackgroundLoad extends AutoCloseable {
         }
 
         @Override
-        public String reported() {
+        public String summary() {
             double seconds = (System.nanoTime() - beganNanos) / 1e9;
             var text = String.format(
                     Locale.ROOT,

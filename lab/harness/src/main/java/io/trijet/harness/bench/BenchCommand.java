@@ -146,14 +146,14 @@ public abstract class BenchCommand implements Callable<Integer> {
     private int compare(LoadPlan plan) throws Failure, InterruptedException {
         if (nameServers.isPresent())
             throw new Failure(ExitCode.USAGE, "--compare starts its own clusters", "leave --namesrv away");
-        if (own.isShaped()
+        if (own.hasCustomShape()
                 || batch > 1
                 || rate > 0
                 || topics > 1
                 || delivered
                 || beside.isPresent()
                 || own.client == Client.GRPC
-                || own.security.isAsked())
+                || own.security.isRequested())
             throw new Failure(
                     ExitCode.USAGE,
                     "--compare runs each mode with its defaults, without batching or a rate limit",
@@ -168,7 +168,7 @@ public abstract class BenchCommand implements Callable<Integer> {
     private int measure(LoadPlan plan, Optional<BackgroundLoadOption> background) throws Failure, InterruptedException {
         try (var files = own.security.open(own.below);
                 var target = target(files.security())) {
-            requireProtected();
+            rejectUnsupportedSecurity();
             var admin = Connections.admin(target.nameServers());
             Topics.create(admin, plan, own.queues, topics > 1 ? own.progress() : Progress.NONE);
             try (var load = load(target, plan, admin);
@@ -197,7 +197,7 @@ public abstract class BenchCommand implements Callable<Integer> {
 
     /// Rejects authentication and TLS if the minimal built-in client or a background load is used, because these
     /// write pre-encoded requests to plain sockets.
-    private void requireProtected() throws Failure {
+    private void rejectUnsupportedSecurity() throws Failure {
         boolean isBare = own.client == Client.LEAN || beside.isPresent();
         if (isBare && (OwnCredentials.areKnown() || ClientTls.isOn()))
             throw new Failure(
@@ -207,7 +207,7 @@ public abstract class BenchCommand implements Callable<Integer> {
     }
 
     private int measureAlone(BenchRun run, LoadPlan plan) throws Failure, InterruptedException {
-        var report = run.measure(own.output.typed());
+        var report = run.measure(own.output.originalCommand());
         if (isBesideFloor) return measureFloor(report, plan);
         own.output.print(report, report::toText);
         return report.outcomes().acknowledged() == plan.messages() ? ExitCode.DONE : ExitCode.NO;
@@ -216,7 +216,7 @@ public abstract class BenchCommand implements Callable<Integer> {
     private int measureFloor(BenchReport measured, LoadPlan plan) throws Failure, InterruptedException {
         own.output.report("measuring the floor ...");
         try (var load = FloorLoad.start(own.below, FloorOptions.plain(1))) {
-            var floor = run(load.target(), load, plan, Optional.empty()).measure(own.output.typed());
+            var floor = run(load.target(), load, plan, Optional.empty()).measure(own.output.originalCommand());
             var report = new FloorReport(measured, floor);
             own.output.print(report, report::toText);
             return report.isAllAcknowledged() ? ExitCode.DONE : ExitCode.NO;
@@ -232,7 +232,7 @@ public abstract class BenchCommand implements Callable<Integer> {
         try (background) {
             own.output.report("preparing " + what.describe() + " ...");
             background.prepare();
-            var report = run.measureBeside(what, background, own.output.typed());
+            var report = run.measureBeside(what, background, own.output.originalCommand());
             own.output.print(report, report::toText);
             return report.isAllAcknowledged() ? ExitCode.DONE : ExitCode.NO;
         }
@@ -240,12 +240,12 @@ public abstract class BenchCommand implements Callable<Integer> {
 
     /// Validates the options and returns the load plan. Called before any process is started.
     private LoadPlan plan() throws Failure {
-        if (isKafka()) KafkaOptions.check(own.typed());
+        if (isKafka()) KafkaOptions.check(own.parseResult());
         if (threads.isPresent() && window.isPresent())
             throw new Failure(ExitCode.USAGE, "specify --threads or --window, not both", BenchOptions.HINT);
         if (delivered && topics > 1)
             throw new Failure(ExitCode.USAGE, "--delivered supports only one topic", "leave --topics away");
-        if (nameServers.isPresent() && (own.security.isAsked() || own.peer.isAsked()))
+        if (nameServers.isPresent() && (own.security.isRequested() || own.peer.isAsked()))
             throw new Failure(
                     ExitCode.USAGE,
                     "--users, --tls and --peer apply only to a cluster that this command starts",

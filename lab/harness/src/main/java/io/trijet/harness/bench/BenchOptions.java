@@ -116,33 +116,33 @@ final class BenchOptions {
     }
 
     /// Returns the parsed command line.
-    ParseResult typed() {
+    ParseResult parseResult() {
         return command.commandLine().getParseResult();
     }
 
     boolean isAgainstEarlierBuild() {
-        return earlier.isAsked();
+        return earlier.isRequested();
     }
 
     /// Runs this benchmark with the current build and with an earlier build for comparison, and returns the exit
     /// code.
     int measureBothBuilds() throws Failure, InterruptedException {
-        return earlier.run(typed().originalArgs(), output);
+        return earlier.run(parseResult().originalArgs(), output);
     }
 
     /// Returns whether the options override the replication mode's default number of nodes or shards.
-    boolean isShaped() {
+    boolean hasCustomShape() {
         return nodes.isPresent() || shardCount.isPresent();
     }
 
     /// Rejects incompatible options. Called before any process is started.
     void check() throws Failure {
-        if (security.isAsked() && peer.isAsked())
+        if (security.isRequested() && peer.isAsked())
             throw new Failure(
                     ExitCode.USAGE,
                     "--users and --tls apply only to a Trijet cluster that this command starts",
                     "leave --peer away");
-        if (peer.isAsked() && isShaped())
+        if (peer.isAsked() && hasCustomShape())
             throw new Failure(
                     ExitCode.USAGE,
                     "--peer starts the peer's cluster with a fixed layout for that mode",

@@ -55,7 +55,7 @@ record BenchRun(
                     e);
         }
         var loaded = measure(command);
-        var reported = background.reported();
+        var reported = background.summary();
         var termsAfter = target.terms();
         var switches = terms.isPresent() && termsAfter.isPresent()
                 ? OptionalLong.of(termsAfter.getAsLong() - terms.getAsLong())

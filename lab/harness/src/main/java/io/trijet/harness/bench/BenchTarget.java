@@ -58,7 +58,7 @@ public record BenchTarget(
                 + shape.flush().name().toLowerCase(Locale.ROOT) + security.describe() + onDisk(cluster.path());
         var names = cluster.plan().namesrvAddresses();
         try {
-            var user = security.user().isPresent() ? LoadUser.make(names) : LoadUser.ITSELF;
+            var user = security.user().isPresent() ? LoadUser.createIn(names) : LoadUser.PROCESS_USER;
             return new BenchTarget(
                     names,
                     cluster.plan().grpcEndpoints(),
@@ -82,7 +82,7 @@ public record BenchTarget(
                 cluster.endpoints(),
                 cluster.brokers(),
                 description,
-                LoadUser.ITSELF,
+                LoadUser.PROCESS_USER,
                 Optional.empty(),
                 Optional.of(cluster.directory()),
                 cluster::close);
@@ -97,7 +97,7 @@ public record BenchTarget(
                 "",
                 brokers,
                 "running cluster at " + nameServers,
-                LoadUser.ITSELF,
+                LoadUser.PROCESS_USER,
                 Optional.empty(),
                 Optional.empty(),
                 () -> {});

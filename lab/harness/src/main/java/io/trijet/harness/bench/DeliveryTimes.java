@@ -60,13 +60,13 @@ final class DeliveryTimes implements AutoCloseable {
                 .add("bname", pull.brokerName())
                 .add("queueId", pull.queue())
                 .build();
-        var end = client.ask(RequestCode.GET_MAX_OFFSET, request).fields().get("offset");
+        var end = client.call(RequestCode.GET_MAX_OFFSET, request).fields().get("offset");
         if (end == null) throw new IOException(leader + " did not return the end offset of queue " + pull.queue());
         var place = new Place(pull.brokerName(), pull.queue());
-        consumers.start(client, pull, Long.parseLong(end), Pull.PATIENCE, (answer, offset) -> {
+        consumers.start(client, pull, Long.parseLong(end), Pull.LONG_POLL_TIMEOUT, (answer, offset) -> {
             long next = Pull.next(answer, offset);
             var now = new Moment(true, System.nanoTime());
-            for (long at = offset; at < next; at++) meet(place, at, now);
+            for (long at = offset; at < next; at++) match(place, at, now);
             return next;
         });
     }
@@ -75,10 +75,10 @@ final class DeliveryTimes implements AutoCloseable {
     void acknowledged(String brokerName, int queue, long firstOffset, int messages) {
         var place = new Place(brokerName, queue);
         var now = new Moment(false, System.nanoTime());
-        for (int i = 0; i < messages; i++) meet(place, firstOffset + i, now);
+        for (int i = 0; i < messages; i++) match(place, firstOffset + i, now);
     }
 
-    private void meet(Place place, long offset, Moment moment) {
+    private void match(Place place, long offset, Moment moment) {
         var waiting = unmatched.computeIfAbsent(place, _ -> new ConcurrentHashMap<>());
         var other = waiting.putIfAbsent(offset, moment);
         if (other == null) return;
@@ -90,7 +90,7 @@ final class DeliveryTimes implements AutoCloseable {
     /// Waits briefly for outstanding deliveries, and returns the latencies recorded since the last call, in
     /// microseconds. A delivery that precedes the acknowledgement counts as 0.
     Histogram takeMicros() throws Failure, InterruptedException {
-        Polling.until(ARRIVES_WITHIN, POLL, () -> underWay() == 0);
+        Polling.until(ARRIVES_WITHIN, POLL, () -> undeliveredCount() == 0);
         var errors = consumers.errors();
         if (!errors.isEmpty())
             throw new Failure(ExitCode.TRY_AGAIN, "a consumer ended: " + errors.getFirst(), "check ./trijet status");
@@ -98,7 +98,7 @@ final class DeliveryTimes implements AutoCloseable {
     }
 
     /// Returns the number of messages that are acknowledged but not yet delivered.
-    long underWay() {
+    long undeliveredCount() {
         return unmatched.values().stream()
                 .flatMap(waiting -> waiting.values().stream())
                 .filter(moment -> !moment.isDelivery())

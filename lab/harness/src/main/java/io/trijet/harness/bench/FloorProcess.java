@@ -25,7 +25,7 @@ record FloorProcess(
         FloorOptions options, Path directory, BackgroundCommand server, CleanUp removal, List<SocketChannel> logs)
         implements AutoCloseable {
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
-    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final String OUTPUT = "log";
 
     static FloorProcess start(Path below, FloorOptions options) throws ClusterException {
@@ -51,8 +51,8 @@ record FloorProcess(
     /// Accepts a connection from the server process. Throws with the process's output as soon as it exits, and
     /// kills the process if it does not connect in time.
     static SocketChannel accept(ServerSocketChannel listener, Process server, Path log) throws IOException {
-        listener.socket().setSoTimeout((int) LOOK.toMillis());
-        for (long look = 0; look < STARTS_WITHIN.dividedBy(LOOK) && server.isAlive(); look++) {
+        listener.socket().setSoTimeout((int) POLL_INTERVAL.toMillis());
+        for (long look = 0; look < STARTS_WITHIN.dividedBy(POLL_INTERVAL) && server.isAlive(); look++) {
             try {
                 return listener.socket().accept().getChannel().setOption(StandardSocketOptions.TCP_NODELAY, true);
             } catch (SocketTimeoutException _) {
@@ -100,7 +100,7 @@ record FloorProcess(
                 "",
                 brokers,
                 description,
-                LoadUser.ITSELF,
+                LoadUser.PROCESS_USER,
                 Optional.empty(),
                 Optional.of(directory),
                 () -> {});

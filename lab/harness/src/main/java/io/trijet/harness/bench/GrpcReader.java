@@ -21,7 +21,7 @@ final class GrpcReader implements GroupReader {
     private final String topic;
     private final CountDownLatch gate;
     private final ReadCount count;
-    private final Set<MessageId> given = ConcurrentHashMap.newKeySet();
+    private final Set<MessageId> received = ConcurrentHashMap.newKeySet();
     private volatile boolean isReady;
     private @Nullable PushConsumer consumer;
 
@@ -47,7 +47,7 @@ final class GrpcReader implements GroupReader {
             Thread.currentThread().interrupt();
             return ConsumeResult.FAILURE;
         }
-        count.add(given.add(message.getMessageId()));
+        count.add(received.add(message.getMessageId()));
         return ConsumeResult.SUCCESS;
     }
 

@@ -84,7 +84,7 @@ final class LeanSender {
                 free.acquire(window);
                 isFinished = true;
             } catch (IOException e) {
-                breaks("writing to " + broker + ": " + e.getMessage());
+                markBroken("writing to " + broker + ": " + e.getMessage());
             } finally {
                 endReading(socket);
                 reader.join();
@@ -99,7 +99,7 @@ final class LeanSender {
         try {
             socket.shutdownInput();
         } catch (IOException e) {
-            breaks("ending: " + e.getMessage());
+            markBroken("ending: " + e.getMessage());
         }
     }
 
@@ -156,38 +156,38 @@ final class LeanSender {
             while (true) {
                 int count = in.read(buffer, filled, buffer.length - filled);
                 if (count < 0) throw new IOException("the broker closed the connection");
-                int used = answers(buffer, filled + count);
+                int used = handleFrames(buffer, filled + count);
                 filled += count - used;
                 System.arraycopy(buffer, used, buffer, 0, filled);
                 if (filled == buffer.length) buffer = Arrays.copyOf(buffer, 2 * filled);
             }
         } catch (IOException | MalformedFrameException e) {
             // Also the normal exit: the writer shuts down the input once all responses have arrived.
-            if (!isFinished) breaks(String.valueOf(e.getMessage()));
+            if (!isFinished) markBroken(String.valueOf(e.getMessage()));
         }
     }
 
-    private void breaks(String why) {
+    private void markBroken(String why) {
         tally.error(why);
         isBroken = true;
         free.release(2 * window);
     }
 
     /// Handles the complete frames in the first `filled` bytes, and returns the number of bytes consumed.
-    private int answers(byte[] buffer, int filled) throws MalformedFrameException {
+    private int handleFrames(byte[] buffer, int filled) throws MalformedFrameException {
         var bytes = MemorySegment.ofArray(buffer);
         int at = 0;
         while (filled - at >= 4) {
             int size = FrameCodec.frameBytes(bytes.get(INT, at), Limits.DEFAULT);
             if (filled - at < size) break;
             var frame = FrameCodec.decode(bytes.asSlice(at, size), Limits.DEFAULT);
-            if (frame.isResponse()) answered(frame);
+            if (frame.isResponse()) handleResponse(frame);
             at += size;
         }
         return at;
     }
 
-    private void answered(Frame frame) throws MalformedFrameException {
+    private void handleResponse(Frame frame) throws MalformedFrameException {
         int slot = frame.opaque();
         if (slot < 0 || slot >= window || sentNanos[slot] == 0)
             throw new MalformedFrameException("response to a request that was not sent: opaque " + slot);
@@ -196,8 +196,8 @@ final class LeanSender {
         var outcome = AckStatus.ofCode(frame.code());
         if (outcome != AckStatus.ACKNOWLEDGED) tally.error("code " + frame.code() + ": " + frame.remark());
         tally.add(outcome, counts[slot], nanos);
-        if (outcome == AckStatus.ACKNOWLEDGED && tally.isFollowed())
-            tally.isAt(brokerName, (int) number(frame, "queueId"), number(frame, "queueOffset"), counts[slot]);
+        if (outcome == AckStatus.ACKNOWLEDGED && tally.tracksDeliveries())
+            tally.recordOffsets(brokerName, (int) number(frame, "queueId"), number(frame, "queueOffset"), counts[slot]);
         ring[given] = slot;
         given = (given + 1) % window;
         free.release();

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 /// requests are cheaper, because they need no policy lookup. If `user` is empty, this process's own credentials are
 /// used.
 record LoadUser(Optional<Credentials> user) {
-    static final LoadUser ITSELF = new LoadUser(Optional.empty());
+    static final LoadUser PROCESS_USER = new LoadUser(Optional.empty());
 
     private static final String NAME = "bench";
     private static final int SECRET_BYTES = 24;
 
     /// Creates the user and its policies. This process must be a super user of the cluster.
-    static LoadUser make(String nameServers) throws Failure {
+    static LoadUser createIn(String nameServers) throws Failure {
         var drawn = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(drawn);
         var user = new Credentials(NAME, HexFormat.of().formatHex(drawn));

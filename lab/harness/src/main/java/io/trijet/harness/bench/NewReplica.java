@@ -10,7 +10,7 @@ import java.util.Locale;
 
 /// Background load: a node loses its disk and replicates the whole log while producers send.
 final class NewReplica implements BackgroundLoad {
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final TemporaryCluster cluster;
     private final BackgroundLoad log;
@@ -49,7 +49,7 @@ final class NewReplica implements BackgroundLoad {
 
     private void watch() {
         try {
-            while (!cluster.isSettled()) Thread.sleep(LOOK);
+            while (!cluster.isSettled()) Thread.sleep(POLL_INTERVAL);
             tookNanos = System.nanoTime() - beganNanos;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -57,7 +57,7 @@ final class NewReplica implements BackgroundLoad {
     }
 
     @Override
-    public String reported() {
+    public String summary() {
         boolean isOver = tookNanos > 0;
         double seconds = (isOver ? tookNanos : System.nanoTime() - beganNanos) / 1e9;
         return isOver

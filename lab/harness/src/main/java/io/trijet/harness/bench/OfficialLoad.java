@@ -86,8 +86,8 @@ record OfficialLoad(DefaultMQProducer producer, boolean isAsync) implements Load
         var outcome = AckStatus.of(result.getSendStatus());
         tally.add(outcome, count, System.nanoTime() - start);
         var queue = result.getMessageQueue();
-        if (outcome == AckStatus.ACKNOWLEDGED && tally.isFollowed())
-            tally.isAt(queue.getBrokerName(), queue.getQueueId(), result.getQueueOffset(), count);
+        if (outcome == AckStatus.ACKNOWLEDGED && tally.tracksDeliveries())
+            tally.recordOffsets(queue.getBrokerName(), queue.getQueueId(), result.getQueueOffset(), count);
     }
 
     private static void failed(Tally tally, Throwable thrown, int count, long start) {

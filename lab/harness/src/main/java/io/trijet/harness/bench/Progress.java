@@ -27,7 +27,7 @@ public interface Progress {
     /// lines.
     public static final class ProgressBar implements Progress.Shown {
         private static final int WIDTH = 30;
-        private static final Duration BETWEEN_PICTURES = Duration.ofMillis(200);
+        private static final Duration REDRAW_INTERVAL = Duration.ofMillis(200);
         private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
 
         private final PrintWriter err;
@@ -44,7 +44,7 @@ public interface Progress {
             this.total = total;
             this.done = done;
             this.painting = isTerminal
-                    ? RepeatedTask.after(BETWEEN_PICTURES, "progress", () -> show(""))
+                    ? RepeatedTask.after(REDRAW_INTERVAL, "progress", () -> show(""))
                     : RepeatedTask.after(BETWEEN_LINES, "progress", () -> show("\n"));
         }
 

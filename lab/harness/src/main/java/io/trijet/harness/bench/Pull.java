@@ -11,7 +11,7 @@ import java.time.Duration;
 /// Pulls the messages of one queue from its leader, as a consumer does.
 record Pull(String brokerName, String topic, int queue) {
     /// The long-poll timeout, the same as that of RocketMQ's consumers.
-    static final Duration PATIENCE = Duration.ofSeconds(15);
+    static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(15);
 
     private static final String GROUP = "trijet-bench";
     private static final int MAXIMUM_MESSAGES = 32;
@@ -20,12 +20,12 @@ record Pull(String brokerName, String topic, int queue) {
     private static final int SUSPENDED = 2;
     private static final int WITH_SUBSCRIPTION = 4;
 
-    /// Pulls from `offset`. If there is no message yet, the broker waits up to `patience` for one.
-    Frame ask(RemotingClient client, long offset, Duration patience) throws IOException {
-        return client.ask(RequestCode.PULL_MESSAGE, fields(offset, patience));
+    /// Pulls from `offset`. If there is no message yet, the broker waits up to `longPollTimeout` for one.
+    Frame ask(RemotingClient client, long offset, Duration longPollTimeout) throws IOException {
+        return client.call(RequestCode.PULL_MESSAGE, fields(offset, longPollTimeout));
     }
 
-    Fields fields(long offset, Duration patience) {
+    Fields fields(long offset, Duration longPollTimeout) {
         return Fields.builder()
                 .add("consumerGroup", GROUP)
                 .add("topic", topic)
@@ -33,9 +33,9 @@ record Pull(String brokerName, String topic, int queue) {
                 .add("queueId", queue)
                 .add("queueOffset", offset)
                 .add("maxMsgNums", MAXIMUM_MESSAGES)
-                .add("sysFlag", patience.isZero() ? WITH_SUBSCRIPTION : SUSPENDED | WITH_SUBSCRIPTION)
+                .add("sysFlag", longPollTimeout.isZero() ? WITH_SUBSCRIPTION : SUSPENDED | WITH_SUBSCRIPTION)
                 .add("commitOffset", 0)
-                .add("suspendTimeoutMillis", patience.toMillis())
+                .add("suspendTimeoutMillis", longPollTimeout.toMillis())
                 .add("subscription", "*")
                 .add("subVersion", 0)
                 .add("expressionType", "TAG")

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// Consumers that each pull one queue over their own connection, in a loop until this is closed. Thread-safe.
 final class PullConsumers implements AutoCloseable {
-    private static final Duration ANSWERED_WITHIN = Pull.PATIENCE.plusSeconds(15);
+    private static final Duration ANSWERED_WITHIN = Pull.LONG_POLL_TIMEOUT.plusSeconds(15);
 
     private final ConcurrentLinkedQueue<RemotingClient> clients = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<String> errors = new ConcurrentLinkedQueue<>();
@@ -30,11 +30,11 @@ final class PullConsumers implements AutoCloseable {
         return client;
     }
 
-    /// Starts a consumer that pulls from `offset`. `patience` is the long-poll timeout.
-    void start(RemotingClient client, Pull pull, long offset, Duration patience, Listener listener) {
+    /// Starts a consumer that pulls from `offset`. `longPollTimeout` is the long-poll timeout.
+    void start(RemotingClient client, Pull pull, long offset, Duration longPollTimeout, Listener listener) {
         Thread.ofVirtual().name("pulls-" + pull.queue()).start(() -> {
             try {
-                for (long at = offset; !isClosed; ) at = listener.next(pull.ask(client, at, patience), at);
+                for (long at = offset; !isClosed; ) at = listener.next(pull.ask(client, at, longPollTimeout), at);
             } catch (IOException e) {
                 if (!isClosed) errors.add(pull + ": " + e.getMessage());
             }

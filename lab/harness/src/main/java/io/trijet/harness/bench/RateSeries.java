@@ -14,7 +14,7 @@ public final class RateSeries implements AutoCloseable {
     private final LongSupplier counter;
     private final long startNanos = System.nanoTime();
     private final List<Point> points = new ArrayList<>();
-    private final RepeatedTask notes = RepeatedTask.resting(STEP, "course", this::note);
+    private final RepeatedTask notes = RepeatedTask.withFixedDelay(STEP, "course", this::note);
 
     /// The value of the counter at `seconds` after the start.
     public record Point(double seconds, long count) {}

@@ -63,7 +63,7 @@ public final class ReadCommand implements Callable<Integer> {
                 var target = own.start(files.security())) {
             var stored = store(target, load, progress);
             var plan = new ReadRun.Plan(groups, own.client == Client.GRPC, unmeasured, own.size);
-            var report = new ReadRun(target, stored, plan).measure(own.output.typed(), progress);
+            var report = new ReadRun(target, stored, plan).measure(own.output.originalCommand(), progress);
             own.output.print(report, report::toText);
             return report.outcomes().missing() == 0 ? ExitCode.DONE : ExitCode.NO;
         }

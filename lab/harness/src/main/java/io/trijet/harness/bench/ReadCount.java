@@ -27,7 +27,7 @@ final class ReadCount {
 
     /// Waits until `wanted` messages have been delivered, not counting redeliveries. Returns false if no new
     /// message arrives within the timeout.
-    boolean await(long wanted, Duration patience) throws InterruptedException {
-        return Polling.whileMoving(patience, POLL, this::fresh, () -> fresh() >= wanted);
+    boolean await(long wanted, Duration idleTimeout) throws InterruptedException {
+        return Polling.whileProgressing(idleTimeout, POLL, this::fresh, () -> fresh() >= wanted);
     }
 }

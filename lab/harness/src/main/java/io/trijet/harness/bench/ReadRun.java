@@ -16,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 final class ReadRun {
     private static final Duration ASSIGNED_WITHIN = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(20);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
     private final BenchTarget target;
     private final StoredMessages stored;
@@ -43,7 +43,7 @@ final class ReadRun {
             awaitReady(readers);
             try (var _ = progress.begin("read", wanted(), count::fresh)) {
                 gate.countDown();
-                count.await(plan.groups() * plan.warmupMessages(), PATIENCE);
+                count.await(plan.groups() * plan.warmupMessages(), IDLE_TIMEOUT);
                 return timed(command);
             }
         } finally {
@@ -75,7 +75,7 @@ final class ReadRun {
         long before = count.fresh();
         var meter = new CpuMeter(target.brokers());
         long startNanos = System.nanoTime();
-        count.await(wanted(), PATIENCE);
+        count.await(wanted(), IDLE_TIMEOUT);
         long read = count.fresh();
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         var cpu = meter.used(read - before);

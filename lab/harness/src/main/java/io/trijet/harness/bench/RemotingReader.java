@@ -20,7 +20,7 @@ import org.apache.rocketmq.common.message.MessageExt;
 final class RemotingReader implements GroupReader {
     private final String topic;
     private final DefaultMQPushConsumer consumer;
-    private final Map<MessageQueue, OffsetSet> given = new HashMap<>();
+    private final Map<MessageQueue, OffsetSet> received = new HashMap<>();
     private final CountDownLatch gate;
     private final ReadCount count;
     private volatile int assigned;
@@ -32,7 +32,7 @@ final class RemotingReader implements GroupReader {
         this.gate = gate;
         this.count = count;
         stored.queues()
-                .forEach((queue, range) -> given.put(queue, new OffsetSet(range.minOffset(), range.maxOffset())));
+                .forEach((queue, range) -> received.put(queue, new OffsetSet(range.minOffset(), range.maxOffset())));
         consumer = new DefaultMQPushConsumer(group, user.hook());
         consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
         consumer.setMessageQueueListener((changed, _, own) -> {
@@ -64,7 +64,7 @@ final class RemotingReader implements GroupReader {
         }
         for (var message : messages) {
             var queue = new MessageQueue(message.getTopic(), message.getBrokerName(), message.getQueueId());
-            var offsets = given.get(queue);
+            var offsets = received.get(queue);
             count.add(offsets != null && offsets.add(message.getQueueOffset()));
         }
         return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
@@ -73,7 +73,7 @@ final class RemotingReader implements GroupReader {
     /// Returns true once the consumer has been assigned every queue.
     @Override
     public boolean isReady() {
-        return assigned == given.size();
+        return assigned == received.size();
     }
 
     @Override

@@ -67,7 +67,7 @@ final class RunawayUser implements BackgroundLoad {
     }
 
     @Override
-    public String reported() {
+    public String summary() {
         double seconds = (System.nanoTime() - beganNanos) / 1e9;
         long stored = tally.count(AckStatus.ACKNOWLEDGED);
         var text = String.format(

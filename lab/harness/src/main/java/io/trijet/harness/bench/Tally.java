@@ -44,12 +44,12 @@ final class Tally {
     }
 
     /// Returns whether deliveries are tracked, so that senders must report the offsets of acknowledged messages.
-    boolean isFollowed() {
+    boolean tracksDeliveries() {
         return deliveries.isPresent();
     }
 
     /// Records the queue and offsets of acknowledged messages, for measuring their delivery latency.
-    void isAt(String brokerName, int queue, long firstOffset, int messages) {
+    void recordOffsets(String brokerName, int queue, long firstOffset, int messages) {
         deliveries.ifPresent(followed -> followed.acknowledged(brokerName, queue, firstOffset, messages));
     }
 

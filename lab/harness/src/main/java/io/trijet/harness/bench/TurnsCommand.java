@@ -127,7 +127,7 @@ public final class TurnsCommand implements Callable<Integer> {
                         Optional.empty(),
                         machine));
             }
-            var report = TurnsReport.of(output.typed(), words, takeTurns(runs));
+            var report = TurnsReport.of(output.originalCommand(), words, takeTurns(runs));
             output.print(report, report::toText);
             return report.errors().isEmpty() ? ExitCode.DONE : ExitCode.NO;
         }
@@ -174,7 +174,7 @@ public final class TurnsCommand implements Callable<Integer> {
         var terms = target.terms();
         long othersBefore = othersNanos(runs, index);
         long start = System.nanoTime();
-        var report = runs.get(index).measure(output.typed());
+        var report = runs.get(index).measure(output.originalCommand());
         double othersPercent = 100.0 * (othersNanos(runs, index) - othersBefore) / (System.nanoTime() - start);
         for (var run : runs) run.target().requireAlive();
         if (!terms.equals(target.terms()))

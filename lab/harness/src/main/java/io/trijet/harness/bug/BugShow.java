@@ -24,7 +24,7 @@ import java.util.function.BiConsumer;
 /// Demonstrates one bug: triggers it, then injects the same failure into a configuration that tolerates it.
 ///
 /// `listener` receives the progress: `naive` or `fixed`, and the current step.
-record BugShow(Bug bug, Path below, BiConsumer<String, String> listener) {
+record BugShow(Bug bug, Path parentDirectory, BiConsumer<String, String> listener) {
     private static final String HUNG = "trijet-hang";
     private static final int MESSAGES = 2_000;
     private static final int BODY_BYTES = 1_024;
@@ -40,7 +40,7 @@ record BugShow(Bug bug, Path below, BiConsumer<String, String> listener) {
 
     private Side side(boolean isFixed) throws Failure, InterruptedException {
         var name = isFixed ? bug.lesson().fixed() : bug.lesson().naive();
-        var setup = Trial.Setup.relayed(shape(isFixed), below, "trijet-bug-");
+        var setup = Trial.Setup.relayed(shape(isFixed), parentDirectory, "trijet-bug-");
         return Trial.run(setup, _ -> {}, trial -> switch (bug) {
             case SINGLE_POINT_OF_FAILURE -> killed(trial, name, true);
             case LOST_BEFORE_THE_FLUSH -> new PowerCut(trial, MESSAGES).run(name, pace(8, Duration.ofMillis(2)));
@@ -115,7 +115,7 @@ record BugShow(Bug bug, Path below, BiConsumer<String, String> listener) {
             trial.play("heal");
             traffic.stop();
             var sent = traffic.acknowledged();
-            return new Side(name, sent.size(), trial.prove(HUNG, sent).lost(), failed, outage, remark);
+            return new Side(name, sent.size(), trial.verify(HUNG, sent).lost(), failed, outage, remark);
         }
     }
 

@@ -25,7 +25,7 @@ import java.util.List;
 record PowerCut(Trial trial, int messages) {
     private static final String TOPIC = "trijet-power-cut";
     private static final int QUEUES = 4;
-    private static final Duration TAKES_WITHIN = Duration.ofSeconds(30);
+    private static final Duration ACKNOWLEDGEMENT_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration FSYNCED_WITHIN = Duration.ofSeconds(3);
     /// The delay between an fsync and the power cut; well below the fsync interval of `flush=async`.
     private static final Duration AFTER_A_FSYNC = Duration.ofMillis(200);
@@ -49,7 +49,7 @@ record PowerCut(Trial trial, int messages) {
             failed += sent.failed();
         } while (!sent.isCut());
         long discarded = discardFrom(node, sent.durable());
-        var proof = trial.prove(TOPIC, acknowledged);
+        var proof = trial.verify(TOPIC, acknowledged);
         var remark = discarded + " bytes of the log were not fsynced";
         return new Side(setting, acknowledged.size(), proof.lost(), failed, null, remark);
     }
@@ -59,7 +59,7 @@ record PowerCut(Trial trial, int messages) {
     private Sent send(NodePlan node, SendingApplication.Pace pace, boolean isLast)
             throws ClusterException, IOException, InterruptedException {
         try (var traffic = trial.send(TOPIC, pace)) {
-            if (!traffic.awaitAcknowledged(messages, TAKES_WITHIN))
+            if (!traffic.awaitAcknowledged(messages, ACKNOWLEDGEMENT_TIMEOUT))
                 throw new IOException("no send was acknowledged: " + traffic.firstError());
             awaitFsync(node);
             Thread.sleep(AFTER_A_FSYNC);

@@ -57,7 +57,7 @@ public final class CapacityCommand implements Callable<Integer> {
             var admin = Connections.admin(cluster.plan().namesrvAddresses());
             var outcome = new CapacityRun(cluster, contents, admin, output::report).measure();
             var report = new CapacityReport(
-                    output.typed(),
+                    output.originalCommand(),
                     String.format(
                             Locale.ROOT,
                             "%,d topics and %,d consumer groups, %d queues per topic, %s",

@@ -27,10 +27,10 @@ import java.util.function.Consumer;
 
 /// Fills a cluster, then measures operator actions, metrics scrapes and failures on it. Owned by one thread.
 final class CapacityRun {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Duration REST = Duration.ofSeconds(10);
-    private static final int LOOKS = 5;
-    private static final long LOOK_MILLIS = 10;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration IDLE_TIME = Duration.ofSeconds(10);
+    private static final int ATTEMPTS = 5;
+    private static final long POLL_MILLIS = 10;
 
     private final TemporaryCluster cluster;
     private final Leaders leaders;
@@ -38,7 +38,7 @@ final class CapacityRun {
     private final ClusterAdmin admin;
     private final Consumer<String> reported;
     private final List<Row> rows = new ArrayList<>();
-    private final ApiClient http = new ApiClient(false, PATIENCE, ApiAccess.of(Optional::empty));
+    private final ApiClient http = new ApiClient(false, TIMEOUT, ApiAccess.of(Optional::empty));
 
     /// Creates a run that passes progress messages to `reported`.
     CapacityRun(TemporaryCluster cluster, Contents contents, ClusterAdmin admin, Consumer<String> reported) {
@@ -55,8 +55,8 @@ final class CapacityRun {
     Measured measure() throws Failure, InterruptedException {
         long terms = terms();
         fill();
-        rest();
-        looks();
+        measureIdle();
+        measureQueries();
         long changes = terms() - terms;
         handOver();
         restarts();
@@ -79,13 +79,13 @@ final class CapacityRun {
         timed("commit offsets", offsets, () -> contents.consume(admin));
     }
 
-    private void rest() throws InterruptedException {
+    private void measureIdle() throws InterruptedException {
         reported.accept("resting ...");
-        Thread.sleep(REST);
+        Thread.sleep(IDLE_TIME);
         var before = new TreeMap<String, Long>();
         for (var node : cluster.plan().nodes()) before.put(node.name(), cpuOf(node));
         long began = System.nanoTime();
-        Thread.sleep(REST);
+        Thread.sleep(IDLE_TIME);
         double seconds = (System.nanoTime() - began) / 1e9;
         for (var node : cluster.plan().nodes()) {
             double share = (cpuOf(node) - before.getOrDefault(node.name(), 0L)) / seconds / 1e7;
@@ -101,10 +101,10 @@ final class CapacityRun {
         return ProcessUsage.cpuNanos(cluster.process(node).pid()).orElse(0);
     }
 
-    private void looks() throws Failure, InterruptedException {
+    private void measureQueries() throws Failure, InterruptedException {
         var node = cluster.plan().nodes().getFirst();
         for (var path : List.of("/health/ready", "/v1/replication", "/metrics", "/v1/topics", "/v1/groups"))
-            look(node, path);
+            measureGet(node, path);
         listTopics();
         timed("a new topic", "", () -> admin.createTopic("one-more", 1, 6));
         longestWait(node);
@@ -117,10 +117,10 @@ final class CapacityRun {
     }
 
     /// Times a `GET` request. Reports the fastest of several attempts, because the machine may have other load.
-    private void look(NodePlan node, String path) throws Failure, InterruptedException {
+    private void measureGet(NodePlan node, String path) throws Failure, InterruptedException {
         long best = Long.MAX_VALUE;
         long bytes = 0;
-        for (int i = 0; i < LOOKS; i++) {
+        for (int i = 0; i < ATTEMPTS; i++) {
             long began = System.nanoTime();
             bytes = get(node, path);
             best = Math.min(best, System.nanoTime() - began);
@@ -130,7 +130,7 @@ final class CapacityRun {
 
     private long get(NodePlan node, String path) throws Failure, InterruptedException {
         try {
-            return http.get(URI.create("http://" + node.httpAddress() + path), PATIENCE)
+            return http.get(URI.create("http://" + node.httpAddress() + path), TIMEOUT)
                     .content()
                     .byteSize();
         } catch (IOException e) {
@@ -144,14 +144,14 @@ final class CapacityRun {
         reported.accept("looking for pauses ...");
         var broker = admin.leaders().firstEntry();
         long longest = 0;
-        long end = System.nanoTime() + 2 * REST.toNanos();
-        try (var client = OwnCredentials.connect(broker.getValue(), PATIENCE)) {
+        long end = System.nanoTime() + 2 * IDLE_TIME.toNanos();
+        try (var client = OwnCredentials.connect(broker.getValue(), TIMEOUT)) {
             for (int i = 0; System.nanoTime() - end < 0; i++) {
                 contents.commit(client, broker.getKey(), i % contents.groups(), 0);
                 long began = System.nanoTime();
                 get(node, "/health/live");
                 longest = Math.max(longest, System.nanoTime() - began);
-                Thread.sleep(LOOK_MILLIS);
+                Thread.sleep(POLL_MILLIS);
             }
         } catch (IOException e) {
             throw new Failure(ExitCode.UNREACHABLE, broker.getValue() + " did not answer", "", e);
@@ -168,7 +168,7 @@ final class CapacityRun {
                 .orElseThrow();
         timed("transfer leadership", brokerName, () -> {
             try {
-                cluster.http().transfer(leader, brokerName, next.name(), PATIENCE);
+                cluster.http().transfer(leader, brokerName, next.name(), TIMEOUT);
             } catch (IOException | NodeApiClient.Rejected e) {
                 throw new Failure(ExitCode.NO, "leadership transfer failed: " + e.getMessage(), "", e);
             }
@@ -192,8 +192,8 @@ final class CapacityRun {
 
     private void awaitLeader(String brokerName, NodePlan former) throws Failure, InterruptedException {
         boolean isLed = Polling.until(
-                PATIENCE,
-                Duration.ofMillis(LOOK_MILLIS),
+                TIMEOUT,
+                Duration.ofMillis(POLL_MILLIS),
                 () -> leaders.of(brokerName)
                         .map(Leaders.Leader::node)
                         .filter(node -> !node.equals(former))

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 /// The contents of a filled cluster: topics with one message each, and consumer groups that have each consumed all
 /// queues of one topic. Validated on construction.
 record Contents(int topics, int groups, int queues) {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int IN_ONE_REQUEST = 500;
     private static final int CONNECTIONS = 16;
@@ -83,7 +83,7 @@ record Contents(int topics, int groups, int queues) {
     private static void create(ClusterAdmin admin, int code, String name, int count, IntFunction<String> each)
             throws Failure, InterruptedException {
         for (var broker : admin.leaders().entrySet()) {
-            try (var client = OwnCredentials.connect(broker.getValue(), PATIENCE)) {
+            try (var client = OwnCredentials.connect(broker.getValue(), TIMEOUT)) {
                 for (int from = 0; from < count; from += IN_ONE_REQUEST) {
                     var list = IntStream.range(from, Math.min(count, from + IN_ONE_REQUEST))
                             .mapToObj(each)
@@ -100,9 +100,9 @@ record Contents(int topics, int groups, int queues) {
     /// Sends one message to the first queue of each topic, using the shards round-robin.
     void send(ClusterAdmin admin) throws Failure, InterruptedException {
         var brokers = admin.leaders().entrySet().stream().toList();
-        shared(topics, brokers.getFirst().getValue(), (client, number) -> {
+        runInParallel(topics, brokers.getFirst().getValue(), (client, number) -> {
             var broker = brokers.get(number % brokers.size()).getKey();
-            var send = new PlainSend(topic(number), broker, PATIENCE);
+            var send = new PlainSend(topic(number), broker, TIMEOUT);
             ask(client, RequestCode.SEND_MESSAGE_V2, send.fields(), MemorySegment.ofArray(BODY));
         });
     }
@@ -110,7 +110,7 @@ record Contents(int topics, int groups, int queues) {
     /// Commits an offset for each consumer group in every queue of its topic, on all shards.
     void consume(ClusterAdmin admin) throws Failure, InterruptedException {
         for (var broker : admin.leaders().entrySet())
-            shared(groups, broker.getValue(), (client, number) -> {
+            runInParallel(groups, broker.getValue(), (client, number) -> {
                 for (int queue = 0; queue < queues; queue++) commit(client, broker.getKey(), number, queue);
             });
     }
@@ -133,12 +133,12 @@ record Contents(int topics, int groups, int queues) {
     }
 
     /// Runs `step` for each number below `count`, in parallel over several connections to one node.
-    private static void shared(int count, Address address, Step step) throws Failure, InterruptedException {
+    private static void runInParallel(int count, Address address, Step step) throws Failure, InterruptedException {
         var parts = new ArrayList<Callable<Integer>>();
         for (int part = 0; part < CONNECTIONS; part++) {
             int first = part;
             parts.add(() -> {
-                try (var client = OwnCredentials.connect(address, PATIENCE)) {
+                try (var client = OwnCredentials.connect(address, TIMEOUT)) {
                     for (int number = first; number < count; number += CONNECTIONS) step.run(client, number);
                 }
                 return first;
@@ -155,8 +155,8 @@ record Contents(int topics, int groups, int queues) {
     /// Retries while the request is rejected, for example during a leader change. The request is idempotent.
     private static void ask(RemotingClient client, int code, Fields fields, MemorySegment body)
             throws IOException, Failure, InterruptedException {
-        var answer = Polling.ask(
-                PATIENCE, PAUSE, () -> client.ask(code, fields, body), said -> said.code() == ResponseCode.SUCCESS);
+        var answer = Polling.poll(
+                TIMEOUT, PAUSE, () -> client.call(code, fields, body), said -> said.code() == ResponseCode.SUCCESS);
         Requests.checked(client.address(), code, answer);
     }
 

@@ -2,7 +2,7 @@
 package io.trijet.harness.chaos;
 
 import io.trijet.harness.chaos.ChaosResult.FaultSpan;
-import io.trijet.harness.chaos.judge.Judge.History;
+import io.trijet.harness.chaos.judge.HistoryChecker.History;
 import io.trijet.harness.chaos.judge.OrderHistory;
 import io.trijet.harness.chaos.judge.PopHistory;
 import io.trijet.harness.chaos.judge.Replica;
@@ -65,15 +65,15 @@ final class ChaosRun {
     /// The timeout for the first acknowledgement and deliveries. It exceeds the client's heartbeat interval of 30
     /// s: if two client threads try to send a heartbeat at once, as when a consumer starts, one is skipped, and
     /// pulls are rejected with "not latest" until the next heartbeat (apache/rocketmq#3434, #8970).
-    private static final Duration BEGINS_WITHIN = Duration.ofSeconds(45);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(45);
     private static final Duration WARM_UP = Duration.ofSeconds(3);
     private static final Duration COOL_DOWN = Duration.ofSeconds(3);
-    private static final Duration CONSUMERS_ARE_PATIENT_FOR = Duration.ofSeconds(40);
+    private static final Duration CONSUMER_TIMEOUT = Duration.ofSeconds(40);
     /// The timeout for the POP consumer. If a POP response is lost, its messages are redelivered only after a
     /// minute.
-    private static final Duration POPPING_IS_PATIENT_FOR = Duration.ofSeconds(75);
-    private static final Duration SAFE_EVERYWHERE_WITHIN = Duration.ofSeconds(15);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+    private static final Duration POP_TIMEOUT = Duration.ofSeconds(75);
+    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration LEADER_POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration POLL = Duration.ofMillis(100);
     /// Node settings under which segments fill quickly, the scrubber finds corruption quickly, and transaction
     /// checks continue until the producer responds.
@@ -87,7 +87,7 @@ final class ChaosRun {
 
     private final Scenario scenario;
     private final ClusterMode mode;
-    private final Path below;
+    private final Path parentDirectory;
     private final Map<String, String> settings;
     private final boolean isServer;
     private final Consumer<String> progress;
@@ -96,13 +96,13 @@ final class ChaosRun {
     ChaosRun(
             Scenario scenario,
             ClusterMode mode,
-            Path below,
+            Path parentDirectory,
             Map<String, String> settings,
             boolean isServer,
             Consumer<String> progress) {
         this.scenario = scenario;
         this.mode = mode;
-        this.below = below;
+        this.parentDirectory = parentDirectory;
         this.settings = new TreeMap<>(SETTINGS);
         this.settings.putAll(settings);
         if (isServer) this.settings.putAll(ServerProfile.SETTINGS);
@@ -111,18 +111,18 @@ final class ChaosRun {
     }
 
     ChaosResult run() throws Failure, IOException, InterruptedException {
-        var directory = TemporaryCluster.place(below, "trijet-chaos-");
+        var directory = TemporaryCluster.place(parentDirectory, "trijet-chaos-");
         var setup = new Trial.Setup(
                 ClusterShape.of(mode, Flush.SYNC), directory, settings, scenario.breaksLinks(), command());
         return Trial.run(setup, progress, trial -> {
-            trial.cluster().keepLogsIn(below.resolve("trijet-chaos-logs").resolve(scenario.name() + "-" + mode.word()));
+            trial.cluster().keepLogsIn(parentDirectory.resolve("trijet-chaos-logs").resolve(scenario.name() + "-" + mode.word()));
             return on(trial);
         });
     }
 
     private NodeCommand command() throws IOException {
         var usual = isServer ? ServerProfile.applyTo(NodeCommand.ofThisProcess()) : NodeCommand.ofThisProcess();
-        return scenario.needs().contains(Prerequisite.FAKETIME) ? ClockJump.command(usual, below) : usual;
+        return scenario.needs().contains(Prerequisite.FAKETIME) ? ClockJump.command(usual, parentDirectory) : usual;
     }
 
     private ChaosResult on(Trial trial) throws Failure, IOException, InterruptedException {
@@ -138,12 +138,12 @@ final class ChaosRun {
                 var orders = OrderApplication.start(nameServers, ORDERS, run, PACE.pollNameServerMillis());
                 var selecting = consumer(nameServers, ORDERS, "chaos-orders-" + run, wanted, false);
                 var tagged = consumer(nameServers, TOPIC, groups.getLast(), tagA, false);
-                var producers = trial.under(SendingApplication.startWithKeys(nameServers, TOPIC, run, PACE));
+                var producers = trial.useLoad(SendingApplication.startWithKeys(nameServers, TOPIC, run, PACE));
                 var popping = PoppingApplication.start(grpc(cluster), POPPED, run);
-                var watchman = ConsumerProgress.start(nameServers, new ConsumerProgress.Asked(TOPIC, QUEUES, groups));
-                var looks = RepeatedTask.resting(BETWEEN_LOOKS, "leaders", cluster.leaders()::all)) {
-            looks.start();
-            awaitBegun(List.of(all, tagged, selecting), producers);
+                var offsetPoller = ConsumerProgress.start(nameServers, new ConsumerProgress.Targets(TOPIC, QUEUES, groups));
+                var leaderPoller = RepeatedTask.withFixedDelay(LEADER_POLL_INTERVAL, "leaders", cluster.leaders()::all)) {
+            leaderPoller.start();
+            awaitStarted(List.of(all, tagged, selecting), producers);
             trial.hold(WARM_UP);
             runLog.note("sent and consumed: " + producers.acknowledgedCount());
             if (isServer) LoadedFaults.play(trial, scenario.steps());
@@ -153,19 +153,19 @@ final class ChaosRun {
             var sent = producers.stop();
             orders.stop();
             var popped = popping.stop();
-            all.awaitAll(places(sent, _ -> true), CONSUMERS_ARE_PATIENT_FOR);
-            tagged.awaitAll(places(sent, SentMessage::hasTagA), CONSUMERS_ARE_PATIENT_FOR);
-            orders.awaitSettled(selecting, CONSUMERS_ARE_PATIENT_FOR);
-            var consumed = popping.awaitConsumed(POPPING_IS_PATIENT_FOR);
+            all.awaitAll(places(sent, _ -> true), CONSUMER_TIMEOUT);
+            tagged.awaitAll(places(sent, SentMessage::hasTagA), CONSUMER_TIMEOUT);
+            orders.awaitSettled(selecting, CONSUMER_TIMEOUT);
+            var consumed = popping.awaitConsumed(POP_TIMEOUT);
             runLog.note("applications stopped");
-            awaitSafe(cluster);
+            awaitCommitted(cluster);
             var history = new History(
                     sent,
                     readBack(cluster, TOPIC),
                     Stream.of(all, tagged)
                             .flatMap(each -> each.deliveries().stream())
                             .toList(),
-                    watchman.seen(),
+                    offsetPoller.seen(),
                     cluster.leaders().contested(),
                     trial.newTopics().gone(),
                     cluster.termLeaders().wasLeaderAlone(),
@@ -173,7 +173,7 @@ final class ChaosRun {
                     groups,
                     tagged.group(),
                     new OrderHistory(
-                            orders.messages(), readBack(cluster, ORDERS), selecting.deliveries(), orders.unasked()),
+                            orders.messages(), readBack(cluster, ORDERS), selecting.deliveries(), orders.unchecked()),
                     new PopHistory(popped, readBack(cluster, POPPED), consumed));
             return RunJudgement.of(
                     scenario,
@@ -216,37 +216,37 @@ final class ChaosRun {
                     fault.what(),
                     trial.log().seconds(fault.atNanos()),
                     trial.log().seconds(fault.healedNanos()),
-                    fault.hasBitten(),
+                    fault.hadEffect(),
                     OutageTimes.longestMillis(sent, fault.atNanos(), until)));
             until = fault.atNanos();
         }
         return spans;
     }
 
-    private static void awaitBegun(List<ConsumingApplication> consumers, SendingApplication producers)
+    private static void awaitStarted(List<ConsumingApplication> consumers, SendingApplication producers)
             throws ClusterException, InterruptedException {
         boolean hasBegun = Polling.until(
-                BEGINS_WITHIN,
+                START_TIMEOUT,
                 POLL,
                 () -> producers.acknowledgedCount() > 0
                         && consumers.stream().noneMatch(one -> one.deliveries().isEmpty()));
         if (!hasBegun)
             throw new ClusterException(
-                    "before any fault was injected, within " + BEGINS_WITHIN.toSeconds() + " s: " + producers.reported()
+                    "before any fault was injected, within " + START_TIMEOUT.toSeconds() + " s: " + producers.describe()
                             + "; "
                             + consumers.stream()
-                                    .map(ConsumingApplication::reported)
+                                    .map(ConsumingApplication::describe)
                                     .collect(Collectors.joining(", ")),
                     "check the nodes' logs");
     }
 
     /// Waits until every replica's log is committed up to its end. Followers learn the high watermark slightly
     /// later than the leader.
-    private static void awaitSafe(TemporaryCluster cluster) throws InterruptedException {
-        Polling.until(SAFE_EVERYWHERE_WITHIN, POLL, () -> isSafeEverywhere(cluster));
+    private static void awaitCommitted(TemporaryCluster cluster) throws InterruptedException {
+        Polling.until(COMMIT_TIMEOUT, POLL, () -> isCommittedEverywhere(cluster));
     }
 
-    private static boolean isSafeEverywhere(TemporaryCluster cluster) throws InterruptedException {
+    private static boolean isCommittedEverywhere(TemporaryCluster cluster) throws InterruptedException {
         var ends = new HashMap<String, Long>();
         for (var node : cluster.plan().nodes()) {
             var account = cluster.replication(node);

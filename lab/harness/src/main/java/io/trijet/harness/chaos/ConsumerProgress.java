@@ -21,47 +21,47 @@ import java.util.List;
 /// Polls the leaders twice a second, as consumers do, for each consumer group's offset in each queue and for the
 /// queue's end. A request without a response is retried.
 final class ConsumerProgress implements AutoCloseable {
-    private static final Duration REST = Duration.ofMillis(500);
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final ClusterAdmin admin;
-    private final Asked asked;
+    private final Targets targets;
     private final List<OffsetObservation> seen = new ArrayList<>();
-    private final RepeatedTask looks = RepeatedTask.resting(REST, "progress", this::look);
+    private final RepeatedTask poller = RepeatedTask.withFixedDelay(POLL_INTERVAL, "progress", this::poll);
 
     /// The queues and consumer groups to poll.
-    record Asked(String topic, int queues, List<String> groups) {}
+    record Targets(String topic, int queues, List<String> groups) {}
 
-    private ConsumerProgress(ClusterAdmin admin, Asked asked) {
+    private ConsumerProgress(ClusterAdmin admin, Targets targets) {
         this.admin = admin;
-        this.asked = asked;
+        this.targets = targets;
     }
 
-    static ConsumerProgress start(String nameServers, Asked asked) throws Failure {
-        var progress = new ConsumerProgress(Connections.admin(nameServers), asked);
-        progress.looks.start();
+    static ConsumerProgress start(String nameServers, Targets targets) throws Failure {
+        var progress = new ConsumerProgress(Connections.admin(nameServers), targets);
+        progress.poller.start();
         return progress;
     }
 
-    private void look() {
+    private void poll() {
         try {
-            for (var leader : admin.leaders().entrySet()) look(leader.getKey(), leader.getValue());
+            for (var leader : admin.leaders().entrySet()) poll(leader.getKey(), leader.getValue());
         } catch (Failure e) {
             // There is no leader, which is expected during a fault.
         }
     }
 
-    private void look(String broker, Address leader) {
-        try (var client = OwnCredentials.connect(leader, PATIENCE)) {
-            for (int queue = 0; queue < asked.queues(); queue++)
-                look(client, new QueueName(asked.topic(), broker, queue));
+    private void poll(String broker, Address leader) {
+        try (var client = OwnCredentials.connect(leader, TIMEOUT)) {
+            for (int queue = 0; queue < targets.queues(); queue++)
+                poll(client, new QueueName(targets.topic(), broker, queue));
         } catch (IOException e) {
             // The node is down, or does not know whether it is still the leader.
         }
     }
 
-    private void look(RemotingClient client, QueueName queue) throws IOException {
-        for (var group : asked.groups()) {
+    private void poll(RemotingClient client, QueueName queue) throws IOException {
+        for (var group : targets.groups()) {
             long committed = offset(
                     client, RequestCode.QUERY_CONSUMER_OFFSET, fields(queue).add("consumerGroup", group));
             long end = offset(client, RequestCode.GET_MAX_OFFSET, fields(queue));
@@ -78,14 +78,14 @@ final class ConsumerProgress implements AutoCloseable {
 
     /// Requests an offset and returns it: 0 if none is stored, or -1 if the broker returns another error.
     private static long offset(RemotingClient client, int code, Fields.Builder fields) throws IOException {
-        var answer = client.ask(code, fields.build());
+        var answer = client.call(code, fields.build());
         if (answer.code() == ResponseCode.QUERY_NOT_FOUND) return 0;
         var offset = answer.fields().get("offset");
         return answer.code() == ResponseCode.SUCCESS && offset != null ? Long.parseLong(offset) : -1;
     }
 
-    private synchronized void note(OffsetObservation look) {
-        seen.add(look);
+    private synchronized void note(OffsetObservation observation) {
+        seen.add(observation);
     }
 
     /// Returns the observations in chronological order.
@@ -95,6 +95,6 @@ final class ConsumerProgress implements AutoCloseable {
 
     @Override
     public void close() {
-        looks.close();
+        poller.close();
     }
 }

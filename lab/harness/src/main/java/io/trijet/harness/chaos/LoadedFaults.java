@@ -32,11 +32,11 @@ final class LoadedFaults {
             }
             trial.play("heal, settle");
         }
-        var result = trial.prove(TOPIC, acknowledged);
+        var result = trial.verify(TOPIC, acknowledged);
         var summary = "pipelined sends: " + acknowledged.size() + " acknowledged, " + result.lost() + " lost, "
                 + result.duplicated() + " duplicated";
         trial.log().note(summary);
-        if (result.lost() > 0 || result.duplicated() > 0) trial.scene().blame(summary);
+        if (result.lost() > 0 || result.duplicated() > 0) trial.scene().addViolation(summary);
     }
 
     /// Splits the steps into episodes. A new episode starts whenever a fault is injected while no other fault is

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.chaos;
 
-import io.trijet.harness.chaos.judge.Judge.History;
+import io.trijet.harness.chaos.judge.HistoryChecker.History;
 import io.trijet.harness.evidence.Gaps;
 import io.trijet.harness.evidence.MessagePlace;
 import io.trijet.harness.evidence.SentMessage;
@@ -37,7 +37,7 @@ final class OutageTimes {
     static long longestOfConsumers(History history) {
         record Delivery(String group, MessagePlace place) {}
         var first = new HashMap<Delivery, Long>();
-        for (var given : history.given())
+        for (var given : history.deliveries())
             first.merge(new Delivery(given.group(), given.place()), given.atNanos(), Math::min);
         long longest = 0;
         for (var sent : history.sent()) {

@@ -6,9 +6,9 @@ import io.trijet.harness.chaos.ChaosResult.Rejection;
 import io.trijet.harness.chaos.ChaosResult.Sends;
 import io.trijet.harness.chaos.ChaosResult.Verdict;
 import io.trijet.harness.chaos.judge.Findings;
-import io.trijet.harness.chaos.judge.Findings.Promise;
-import io.trijet.harness.chaos.judge.Judge;
-import io.trijet.harness.chaos.judge.Judge.History;
+import io.trijet.harness.chaos.judge.Findings.Guarantee;
+import io.trijet.harness.chaos.judge.HistoryChecker;
+import io.trijet.harness.chaos.judge.HistoryChecker.History;
 import io.trijet.harness.chaos.scenario.Scenario;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.evidence.SentMessage;
@@ -28,23 +28,23 @@ final class RunJudgement {
 
     private RunJudgement() {}
 
-    /// The events of a run that are not part of the history that `Judge` checks. `nothingFounded` is true if the
+    /// The events of a run that are not part of the history that `HistoryChecker` checks. `noTopicCreated` is true if the
     /// run tried to create topics and never succeeded.
-    record RunCourse(RunLog runLog, List<FaultSpan> faults, FaultScene stage, boolean nothingFounded) {
+    record RunCourse(RunLog runLog, List<FaultSpan> faults, FaultScene stage, boolean noTopicCreated) {
         boolean isVoid(boolean mayMiss) {
             if (mayMiss) return faults.stream().noneMatch(FaultSpan::bit);
-            return nothingFounded || !faults.stream().allMatch(FaultSpan::bit);
+            return noTopicCreated || !faults.stream().allMatch(FaultSpan::bit);
         }
     }
 
     static ChaosResult of(Scenario scenario, ClusterMode mode, History history, RunCourse course) {
-        var findings = Judge.of(history);
-        var promise = Promise.of(mode, course.stage().isMasterReplaced(), history.wasLeaderAlone());
+        var findings = HistoryChecker.of(history);
+        var promise = Guarantee.of(mode, course.stage().isMasterReplaced(), history.wasLeaderAlone());
         boolean isBroken =
-                !promise.isKept(findings) || !course.stage().crashes().isEmpty();
+                !promise.isKept(findings) || !course.stage().violations().isEmpty();
         var verdict = isBroken ? Verdict.BROKEN : course.isVoid(scenario.mayMiss()) ? Verdict.VOID : Verdict.PASSED;
         var why = verdict == Verdict.PASSED ? "" : why(findings, promise, course);
-        var places = new HashSet<>(history.given().stream()
+        var places = new HashSet<>(history.deliveries().stream()
                 .map(given -> given.group() + given.place())
                 .toList());
         var sent = history.sent();
@@ -60,9 +60,9 @@ final class RunJudgement {
                 rejections(sent),
                 ChaosResult.counts(findings),
                 ChaosResult.examples(findings),
-                Judge.explainedCopies(history),
-                history.given().size(),
-                history.given().size() - places.size(),
+                HistoryChecker.duplicateCount(history),
+                history.deliveries().size(),
+                history.deliveries().size() - places.size(),
                 history.isIdentical(),
                 OutageTimes.longestMillis(sent),
                 OutageTimes.longestOfAnyShard(sent),
@@ -72,14 +72,14 @@ final class RunJudgement {
                 perSecond(sent, course.runLog()));
     }
 
-    private static String why(Findings findings, Promise promise, RunCourse course) {
+    private static String why(Findings findings, Guarantee promise, RunCourse course) {
         var why = new ArrayList<String>();
         findings.counts().forEach((check, count) -> {
             if (!promise.allowed().contains(check)) why.add(count + " " + check.meaning());
         });
-        why.addAll(course.stage().crashes());
+        why.addAll(course.stage().violations());
         for (var fault : course.faults()) if (!fault.bit()) why.add(fault.what() + " had no effect");
-        if (course.nothingFounded()) why.add("no topic was created");
+        if (course.noTopicCreated()) why.add("no topic was created");
         return String.join("; ", why);
     }
 

@@ -22,7 +22,7 @@ public final class CleanUp implements AutoCloseable {
 
     @Override
     public void close() {
-        runToItsEnd();
+        runUninterruptibly();
         try {
             // Remove the hook last: if the process is terminated during the cleanup, the hook finishes it.
             Runtime.getRuntime().removeShutdownHook(atExit);
@@ -32,7 +32,7 @@ public final class CleanUp implements AutoCloseable {
     }
 
     /// Runs the action on a separate thread, so that it cannot be interrupted, and waits for it to finish.
-    private void runToItsEnd() {
+    private void runUninterruptibly() {
         var worker = new Thread(work, atExit.getName());
         worker.start();
         boolean isInterrupted = false;

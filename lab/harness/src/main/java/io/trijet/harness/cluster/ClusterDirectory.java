@@ -29,7 +29,7 @@ public final class ClusterDirectory {
     private static final String IDENTITY = "cluster.properties";
     /// The cluster name to assume if the directory records none, as is the case for directories created by Trijet
     /// 0.1.
-    private static final String FIRST_NAME = "trijet";
+    private static final String LEGACY_NAME = "trijet";
     /// The file in a node's data directory that lists the members once they differ from the initial ones.
     private static final String LATER_NODES = "NODES";
     /// The marker file in the data directory of a node that has not joined a cluster yet.
@@ -39,10 +39,10 @@ public final class ClusterDirectory {
     private static final String SECURITY = "security";
     private static final int SECRET_BYTES = 32;
     private static final Duration FORMATS_WITHIN = Duration.ofSeconds(60);
-    private static final SecureRandom CHANCE = new SecureRandom();
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Path directory;
-    private final PeerAddresses ways;
+    private final PeerAddresses peerAddresses;
     private final Map<String, String> settings;
 
     /// The cluster id and secret, known only to the members.
@@ -52,11 +52,11 @@ public final class ClusterDirectory {
         this(directory, PeerAddresses.direct(), Map.of());
     }
 
-    /// Creates a handle for a cluster's directory. `ways` gives the addresses at which members reach each other,
+    /// Creates a handle for a cluster's directory. `peerAddresses` gives the addresses at which members reach each other,
     /// and `settings` override the nodes' default configuration.
-    public ClusterDirectory(Path directory, PeerAddresses ways, Map<String, String> settings) {
+    public ClusterDirectory(Path directory, PeerAddresses peerAddresses, Map<String, String> settings) {
         this.directory = directory.toAbsolutePath().normalize();
-        this.ways = ways;
+        this.peerAddresses = peerAddresses;
         this.settings = Map.copyOf(settings);
     }
 
@@ -94,7 +94,7 @@ public final class ClusterDirectory {
                     ClusterPlan.Flush.valueOf(required(values, "flush")));
             return Optional.of(new Identity(
                     required(values, "cluster-id"),
-                    values.getProperty("cluster", FIRST_NAME),
+                    values.getProperty("cluster", LEGACY_NAME),
                     shape,
                     Integer.parseInt(values.getProperty("initial-nodes", "" + shape.nodes()))));
         } catch (IOException | IllegalArgumentException e) {
@@ -218,11 +218,11 @@ public final class ClusterDirectory {
     /// Throws if the directory contains files that do not belong to a cluster.
     private void requireOurs() throws IOException, ClusterException {
         try (var names = Files.list(directory)) {
-            var stranger = names.filter(path -> !isOurs(path)).findFirst();
-            if (stranger.isEmpty()) return;
+            var foreignFile = names.filter(path -> !isOurs(path)).findFirst();
+            if (foreignFile.isEmpty()) return;
             throw new ClusterException(
                     directory + " contains files that do not belong to a cluster, such as "
-                            + stranger.get().getFileName(),
+                            + foreignFile.get().getFileName(),
                     "choose an empty or new directory with --data DIR");
         }
     }
@@ -273,7 +273,7 @@ public final class ClusterDirectory {
             Files.createDirectories(node.configFile().getParent());
             var keys = new Keys(identity.clusterId(), secretFile());
             boolean knowsAll = knowsAll(node, plan.nodes().indexOf(node) < identity.initialNodes());
-            var members = (knowsAll ? plan : plan.first(identity.initialNodes())).members(node, ways);
+            var members = (knowsAll ? plan : plan.first(identity.initialNodes())).members(node, peerAddresses);
             replace(node.configFile(), NodeConfigFile.text(plan, node, members, keys, settings));
         }
     }
@@ -289,9 +289,9 @@ public final class ClusterDirectory {
         var arguments = new ArrayList<String>(List.of("format"));
         for (var node : nodes) arguments.addAll(List.of("-c", node.configFile().toString()));
         var format = ShortProcess.run(command.line(arguments.toArray(String[]::new)), FORMATS_WITHIN);
-        if (format.isDone()) return;
+        if (format.succeeded()) return;
         throw new ClusterException(
-                "the data directories could not be formatted: " + format.said(),
+                "the data directories could not be formatted: " + format.output(),
                 "see above; if that disk does not respond, choose another directory with --data DIR");
     }
 
@@ -325,7 +325,7 @@ public final class ClusterDirectory {
 
     static String randomHex(int byteCount) {
         var bytes = new byte[byteCount];
-        CHANCE.nextBytes(bytes);
+        RANDOM.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
     }
 }

@@ -129,10 +129,10 @@ public record ClusterPlan(String cluster, ClusterShape shape, Path directory, Li
 
     /// Returns the `members` setting for the node `self`, as `n0@host:port,…`. The other nodes' addresses may be
     /// those of relays.
-    String members(NodePlan self, PeerAddresses ways) throws IOException {
+    String members(NodePlan self, PeerAddresses peerAddresses) throws IOException {
         var members = new ArrayList<String>();
         for (var node : nodes) {
-            var address = node.equals(self) ? node.memberAddress() : ways.address(self, node);
+            var address = node.equals(self) ? node.memberAddress() : peerAddresses.address(self, node);
             members.add(node.name() + "@" + address);
         }
         return String.join(",", members);

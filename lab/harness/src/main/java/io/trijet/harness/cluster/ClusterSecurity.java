@@ -63,9 +63,9 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
         var line = command.line(
                 "cert", "create", NODE, "--host", hosts, "--days", "" + DAYS, "--directory", directory.toString());
         var issued = ShortProcess.run(line, ISSUED_WITHIN);
-        if (!issued.isDone())
+        if (!issued.succeeded())
             throw new ClusterException(
-                    "the certificate could not be issued: " + issued.said(), "start it without --tls");
+                    "the certificate could not be issued: " + issued.output(), "start it without --tls");
     }
 
     private static boolean isIssued(Path directory) {

@@ -20,14 +20,14 @@ public final class FreePorts {
     }
 
     /// Waits until all ports of `node` are free, for example while its previous process exits. Throws on timeout.
-    public static void awaitFree(NodePlan node, Duration patience) throws ClusterException, InterruptedException {
-        Polling.retry(patience, POLL, () -> requireFree(node));
+    public static void awaitFree(NodePlan node, Duration timeout) throws ClusterException, InterruptedException {
+        Polling.retry(timeout, POLL, () -> requireFree(node));
     }
 
     /// Waits until the port is free. Throws on timeout.
-    public static void awaitFree(int port, String purpose, Duration patience)
+    public static void awaitFree(int port, String purpose, Duration timeout)
             throws ClusterException, InterruptedException {
-        Polling.retry(patience, POLL, () -> requireFree(port, purpose));
+        Polling.retry(timeout, POLL, () -> requireFree(port, purpose));
     }
 
     public static void requireFree(int port, String purpose) throws ClusterException {

@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class LabPause {
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(90);
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final Held NOBODY = () -> {};
+    private static final Held NOT_HELD = () -> {};
 
     @Mixin
     private LabAddress lab = new LabAddress();
@@ -44,7 +44,7 @@ public final class LabPause {
     /// Stops the nodes of a running lab until the returned handle is closed. If any nodes are affected, `reported`
     /// receives a one-line notice for the user.
     public Held hold(Consumer<String> reported) throws Failure, InterruptedException {
-        if (isBeside) return NOBODY;
+        if (isBeside) return NOT_HELD;
         var api = lab.open();
         try {
             var answer = api.follow("/v1/stand-still", STOPS_WITHIN);
@@ -55,7 +55,7 @@ public final class LabPause {
             api.close();
             if (e.code() != ExitCode.UNREACHABLE)
                 reported.accept("the lab at " + lab.url() + " keeps running alongside this command: " + e.getMessage());
-            return NOBODY;
+            return NOT_HELD;
         }
     }
 

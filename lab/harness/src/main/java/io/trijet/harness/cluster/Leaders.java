@@ -36,7 +36,7 @@ public record Leaders(TemporaryCluster cluster) {
 
     /// Waits for a leader with a term greater than `after`. Returns empty on timeout.
     public Optional<Leader> await(String brokerName, long after, Duration within) throws InterruptedException {
-        return Polling.ask(
+        return Polling.poll(
                 within, POLL, () -> of(brokerName).filter(leader -> leader.term() > after), Optional::isPresent);
     }
 

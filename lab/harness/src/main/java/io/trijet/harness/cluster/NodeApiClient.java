@@ -74,7 +74,7 @@ public final class NodeApiClient implements AutoCloseable {
     public boolean isServing(NodePlan node) throws InterruptedException {
         try {
             return NodeStatus.of(get(node, "/v1/node", QUICK))
-                    .filter(NodeStatus::letsClientsIn)
+                    .filter(NodeStatus::acceptsClients)
                     .isPresent();
         } catch (IOException | Rejected e) {
             return false;
@@ -123,7 +123,7 @@ public final class NodeApiClient implements AutoCloseable {
         var path = "/v1/access?action=" + action.name().toLowerCase(Locale.ROOT);
         var request = HttpRequest.newBuilder(uri(node, path)).header("Authorization", user.basic());
         try {
-            read(client.ask(request.build(), QUICK));
+            read(client.execute(request.build(), QUICK));
         } catch (Rejected e) {
             if (e.status() == 503) throw new IOException(e.detail(), e);
             throw e;
@@ -176,7 +176,7 @@ public final class NodeApiClient implements AutoCloseable {
 
     /// Returns the node's metrics in the Prometheus text format (`GET /metrics`).
     public String metrics(NodePlan node) throws IOException, InterruptedException {
-        return client.get(uri(node, "/metrics"), METRICS_WITHIN).served().text();
+        return client.get(uri(node, "/metrics"), METRICS_WITHIN).requireOk().text();
     }
 
     private static URI uri(NodePlan node, String path) {

@@ -20,7 +20,7 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
     private static final String OPTIONS = "TRIJET_NODE_OPTIONS";
     /// The default JVM options of a node. They disable all other garbage collectors, because the environment may
     /// select one for all Java programs, and a JVM does not start with two.
-    private static final List<String> USUAL = List.of(
+    private static final List<String> DEFAULT_OPTIONS = List.of(
             "-XX:-UseG1GC",
             "-XX:-UseParallelGC",
             "-XX:-UseZGC",
@@ -35,7 +35,7 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
     }
 
     public static NodeCommand ofThisProcess() {
-        return of(ARGUMENTS, USUAL)
+        return of(ARGUMENTS, DEFAULT_OPTIONS)
                 .with(Optional.ofNullable(System.getenv(OPTIONS)).orElse(""));
     }
 
@@ -47,7 +47,7 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
 
     /// Returns the JVM command for the operator's tools, which are also on this process's class path.
     public static NodeCommand ofTools() {
-        return of("trijet.tools.arguments", USUAL);
+        return of("trijet.tools.arguments", DEFAULT_OPTIONS);
     }
 
     /// Returns a command that uses the argument file named by `property` or, if that is unset, this JVM's class

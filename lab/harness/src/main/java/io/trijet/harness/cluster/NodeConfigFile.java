@@ -15,9 +15,9 @@ final class NodeConfigFile {
     private NodeConfigFile() {}
 
     /// Returns the file's text. `members` lists the addresses at which this node reaches the members. The settings
-    /// in `own` override or follow the defaults; a key such as `zone@n2` applies only to that node.
+    /// in `overrides` override or follow the defaults; a key such as `zone@n2` applies only to that node.
     static String text(
-            ClusterPlan plan, NodePlan node, String members, ClusterDirectory.Keys keys, Map<String, String> own) {
+            ClusterPlan plan, NodePlan node, String members, ClusterDirectory.Keys keys, Map<String, String> overrides) {
         var settings = new LinkedHashMap<String, Object>();
         settings.put("cluster", plan.cluster());
         settings.put("cluster-id", keys.clusterId());
@@ -38,10 +38,10 @@ final class NodeConfigFile {
         settings.put("namesrv-listen", node.namesrvAddress());
         settings.put("grpc-listen", node.grpcAddress());
         settings.put("http-listen", node.httpAddress());
-        own.forEach((key, value) -> {
+        overrides.forEach((key, value) -> {
             if (!key.contains("@")) settings.put(key, value);
         });
-        own.forEach((key, value) -> {
+        overrides.forEach((key, value) -> {
             if (key.endsWith("@" + node.name())) settings.put(key.substring(0, key.indexOf('@')), value);
         });
         var text = new StringBuilder("# Written by the lab at each start: changes are lost.\n");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.cluster;
 
-import io.trijet.harness.cluster.StartWait.Patience;
+import io.trijet.harness.cluster.StartWait.WaitPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +22,8 @@ public final class NodeProcess {
     private final NodePlan plan;
     private final Process process;
     private volatile boolean isPaused;
-    private volatile boolean wasReported;
-    private volatile boolean wasPutDown;
+    private volatile boolean wasStopRequested;
+    private volatile boolean wasKilledByWatchdog;
 
     /// The state of the child process. `CRASHED` means that it exited without being stopped or killed on request.
     public enum State {
@@ -73,12 +73,12 @@ public final class NodeProcess {
 
     public State state() {
         if (process.isAlive()) return isPaused ? State.PAUSED : State.RUNNING;
-        return wasReported ? State.STOPPED : State.CRASHED;
+        return wasStopRequested ? State.STOPPED : State.CRASHED;
     }
 
     /// Returns whether the watchdog killed the process because it hung.
-    public boolean wasPutDown() {
-        return wasPutDown;
+    public boolean wasKilledByWatchdog() {
+        return wasKilledByWatchdog;
     }
 
     /// Returns the exit code. The process must have exited.
@@ -97,7 +97,7 @@ public final class NodeProcess {
 
     /// Waits until the node accepts clients. Throws if it exits or stops making progress.
     public void awaitReady(NodeApiClient http) throws ClusterException, InterruptedException {
-        new StartWait(_ -> this, _ -> false, http, Patience.usual()).untilServing(List.of(plan));
+        new StartWait(_ -> this, _ -> false, http, WaitPolicy.usual()).untilServing(List.of(plan));
     }
 
     /// Returns the error for a process that exited before it was ready.
@@ -117,14 +117,14 @@ public final class NodeProcess {
 
     /// Sends SIGKILL to simulate a crash.
     public void kill() throws InterruptedException {
-        wasReported = true;
+        wasStopRequested = true;
         process.destroyForcibly();
         awaitEnd(SIGNAL_WITHIN);
     }
 
     /// Sends SIGKILL on behalf of the watchdog. Unlike `kill`, this leaves the process in state `CRASHED`.
-    public void putDown() throws InterruptedException {
-        wasPutDown = true;
+    public void killAsHung() throws InterruptedException {
+        wasKilledByWatchdog = true;
         process.destroyForcibly();
         awaitEnd(SIGNAL_WITHIN);
     }
@@ -142,9 +142,9 @@ public final class NodeProcess {
     }
 
     /// Sends SIGTERM and waits for the node to drain and exit. On timeout, kills it and returns false.
-    public boolean stop(Duration patience) throws ClusterException, InterruptedException {
-        askToStop();
-        if (awaitEnd(patience)) return true;
+    public boolean stop(Duration timeout) throws ClusterException, InterruptedException {
+        requestStop();
+        if (awaitEnd(timeout)) return true;
         kill();
         return false;
     }
@@ -155,13 +155,13 @@ public final class NodeProcess {
     }
 
     /// Waits for the process to exit. Returns false on timeout.
-    public boolean awaitEnd(Duration patience) throws InterruptedException {
-        return process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS);
+    public boolean awaitEnd(Duration timeout) throws InterruptedException {
+        return process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /// Sends SIGTERM without waiting for the node to exit.
-    public void askToStop() throws ClusterException, InterruptedException {
-        wasReported = true;
+    public void requestStop() throws ClusterException, InterruptedException {
+        wasStopRequested = true;
         if (isPaused && process.isAlive()) resume();
         process.destroy();
     }
@@ -173,7 +173,7 @@ public final class NodeProcess {
         try {
             // Use the shell's built-in `kill`, because minimal containers lack the program.
             var kill = ShortProcess.run(List.of("sh", "-c", "kill -" + name + " " + pid()), SIGNAL_WITHIN);
-            if (!kill.isDone())
+            if (!kill.succeeded())
                 throw new ClusterException("SIG" + name + " did not reach node " + plan.name(), "try again");
         } catch (IOException e) {
             throw new ClusterException("SIG" + name + " not sent: " + e.getMessage(), "is `sh` on the PATH?", e);

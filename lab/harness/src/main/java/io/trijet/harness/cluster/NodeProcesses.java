@@ -2,7 +2,7 @@
 package io.trijet.harness.cluster;
 
 import io.trijet.api.answer.ReplicationReport;
-import io.trijet.harness.cluster.StartWait.Patience;
+import io.trijet.harness.cluster.StartWait.WaitPolicy;
 import io.trijet.watchdog.Watchdog;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 ///
 /// Any thread may read. Callers must not start or stop the same node concurrently.
 public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
-    private static final Duration LEAVES_WITHIN = Duration.ofSeconds(10);
+    private static final Duration PORT_RELEASE_TIMEOUT = Duration.ofSeconds(10);
 
     private final NodeCommand command;
     private final Predicate<NodeProcess> isWatched;
@@ -48,7 +48,7 @@ public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
 
     /// Starts a node once its previous process has released its ports.
     public NodeProcess relaunch(NodePlan node) throws ClusterException, InterruptedException {
-        FreePorts.awaitFree(node, LEAVES_WITHIN);
+        FreePorts.awaitFree(node, PORT_RELEASE_TIMEOUT);
         return launch(node);
     }
 
@@ -67,8 +67,8 @@ public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
     }
 
     /// Returns a `StartWait` for these nodes. `isReplaced` tests whether an exited process will be restarted.
-    public StartWait starts(Predicate<NodeProcess> isReplaced, Patience patience) {
-        return new StartWait(this::get, isReplaced, http, patience);
+    public StartWait starts(Predicate<NodeProcess> isReplaced, WaitPolicy policy) {
+        return new StartWait(this::get, isReplaced, http, policy);
     }
 
     /// Returns the node's replication report; empty if the node does not respond.
@@ -100,7 +100,7 @@ public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
     @Override
     public void kill(Watchdog.Watched hung) throws InterruptedException {
         var process = processes.get(hung.name());
-        if (process != null && process.pid() == hung.pid() && isWatched.test(process)) process.putDown();
+        if (process != null && process.pid() == hung.pid() && isWatched.test(process)) process.killAsHung();
     }
 
     /// Kills all running nodes: a cluster that is deleted right afterwards needs no clean shutdown.

@@ -12,12 +12,12 @@ import java.time.Duration;
 
 /// Sends one message to one node, ignoring routes, to find out how that particular node handles it.
 ///
-/// `topic` has a queue 0 on the broker name `broker`. The connection waits at most `patience`.
-public record PlainSend(String topic, String broker, Duration patience) {
+/// `topic` has a queue 0 on the broker name `broker`. The connection waits at most `timeout`.
+public record PlainSend(String topic, String broker, Duration timeout) {
     /// Sends the message to the node at `address`, and returns its response.
     public Frame to(String address, byte[] body) throws IOException {
-        try (var client = OwnCredentials.connect(Address.parse(address), patience)) {
-            return client.ask(RequestCode.SEND_MESSAGE_V2, fields(), MemorySegment.ofArray(body));
+        try (var client = OwnCredentials.connect(Address.parse(address), timeout)) {
+            return client.call(RequestCode.SEND_MESSAGE_V2, fields(), MemorySegment.ofArray(body));
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// The nodes of a cluster that this process started, for a rolling restart.
 public record RestartableNodes(TemporaryCluster cluster) implements RollingRestart.Nodes<ClusterException> {
     private static final Duration DRAINS_WITHIN = Duration.ofSeconds(60);
-    private static final Duration LEAVES_WITHIN = Duration.ofSeconds(15);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
     @Override
     public List<String> names() {
@@ -37,7 +37,7 @@ public record RestartableNodes(TemporaryCluster cluster) implements RollingResta
 
     @Override
     public void stop(String node) throws ClusterException, InterruptedException {
-        cluster.process(plan(node)).stop(LEAVES_WITHIN);
+        cluster.process(plan(node)).stop(STOP_TIMEOUT);
     }
 
     @Override
@@ -47,7 +47,7 @@ public record RestartableNodes(TemporaryCluster cluster) implements RollingResta
     }
 
     @Override
-    public ClusterException tooLate(String what) {
+    public ClusterException timeoutException(String what) {
         return new ClusterException(what, "the nodes' logs are in " + cluster.path());
     }
 

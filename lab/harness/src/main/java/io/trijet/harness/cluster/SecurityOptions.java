@@ -17,7 +17,7 @@ public final class SecurityOptions {
         return new ClusterSecurity.Options(users, tls);
     }
 
-    public boolean isAsked() {
+    public boolean isRequested() {
         return users || tls;
     }
 
@@ -29,10 +29,10 @@ public final class SecurityOptions {
         }
     }
 
-    /// Creates the security files in a new subdirectory of `below`. From then on, this process authenticates as the
+    /// Creates the security files in a new subdirectory of `parentDirectory`. From then on, this process authenticates as the
     /// clusters' first user.
-    public Temporary open(Path below) throws ClusterException, InterruptedException {
-        var place = TemporaryCluster.place(below, "trijet-security-");
+    public Temporary open(Path parentDirectory) throws ClusterException, InterruptedException {
+        var place = TemporaryCluster.place(parentDirectory, "trijet-security-");
         var cleanUp = CleanUp.of("remove-security", () -> remove(place));
         try {
             var security = ClusterSecurity.in(place, options(), NodeCommand.ofThisProcess());

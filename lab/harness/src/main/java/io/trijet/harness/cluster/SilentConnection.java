@@ -19,11 +19,11 @@ public final class SilentConnection implements Closeable {
     }
 
     /// Connects to `address` within the given timeout.
-    public static SilentConnection open(Address address, Duration patience) throws IOException {
+    public static SilentConnection open(Address address, Duration timeout) throws IOException {
         var channel = SocketChannel.open();
         try {
             var target = new InetSocketAddress(RemotingClient.host(address), address.port());
-            channel.socket().connect(target, (int) patience.toMillis());
+            channel.socket().connect(target, (int) timeout.toMillis());
             channel.configureBlocking(false);
             return new SilentConnection(channel);
         } catch (IOException e) {
@@ -33,17 +33,17 @@ public final class SilentConnection implements Closeable {
     }
 
     /// Writes bytes that do not form a complete request. Ignores the error if the node has closed the connection.
-    public void say(byte[] bytes) {
+    public void write(byte[] bytes) {
         try {
             channel.write(ByteBuffer.wrap(bytes));
         } catch (IOException e) {
-            // The caller detects a closed connection with `stands`.
+            // The caller detects a closed connection with `isOpen`.
         }
     }
 
     /// Returns whether the connection is still open. A node sends nothing unsolicited, so a read can only find the
     /// end of the stream.
-    public boolean stands() {
+    public boolean isOpen() {
         try {
             return channel.read(ByteBuffer.allocate(1)) >= 0;
         } catch (IOException e) {

@@ -13,7 +13,7 @@ public final class StartLine implements Consumer<String>, AutoCloseable {
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
     /// The format that rewrites the current line. It leaves the cursor at the start, so that other output
     /// overwrites the line.
-    private static final String RENEWED = "\r\033[K%s\r";
+    private static final String REWRITE_FORMAT = "\r\033[K%s\r";
 
     private final PrintStream err;
     private final boolean isTerminal;
@@ -36,7 +36,7 @@ public final class StartLine implements Consumer<String>, AutoCloseable {
         long now = System.nanoTime();
         var seconds = Duration.ofNanos(now - beganNanos).toSeconds();
         if (isTerminal) {
-            err.printf(RENEWED, cut("trijet: " + seconds + " s; " + words));
+            err.printf(REWRITE_FORMAT, truncate("trijet: " + seconds + " s; " + words));
         } else if (!words.equals(reported) && now - reportedNanos >= BETWEEN_LINES.toNanos()) {
             err.println("trijet: " + seconds + " s; " + words);
             reported = words;
@@ -46,13 +46,13 @@ public final class StartLine implements Consumer<String>, AutoCloseable {
     }
 
     /// Truncates a line to `WIDTH`, because a line that wraps cannot be rewritten.
-    static String cut(String line) {
+    static String truncate(String line) {
         return line.length() <= WIDTH ? line : line.substring(0, WIDTH - 1) + "…";
     }
 
     @Override
     public void close() {
-        if (isTerminal) err.printf(RENEWED, "");
+        if (isTerminal) err.printf(REWRITE_FORMAT, "");
         err.flush();
     }
 }

@@ -15,17 +15,17 @@ import java.util.stream.Collectors;
 /// for not being ready changes, when its logs grow, or, before it reports its logs, when it uses CPU time.
 ///
 /// `marks` is each node's state when it last advanced, `latest` its current state.
-public record StartProgress(Map<String, Sign> marks, Map<String, Sign> latest, long movedNanos) {
+public record StartProgress(Map<String, Observation> marks, Map<String, Observation> latest, long movedNanos) {
     /// The CPU time that counts as progress. An idle node takes more than a minute to use this much.
     private static final long WORK_NANOS = Duration.ofSeconds(1).toNanos();
     /// The shortest stall that the progress text mentions.
-    private static final Duration NOTED = Duration.ofSeconds(15);
+    private static final Duration MIN_REPORTED_STALL = Duration.ofSeconds(15);
 
     /// One observation of a starting node. `waitsFor` is the reason it gives for not being ready; empty if it is
     /// ready. `logEnds`: the sum of the ends of its logs; empty until it reports them. `cpuNanos`: the CPU time of
     /// its process so far.
-    public record Sign(long pid, String waitsFor, OptionalLong logEnds, long cpuNanos) {
-        private boolean isFurtherThan(Sign before) {
+    public record Observation(long pid, String waitsFor, OptionalLong logEnds, long cpuNanos) {
+        private boolean isFurtherThan(Observation before) {
             return pid != before.pid
                     || !withoutNumbers(waitsFor).equals(withoutNumbers(before.waitsFor))
                     || !logEnds.equals(before.logEnds)
@@ -44,22 +44,22 @@ public record StartProgress(Map<String, Sign> marks, Map<String, Sign> latest, l
     }
 
     /// Returns the initial state, without observations.
-    static StartProgress begun(long nowNanos) {
+    static StartProgress initial(long nowNanos) {
         return new StartProgress(Map.of(), Map.of(), nowNanos);
     }
 
-    /// Returns the state after another observation of all nodes. `signs` is keyed by node name.
-    StartProgress next(Map<String, Sign> signs, long nowNanos) {
-        var next = new TreeMap<String, Sign>();
+    /// Returns the state after another observation of all nodes. `observations` is keyed by node name.
+    StartProgress next(Map<String, Observation> observations, long nowNanos) {
+        var next = new TreeMap<String, Observation>();
         boolean hasMoved = false;
-        for (var entry : signs.entrySet()) {
+        for (var entry : observations.entrySet()) {
             var mark = marks.get(entry.getKey());
             boolean isFurther = mark == null || entry.getValue().isFurtherThan(mark);
             // Keep the old mark until the node advances, so that small amounts of CPU time add up.
             next.put(entry.getKey(), isFurther ? entry.getValue() : mark);
             hasMoved |= isFurther;
         }
-        return new StartProgress(next, signs, hasMoved ? nowNanos : movedNanos);
+        return new StartProgress(next, observations, hasMoved ? nowNanos : movedNanos);
     }
 
     /// Returns the time since any node last made progress.
@@ -68,7 +68,7 @@ public record StartProgress(Map<String, Sign> marks, Map<String, Sign> latest, l
     }
 
     /// Describes what the nodes are waiting for, grouping nodes with the same reason.
-    String words(long nowNanos) {
+    String describe(long nowNanos) {
         var nodes = latest.entrySet().stream()
                 .collect(Collectors.groupingBy(
                         entry -> entry.getValue().waitsFor(),
@@ -80,7 +80,7 @@ public record StartProgress(Map<String, Sign> marks, Map<String, Sign> latest, l
                 .sorted()
                 .collect(Collectors.joining("; "));
         var standstill = standstill(nowNanos);
-        if (standstill.compareTo(NOTED) < 0) return text;
+        if (standstill.compareTo(MIN_REPORTED_STALL) < 0) return text;
         return "no progress for " + standstill.toSeconds() + " s; " + text;
     }
 }

@@ -4,7 +4,7 @@ package io.trijet.harness.cluster;
 import io.trijet.api.answer.AnswerJson;
 import io.trijet.api.answer.NodeHealth.ReadyStatus;
 import io.trijet.api.answer.ReplicationReport.ShardReport;
-import io.trijet.harness.cluster.StartProgress.Sign;
+import io.trijet.harness.cluster.StartProgress.Observation;
 import io.trijet.harness.rounds.Polling.Call;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,33 +20,33 @@ import tools.jackson.core.JacksonException;
 
 /// Waits for starting nodes for as long as one of them makes progress (`StartProgress`). One thread at a time.
 public final class StartWait {
-    private static final Duration STANDSTILL = Duration.ofSeconds(60);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LONGEST = Duration.ofMinutes(10);
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
-    private static final Duration ANSWERS_WITHIN = Duration.ofMillis(1_500);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(1_500);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final String REJECTS = "clients are refused: ";
 
     private final Function<NodePlan, NodeProcess> processes;
     private final Predicate<NodeProcess> isReplaced;
     private final NodeApiClient http;
-    private final Patience patience;
+    private final WaitPolicy policy;
 
-    /// The policy for waiting until nodes have started. `standstill` is the longest time allowed without progress;
-    /// if it is empty, only a node's exit aborts the wait. `told` receives a progress message once a second.
-    public record Patience(Optional<Duration> standstill, Consumer<String> told) {
+    /// The policy for waiting until nodes have started. `stallTimeout` is the longest time allowed without progress;
+    /// if it is empty, only a node's exit aborts the wait. `progress` receives a progress message once a second.
+    public record WaitPolicy(Optional<Duration> stallTimeout, Consumer<String> progress) {
         /// Returns the policy for unattended commands and tests: the default timeout, and no progress messages.
-        public static Patience usual() {
+        public static WaitPolicy usual() {
             return reporting(_ -> {});
         }
 
-        public static Patience reporting(Consumer<String> reported) {
-            return new Patience(Optional.of(STANDSTILL), reported);
+        public static WaitPolicy reporting(Consumer<String> reported) {
+            return new WaitPolicy(Optional.of(STALL_TIMEOUT), reported);
         }
 
         /// Returns a policy without a timeout, for an interactive user who can cancel the wait.
-        public static Patience endless(Consumer<String> reported) {
-            return new Patience(Optional.empty(), reported);
+        public static WaitPolicy endless(Consumer<String> reported) {
+            return new WaitPolicy(Optional.empty(), reported);
         }
     }
 
@@ -56,24 +56,24 @@ public final class StartWait {
             Function<NodePlan, NodeProcess> processes,
             Predicate<NodeProcess> isReplaced,
             NodeApiClient http,
-            Patience patience) {
+            WaitPolicy policy) {
         this.processes = processes;
         this.isReplaced = isReplaced;
         this.http = http;
-        this.patience = patience;
+        this.policy = policy;
     }
 
     /// Waits until every node accepts clients. Throws if a node exits, or if progress stops.
     public void untilServing(List<NodePlan> nodes) throws ClusterException, InterruptedException {
         var waiting = new ArrayList<>(nodes);
-        var given = until(nodes, () -> {
+        var failure = until(nodes, () -> {
             for (var node : nodes) if (waiting.contains(node) && isServing(node)) waiting.remove(node);
             return waiting.isEmpty();
         });
-        if (given.isEmpty()) return;
+        if (failure.isEmpty()) return;
         var first = waiting.getFirst();
         throw new ClusterException(
-                given.get() + ". The log of " + first.name() + " ends with: "
+                failure.get() + ". The log of " + first.name() + " ends with: "
                         + processes.apply(first).lastLogLines(),
                 "its log is " + first.logFile());
     }
@@ -91,14 +91,14 @@ public final class StartWait {
             throws E, InterruptedException {
         long began = System.nanoTime();
         long looked = began;
-        var progress = StartProgress.begun(began);
+        var progress = StartProgress.initial(began);
         while (!condition.run()) {
             Thread.sleep(POLL);
-            if (System.nanoTime() - looked < BETWEEN_LOOKS.toNanos()) continue;
+            if (System.nanoTime() - looked < PROGRESS_INTERVAL.toNanos()) continue;
             looked = System.nanoTime();
-            progress = look(progress, nodes, looked);
-            var words = progress.words(looked);
-            patience.told().accept(words);
+            progress = updateProgress(progress, nodes, looked);
+            var words = progress.describe(looked);
+            policy.progress().accept(words);
             if (isOver(progress.standstill(looked), Duration.ofNanos(looked - began)))
                 return Optional.of(
                         "not ready after " + Duration.ofNanos(looked - began).toSeconds() + " s: " + words);
@@ -109,28 +109,28 @@ public final class StartWait {
     /// Returns whether the wait has timed out. The total time is limited too, because under load the logs keep
     /// growing even if a start is stuck.
     private boolean isOver(Duration standstill, Duration waited) {
-        return patience.standstill()
+        return policy.stallTimeout()
                 .filter(max -> standstill.compareTo(max) > 0 || waited.compareTo(LONGEST) > 0)
                 .isPresent();
     }
 
-    private StartProgress look(StartProgress before, List<NodePlan> nodes, long nowNanos) throws InterruptedException {
-        var signs = new TreeMap<String, Sign>();
-        for (var node : nodes) signs.put(node.name(), sign(node));
+    private StartProgress updateProgress(StartProgress before, List<NodePlan> nodes, long nowNanos) throws InterruptedException {
+        var signs = new TreeMap<String, Observation>();
+        for (var node : nodes) signs.put(node.name(), observe(node));
         return before.next(signs, nowNanos);
     }
 
-    private Sign sign(NodePlan node) throws InterruptedException {
+    private Observation observe(NodePlan node) throws InterruptedException {
         var process = processes.apply(node);
         if (!process.isAlive())
-            return new Sign(process.pid(), "exited and is being restarted", OptionalLong.empty(), 0);
-        return new Sign(process.pid(), waitsFor(node), logEnds(node), process.cpuNanos());
+            return new Observation(process.pid(), "exited and is being restarted", OptionalLong.empty(), 0);
+        return new Observation(process.pid(), waitsFor(node), logEnds(node), process.cpuNanos());
     }
 
     /// Returns the node's first reason for not being ready, without the suggested remedy; empty if it is ready.
     private String waitsFor(NodePlan node) throws InterruptedException {
         try {
-            http.get(node, "/health/ready", ANSWERS_WITHIN);
+            http.get(node, "/health/ready", RESPONSE_TIMEOUT);
             return "";
         } catch (IOException e) {
             return "starting";

@@ -34,20 +34,20 @@ public record SwitchTimes(Map<Step, Long> millis) {
     }
 
     /// One node's report on one shard.
-    public record Account(String node, ShardReport shard) {}
+    public record NodeShardReport(String node, ShardReport shard) {}
 
     /// The leader change to time: from the node `from` to the leader of `term`, starting at `sinceMillis` or later.
     public record Switch(String from, long term, long sinceMillis) {}
 
     /// Returns these times merged with those in the nodes' current reports. Nodes report only recent leadership
     /// events, so earlier reports may have had events that are now missing.
-    public SwitchTimes and(Switch wanted, List<Account> accounts) {
+    public SwitchTimes and(Switch wanted, List<NodeShardReport> reports) {
         var times = new TreeMap<>(millis);
-        for (var account : accounts) for (var change : account.shard().changes()) note(times, wanted, change);
-        for (var account : accounts) {
+        for (var report : reports) for (var change : report.shard().changes()) note(times, wanted, change);
+        for (var report : reports) {
             // The failed node becomes a follower only when it returns, which is not part of the outage.
-            boolean isFailed = account.node().equals(wanted.from());
-            if (!isFailed) noteRoute(times, wanted, account.shard().changes());
+            boolean isFailed = report.node().equals(wanted.from());
+            if (!isFailed) noteRoute(times, wanted, report.shard().changes());
         }
         return new SwitchTimes(times);
     }

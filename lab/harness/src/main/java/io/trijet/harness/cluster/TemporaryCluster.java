@@ -2,7 +2,7 @@
 package io.trijet.harness.cluster;
 
 import io.trijet.api.answer.ReplicationReport;
-import io.trijet.harness.cluster.StartWait.Patience;
+import io.trijet.harness.cluster.StartWait.WaitPolicy;
 import io.trijet.tools.cluster.SettledRule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ public final class TemporaryCluster implements AutoCloseable {
         this.ports = ports;
         this.hosts = options.hosts();
         this.plan = plan(options.shape(), options.directory());
-        this.directory = new ClusterDirectory(options.directory(), options.ways(), options.settings());
+        this.directory = new ClusterDirectory(options.directory(), options.peerAddresses(), options.settings());
         // The watchdog is not notified of pauses.
         this.processes = new NodeProcesses(command, NodeProcess::isAlive);
         this.cleanUp = CleanUp.of("remove-cluster", this::remove);
@@ -44,22 +44,22 @@ public final class TemporaryCluster implements AutoCloseable {
     /// The options of a cluster: its shape, its directory, how members reach each other, configuration overrides,
     /// and the nodes' hosts if they are not on loopback. The directory may hold a stopped cluster.
     public record Options(
-            ClusterShape shape, Path directory, PeerAddresses ways, Map<String, String> settings, List<String> hosts) {
+            ClusterShape shape, Path directory, PeerAddresses peerAddresses, Map<String, String> settings, List<String> hosts) {
         public Options {
             settings = Map.copyOf(settings);
             hosts = List.copyOf(hosts);
         }
 
         /// Creates options for a cluster on loopback.
-        public Options(ClusterShape shape, Path directory, PeerAddresses ways, Map<String, String> settings) {
-            this(shape, directory, ways, settings, List.of());
+        public Options(ClusterShape shape, Path directory, PeerAddresses peerAddresses, Map<String, String> settings) {
+            this(shape, directory, peerAddresses, settings, List.of());
         }
     }
 
     /// Starts a cluster with the default node command, no relays, and the given configuration overrides.
-    public static TemporaryCluster start(ClusterShape shape, Path below, String prefix, Map<String, String> settings)
+    public static TemporaryCluster start(ClusterShape shape, Path parentDirectory, String prefix, Map<String, String> settings)
             throws ClusterException, InterruptedException {
-        var options = new Options(shape, place(below, prefix), PeerAddresses.direct(), settings);
+        var options = new Options(shape, place(parentDirectory, prefix), PeerAddresses.direct(), settings);
         return start(options, NodeCommand.ofThisProcess());
     }
 
@@ -89,10 +89,10 @@ public final class TemporaryCluster implements AutoCloseable {
         }
     }
 
-    /// Returns a unique path in `below` without creating it. Register its cleanup before calling `create`, because
+    /// Returns a unique path in `parentDirectory` without creating it. Register its cleanup before calling `create`, because
     /// this process may be terminated at any time.
-    public static Path place(Path below, String prefix) {
-        return below.toAbsolutePath().resolve(prefix + UUID.randomUUID());
+    public static Path place(Path parentDirectory, String prefix) {
+        return parentDirectory.toAbsolutePath().resolve(prefix + UUID.randomUUID());
     }
 
     public static void create(Path place) throws ClusterException {
@@ -105,12 +105,12 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     private synchronized void form() throws ClusterException, InterruptedException {
-        requireThere();
+        requireNotRemoved();
         create(directory.path());
         directory.prepare(plan, processes.command());
     }
 
-    private void requireThere() throws ClusterException {
+    private void requireNotRemoved() throws ClusterException {
         if (isRemoved) throw new ClusterException("this process is shutting down", "start it again");
     }
 
@@ -138,24 +138,24 @@ public final class TemporaryCluster implements AutoCloseable {
 
     /// Starts a stopped node without waiting until it is ready.
     public synchronized void restart(NodePlan node) throws ClusterException, InterruptedException {
-        requireThere();
+        requireNotRemoved();
         if (isAlive(node)) throw new IllegalStateException(node.name() + " runs");
         processes.relaunch(node);
     }
 
     /// Kills a node and replaces its data directory with a newly formatted one. Does not restart the node.
     public synchronized void loseDisk(NodePlan node) throws ClusterException, InterruptedException {
-        requireThere();
+        requireNotRemoved();
         if (isAlive(node)) process(node).kill();
         directory.replaceDisk(node, processes.command());
     }
 
     public void awaitReady(NodePlan node) throws ClusterException, InterruptedException {
-        starts(Patience.usual()).untilServing(List.of(node));
+        starts(WaitPolicy.usual()).untilServing(List.of(node));
     }
 
-    private StartWait starts(Patience patience) {
-        return processes.starts(_ -> false, patience);
+    private StartWait starts(WaitPolicy policy) {
+        return processes.starts(_ -> false, policy);
     }
 
     /// Starts or resumes every node that is not running, and waits until all replicas are in sync.
@@ -166,8 +166,8 @@ public final class TemporaryCluster implements AutoCloseable {
                 process(node).resume();
         }
         try (var line = StartLine.onError()) {
-            starts(Patience.reporting(line)).untilServing(plan.nodes());
-            awaitSettled(Patience.reporting(line));
+            starts(WaitPolicy.reporting(line)).untilServing(plan.nodes());
+            awaitSettled(WaitPolicy.reporting(line));
         }
     }
 
@@ -211,42 +211,42 @@ public final class TemporaryCluster implements AutoCloseable {
 
     /// Returns the node's replication report; empty if the node does not respond.
     public Optional<ReplicationReport> replication(NodePlan node) throws InterruptedException {
-        var account = processes.replication(node);
-        for (var shard : account.map(ReplicationReport::shards).orElse(List.of())) termLeaders.note(node.name(), shard);
-        return account;
+        var report = processes.replication(node);
+        for (var shard : report.map(ReplicationReport::shards).orElse(List.of())) termLeaders.note(node.name(), shard);
+        return report;
     }
 
     /// Waits until each shard has a leader and all replicas are in sync.
     public void awaitSettled() throws ClusterException, InterruptedException {
-        awaitSettled(Patience.usual());
+        awaitSettled(WaitPolicy.usual());
     }
 
-    private void awaitSettled(Patience patience) throws ClusterException, InterruptedException {
-        var given = starts(patience).until(plan.nodes(), this::isSettled);
-        if (given.isPresent())
+    private void awaitSettled(WaitPolicy policy) throws ClusterException, InterruptedException {
+        var failure = starts(policy).until(plan.nodes(), this::isSettled);
+        if (failure.isPresent())
             throw new ClusterException(
-                    "the replicas are not in sync; " + given.get(), "the nodes' logs are in " + directory.path());
+                    "the replicas are not in sync; " + failure.get(), "the nodes' logs are in " + directory.path());
     }
 
     /// Returns whether each shard has a leader and all replicas are in sync.
     public boolean isSettled() throws InterruptedException {
-        return SettledRule.isSettled(accounts());
+        return SettledRule.isSettled(reports());
     }
 
     /// Returns the sum of all shards' terms, which grows with every election; empty unless all nodes respond.
     public OptionalLong terms() throws InterruptedException {
-        return accounts().isEmpty() ? OptionalLong.empty() : OptionalLong.of(termLeaders.opened());
+        return reports().isEmpty() ? OptionalLong.empty() : OptionalLong.of(termLeaders.termSum());
     }
 
     /// Returns the replication reports of all nodes; empty unless all respond.
-    private List<ReplicationReport> accounts() throws InterruptedException {
-        var accounts = new ArrayList<ReplicationReport>();
+    private List<ReplicationReport> reports() throws InterruptedException {
+        var reports = new ArrayList<ReplicationReport>();
         for (var node : plan.nodes()) {
-            var account = replication(node);
-            if (account.isEmpty()) return List.of();
-            accounts.add(account.get());
+            var report = replication(node);
+            if (report.isEmpty()) return List.of();
+            reports.add(report.get());
         }
-        return accounts;
+        return reports;
     }
 
     @Override

@@ -36,7 +36,7 @@ public final class TermLeaders {
     }
 
     /// Returns the sum of the latest terms of all shards. Each new leader adds at least one.
-    public synchronized long opened() {
+    public synchronized long termSum() {
         return latest.values().stream().mapToLong(term -> term).sum();
     }
 

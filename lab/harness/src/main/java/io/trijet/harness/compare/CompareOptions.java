@@ -97,7 +97,7 @@ public final class CompareOptions {
         var listener = output.isJson() ? CompareOutput.forPrograms(output) : CompareOutput.forPeople(progress);
         Comparison.Result result;
         try (var _ = lab.hold(output::report)) {
-            result = new Comparison(options).run(output.typed(), listener);
+            result = new Comparison(options).run(output.originalCommand(), listener);
         }
         // Print first, so that a full disk loses only the report files.
         if (output.isJson()) output.line(forPrograms(result));

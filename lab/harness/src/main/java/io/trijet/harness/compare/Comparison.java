@@ -97,7 +97,7 @@ public record Comparison(@JsonProperty("wish") Options options) {
         var results = new ArrayList<ModeResult>();
         for (int i = 0; i < trials.size(); i++) {
             var trial = trials.get(i);
-            var result = ModeResult.of(trial.contender(), passes.get(i), trial.broken(listener));
+            var result = ModeResult.of(trial.contender(), passes.get(i), trial.injectFaults(listener));
             results.add(result);
             listener.done(result);
         }

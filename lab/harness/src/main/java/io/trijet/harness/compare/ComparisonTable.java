@@ -27,41 +27,41 @@ final class ComparisonTable {
 
     /// The definition of a table row: its title, the function that formats a cell, and the figure, if any, for
     /// which a spread and a ratio are shown.
-    private record Topic(
+    private record RowDefinition(
             String title,
             Function<ModeResult, String> cell,
             @Nullable Figure figure) {
-        Topic(String title, Function<ModeResult, String> cell) {
+        RowDefinition(String title, Function<ModeResult, String> cell) {
             this(title, cell, null);
         }
     }
 
-    private static final List<Topic> TOPICS = List.of(
-            new Topic("write TPS", result -> Figure.THROUGHPUT.text(result.tps()), Figure.THROUGHPUT),
-            new Topic("latency P50 / P99 / P99.9 ms", ComparisonTable::latency, Figure.P99),
-            new Topic("broker CPU s per million", result -> Figure.CPU.text(result.cpuSecondsPerMillion()), Figure.CPU),
-            new Topic("not acknowledged, without faults", ComparisonTable::notAcknowledged),
-            new Topic(
+    private static final List<RowDefinition> TOPICS = List.of(
+            new RowDefinition("write TPS", result -> Figure.THROUGHPUT.text(result.tps()), Figure.THROUGHPUT),
+            new RowDefinition("latency P50 / P99 / P99.9 ms", ComparisonTable::latency, Figure.P99),
+            new RowDefinition("broker CPU s per million", result -> Figure.CPU.text(result.cpuSecondsPerMillion()), Figure.CPU),
+            new RowDefinition("not acknowledged, without faults", ComparisonTable::notAcknowledged),
+            new RowDefinition(
                     "acknowledged, leader killed midway", result -> crash(result, crash -> "" + crash.acknowledged())),
-            new Topic(
+            new RowDefinition(
                     "lost", result -> crash(result, crash -> "" + crash.proof().lost())),
-            new Topic(
+            new RowDefinition(
                     "duplicated",
                     result -> crash(result, crash -> "" + crash.proof().duplicated())),
-            new Topic(
+            new RowDefinition(
                     "rejected / unknown sends",
                     result -> crash(result, crash -> crash.failed() + " / " + crash.unknown())),
-            new Topic("lost when the disk fails too", ComparisonTable::disk),
-            new Topic("failover", result -> crash(result, crash -> crash.automatic() ? "automatic" : "manual")),
-            new Topic("switch time", result -> crash(result, ComparisonTable::switchTime)),
-            new Topic("operator action", result -> crash(result, ComparisonTable::operator)),
-            new Topic(
+            new RowDefinition("lost when the disk fails too", ComparisonTable::disk),
+            new RowDefinition("failover", result -> crash(result, crash -> crash.automatic() ? "automatic" : "manual")),
+            new RowDefinition("switch time", result -> crash(result, ComparisonTable::switchTime)),
+            new RowDefinition("operator action", result -> crash(result, ComparisonTable::operator)),
+            new RowDefinition(
                     "split brain tried",
                     result -> split(result, split -> split.twoWriters() ? "two writers" : "one writer")),
-            new Topic(
+            new RowDefinition(
                     "acknowledged by old / new side",
                     result -> split(result, split -> split.oldSide() + " / " + split.newSide())),
-            new Topic("lost after healing", result -> split(result, split -> "" + split.lost())));
+            new RowDefinition("lost after healing", result -> split(result, split -> "" + split.lost())));
 
     static List<Row> rows(Comparison.Result comparison) {
         var ours = comparison.modes().stream().filter(ModeResult::isOurs).toList();
@@ -81,7 +81,7 @@ final class ComparisonTable {
         return List.copyOf(rows);
     }
 
-    private static void addSystem(List<Row> rows, Topic topic, List<ModeResult> results, String system) {
+    private static void addSystem(List<Row> rows, RowDefinition topic, List<ModeResult> results, String system) {
         rows.add(new Row(
                 topic.title(), system, results.stream().map(topic.cell()).toList()));
         var figure = topic.figure();

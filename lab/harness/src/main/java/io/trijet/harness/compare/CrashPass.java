@@ -94,7 +94,7 @@ public record CrashPass(
                 return new Switch(Optional.of(millis(death.atNanos(), probes, led)), "", Optional.empty());
         }
         long acted = System.nanoTime();
-        var help = scene.help();
+        var help = scene.intervene();
         try (var probes = LeaderProbes.start(PROBE_TOPIC, led, help.addresses())) {
             boolean isBack = isBack(probes, led, AFTER_THE_OPERATOR);
             return new Switch(
@@ -127,7 +127,7 @@ public record CrashPass(
                 traffic.failedCount() - traffic.unknownCount(),
                 traffic.unknownCount(),
                 traffic.firstError(),
-                scene.prove(TOPIC, acknowledged),
+                scene.verifyMessages(TOPIC, acknowledged),
                 after.afterMillis().isPresent(),
                 after.afterMillis().orElse(null),
                 options.handsOff().toMillis(),

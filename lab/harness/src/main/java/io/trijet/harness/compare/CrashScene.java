@@ -32,10 +32,10 @@ public interface CrashScene {
     Death killLeader() throws ClusterException, IOException, InterruptedException;
 
     /// Intervenes as an operator would when a dead leader is not replaced automatically.
-    Help help() throws ClusterException, IOException, InterruptedException;
+    Intervention intervene() throws ClusterException, IOException, InterruptedException;
 
     /// Restarts the killed node if it is still down, and verifies that every acknowledged message is stored.
-    VerificationResult prove(String topic, List<Acknowledged> acknowledged)
+    VerificationResult verifyMessages(String topic, List<Acknowledged> acknowledged)
             throws Failure, IOException, InterruptedException;
 
     /// A killed leader: the time of the kill, the shards that it led, and the addresses of the nodes that may take
@@ -43,9 +43,9 @@ public interface CrashScene {
     record Death(long atNanos, Set<String> brokerNames, List<String> others) {}
 
     /// A description of the operator's action, and the addresses that should accept messages afterwards.
-    record Help(String did, List<String> addresses) {
-        static Help started(String node, String address) {
-            return new Help(STARTED + node + " again", List.of(address));
+    record Intervention(String did, List<String> addresses) {
+        static Intervention started(String node, String address) {
+            return new Intervention(STARTED + node + " again", List.of(address));
         }
     }
 
@@ -75,18 +75,18 @@ public interface CrashScene {
         }
 
         @Override
-        public Help help() throws ClusterException, IOException, InterruptedException {
+        public Intervention intervene() throws ClusterException, IOException, InterruptedException {
             var dead = trial.last().node();
             var promoted = trial.scene().promoteAnother(dead);
-            if (promoted.isPresent()) return new Help("promoted " + promoted.get(), others());
+            if (promoted.isPresent()) return new Intervention("promoted " + promoted.get(), others());
             trial.play("heal");
-            return Help.started(dead.name(), dead.brokerAddress());
+            return Intervention.started(dead.name(), dead.brokerAddress());
         }
 
         @Override
-        public VerificationResult prove(String topic, List<Acknowledged> acknowledged)
+        public VerificationResult verifyMessages(String topic, List<Acknowledged> acknowledged)
                 throws Failure, IOException, InterruptedException {
-            return trial.prove(topic, acknowledged);
+            return trial.verify(topic, acknowledged);
         }
     }
 
@@ -118,7 +118,7 @@ public interface CrashScene {
                     .filter(broker -> !broker.equals(master))
                     .map(cluster.plan()::address)
                     .toList();
-            var death = new Death(System.nanoTime(), Set.of(RocketMqPlan.GROUP), others);
+            var death = new Death(System.nanoTime(), Set.of(RocketMqPlan.BROKER_NAME), others);
             cluster.kill(master);
             return death;
         }
@@ -130,14 +130,14 @@ public interface CrashScene {
         }
 
         @Override
-        public Help help() throws ClusterException, InterruptedException {
+        public Intervention intervene() throws ClusterException, InterruptedException {
             var dead = dead().getFirst();
             cluster.restart(dead);
-            return Help.started(dead.name(), cluster.plan().address(dead));
+            return Intervention.started(dead.name(), cluster.plan().address(dead));
         }
 
         @Override
-        public VerificationResult prove(String topic, List<Acknowledged> acknowledged)
+        public VerificationResult verifyMessages(String topic, List<Acknowledged> acknowledged)
                 throws ClusterException, IOException, InterruptedException {
             for (var broker : dead()) cluster.restart(broker);
             var master = master();

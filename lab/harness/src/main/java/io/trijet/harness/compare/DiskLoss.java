@@ -15,7 +15,7 @@ public record DiskLoss(Trial trial) {
 
     public Result run(List<Acknowledged> acknowledged) throws ClusterException, IOException, InterruptedException {
         trial.play("wipe leader, promote");
-        var proof = trial.prove(CrashPass.TOPIC, acknowledged);
+        var proof = trial.verify(CrashPass.TOPIC, acknowledged);
         return new Result(acknowledged.size(), proof.lost());
     }
 }

@@ -36,13 +36,13 @@ public record ModeResult(
     }
 
     /// Combines one or more benchmark reports with the results of the injected failures.
-    static ModeResult of(Contender contender, List<BenchReport> passes, ModeTrial.Mishaps mishaps) {
+    static ModeResult of(Contender contender, List<BenchReport> passes, ModeTrial.FaultResults faultResults) {
         var bySpeed = passes.stream()
                 .sorted(Comparator.comparingDouble(BenchReport::messagesPerSecond))
                 .toList();
         var speed = bySpeed.get((bySpeed.size() - 1) / 2);
         var runs = passes.stream().map(Run::of).toList();
-        var crash = mishaps.crash();
+        var crash = faultResults.crash();
         return new ModeResult(
                 contender.product().word(),
                 contender.mode().word(),
@@ -57,8 +57,8 @@ public record ModeResult(
                 crash == null ? null : crash.proof().duplicated(),
                 crash == null ? speed.outcomes().unknown() : crash.unknown(),
                 crash,
-                mishaps.diskLoss(),
-                mishaps.splitBrain(),
+                faultResults.diskLoss(),
+                faultResults.splitBrain(),
                 runs,
                 speed);
     }

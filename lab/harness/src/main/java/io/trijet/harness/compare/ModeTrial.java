@@ -42,11 +42,11 @@ public record ModeTrial(
     }
 
     /// The results of the injected failures; null for a failure that was not injected.
-    record Mishaps(
+    record FaultResults(
             CrashPass.@Nullable Result crash,
             DiskLoss.@Nullable Result diskLoss,
             SplitBrain.@Nullable Result splitBrain) {
-        static final Mishaps NONE = new Mishaps(null, null, null);
+        static final FaultResults NONE = new FaultResults(null, null, null);
     }
 
     Contender contender() {
@@ -66,12 +66,12 @@ public record ModeTrial(
     }
 
     /// Injects the failures, if enabled, and returns their effect on acknowledged messages.
-    Mishaps broken(Comparison.Listener listener) throws Failure, InterruptedException {
-        if (!options.isCrashed()) return Mishaps.NONE;
-        return rocketMq.isPresent() ? brokenPeer(rocketMq.get(), listener) : brokenCluster(listener);
+    FaultResults injectFaults(Comparison.Listener listener) throws Failure, InterruptedException {
+        if (!options.isCrashed()) return FaultResults.NONE;
+        return rocketMq.isPresent() ? injectIntoPeer(rocketMq.get(), listener) : injectIntoTrijet(listener);
     }
 
-    private Mishaps brokenCluster(Comparison.Listener listener) throws Failure, InterruptedException {
+    private FaultResults injectIntoTrijet(Comparison.Listener listener) throws Failure, InterruptedException {
         var contender = contender();
         return Trial.run(Trial.Setup.relayed(shape, below, PREFIX), _ -> {}, trial -> {
             listener.step(contender, "crash", "killing the leader midway, then verifying every message");
@@ -81,17 +81,17 @@ public record ModeTrial(
             var disk = new DiskLoss(trial).run(crash.acknowledged());
             listener.step(contender, "split-brain", "isolating the leader and writing to both sides");
             var split = new SplitBrain(trial).run();
-            return new Mishaps(crash.result(), disk, split);
+            return new FaultResults(crash.result(), disk, split);
         });
     }
 
-    private Mishaps brokenPeer(Path jars, Comparison.Listener listener) throws Failure, InterruptedException {
+    private FaultResults injectIntoPeer(Path jars, Comparison.Listener listener) throws Failure, InterruptedException {
         listener.step(contender(), "crash", "killing the master midway, then verifying every message");
         try (var running = RocketMqCluster.start(shape, below, jars)) {
             var crash = new CrashPass(new PeerScene(running), options.crash()).run(listener.progress(contender()));
-            return new Mishaps(crash.result(), null, null);
+            return new FaultResults(crash.result(), null, null);
         } catch (IOException e) {
-            throw Trial.unjudged(describe(), e);
+            throw Trial.verificationFailure(describe(), e);
         }
     }
 }

@@ -82,7 +82,7 @@ public record SplitBrain(Trial trial) {
         long began = newSide.stream().mapToLong(SentMessage::endedNanos).min().orElse(Long.MAX_VALUE);
         long late = oldSide.stream().filter(one -> one.beganNanos() > began).count();
         var all = acknowledged.stream().map(SentMessage::acknowledged).toList();
-        var proof = trial.prove(TOPIC, all);
+        var proof = trial.verify(TOPIC, all);
         return new Result(true, "", oldSide.size(), newSide.size(), late, late > 0, proof.lost());
     }
 

@@ -32,7 +32,7 @@ public final class EarlierBuildOption {
     @Option(names = ROUNDS, paramLabel = "N", description = "with --against: number of runs of each build (default: 3)")
     private int rounds = 3;
 
-    public boolean isAsked() {
+    public boolean isRequested() {
         return commit.isPresent();
     }
 

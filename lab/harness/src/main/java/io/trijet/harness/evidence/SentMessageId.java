@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
 /// The identity of a message that the lab or the harness sent: `run` identifies one call of sendMessage, `stream` one
 /// sequential sender within it, and `sequence` counts within the stream.
 public record SentMessageId(String run, int stream, int sequence) {
-    private static final SecureRandom CHANCE = new SecureRandom();
+    private static final SecureRandom RANDOM = new SecureRandom();
     private static final Pattern RUN = Pattern.compile("[0-9a-f]{12}");
     /// The hash multiplier: 2^32 divided by the golden ratio, whose multiples are evenly spread.
-    private static final int FAR_APART = 0x9E3779B9;
+    private static final int HASH_MULTIPLIER = 0x9E3779B9;
 
     public SentMessageId {
         if (!RUN.matcher(run).matches()) throw new IllegalArgumentException("not a run: '" + run + "'");
@@ -22,7 +22,7 @@ public record SentMessageId(String run, int stream, int sequence) {
     /// Returns a new random run id.
     public static String newRun() {
         var bytes = new byte[6];
-        CHANCE.nextBytes(bytes);
+        RANDOM.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
     }
 
@@ -37,7 +37,7 @@ public record SentMessageId(String run, int stream, int sequence) {
     /// collide.
     @Override
     public int hashCode() {
-        return run.hashCode() + stream * FAR_APART + sequence;
+        return run.hashCode() + stream * HASH_MULTIPLIER + sequence;
     }
 
     @Override

@@ -52,8 +52,8 @@ public record VerificationResult(
 
     private static List<ShardReport> rows(ClusterPlan plan, NodeApiClient http)
             throws IOException, InterruptedException {
-        return accounts(plan, http).values().stream()
-                .flatMap(account -> account.shards().stream())
+        return reports(plan, http).values().stream()
+                .flatMap(report -> report.shards().stream())
                 .filter(VerificationResult::isReplica)
                 .toList();
     }
@@ -107,38 +107,38 @@ public record VerificationResult(
     /// Returns whether the committed logs of all nodes in the plan are identical. Throws if a node does not
     /// respond.
     public static boolean areIdentical(ClusterPlan plan, NodeApiClient http) throws IOException, InterruptedException {
-        return areIdentical(http, plan.brokerNames(), accounts(plan, http));
+        return areIdentical(http, plan.brokerNames(), reports(plan, http));
     }
 
-    private static Map<NodePlan, ReplicationReport> accounts(ClusterPlan plan, NodeApiClient http)
+    private static Map<NodePlan, ReplicationReport> reports(ClusterPlan plan, NodeApiClient http)
             throws IOException, InterruptedException {
-        var accounts = new HashMap<NodePlan, ReplicationReport>();
+        var reports = new HashMap<NodePlan, ReplicationReport>();
         for (var node : plan.nodes()) {
             try {
-                accounts.put(node, http.replication(node, RESPONDS_WITHIN));
+                reports.put(node, http.replication(node, RESPONDS_WITHIN));
             } catch (NodeApiClient.Rejected e) {
                 throw new IOException(node.name() + " did not report its status: " + e.detail(), e);
             }
         }
-        return accounts;
+        return reports;
     }
 
     /// Returns whether the nodes' logs are equal byte for byte in the committed range that all of them hold.
-    /// `accounts` has each node's response to `/v1/replication`.
+    /// `reports` has each node's response to `/v1/replication`.
     public static boolean areIdentical(
-            NodeApiClient http, Collection<String> brokerNames, Map<NodePlan, ReplicationReport> accounts)
+            NodeApiClient http, Collection<String> brokerNames, Map<NodePlan, ReplicationReport> reports)
             throws IOException, InterruptedException {
         for (var brokerName : brokerNames) {
             long from = 0;
             long to = Long.MAX_VALUE;
             var holders = new ArrayList<NodePlan>();
-            for (var account : accounts.entrySet()) {
-                var row = account.getValue()
+            for (var report : reports.entrySet()) {
+                var row = report.getValue()
                         .shard(brokerName)
                         .filter(VerificationResult::isReplica)
                         .orElse(null);
                 if (row == null) continue;
-                holders.add(account.getKey());
+                holders.add(report.getKey());
                 from = Math.max(from, row.start());
                 to = Math.min(to, row.safeEnd());
             }

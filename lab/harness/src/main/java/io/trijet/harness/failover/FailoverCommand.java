@@ -156,7 +156,7 @@ public final class FailoverCommand implements Callable<Integer> {
                     output::report,
                     trial -> trials(new FailoverTrial(trial, settings, entrance.open(trial.cluster()))));
         }
-        var report = Report.of(output.typed(), shape.describe(), client(), results);
+        var report = Report.of(output.originalCommand(), shape.describe(), client(), results);
         output.print(report, report::toText);
         boolean isSound = report.summary().sound() && report.summary().counted() > 0;
         return isSound && isFinished ? ExitCode.DONE : ExitCode.NO;

@@ -39,13 +39,13 @@ final class FailoverTrial {
     private static final Duration AFTER_THE_PAUSE = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(100);
     /// The time within which a client notices a broken connection.
-    private static final Duration NOTICED = Duration.ofMillis(100);
+    private static final Duration DETECTION_TIME = Duration.ofMillis(100);
     /// The longest wait for an unresponsive shard, as a multiple of the planned observation time.
-    private static final int PATIENCE = 3;
+    private static final int TIMEOUT_FACTOR = 3;
     /// How long to wait for the consumer to resume. The client polls its routes every 30 s, and retries a failed
     /// pull after a few seconds.
     private static final Duration CONSUMER_IS_BACK_WITHIN = Duration.ofSeconds(45);
-    private static final Duration CONSUMER_IS_PATIENT_FOR = Duration.ofSeconds(60);
+    private static final Duration CONSUMER_CATCH_UP_TIMEOUT = Duration.ofSeconds(60);
 
     private final Trial trial;
     private final TemporaryCluster cluster;
@@ -91,24 +91,24 @@ final class FailoverTrial {
                                 false,
                                 pace.pollNameServerMillis()));
                 var others = OtherClients.start(trial, entrance, topic + "-clients", settings.clientsPause());
-                var traffic = trial.under(SendingApplication.start(nameServers, topic, run, pace))) {
+                var traffic = trial.useLoad(SendingApplication.start(nameServers, topic, run, pace))) {
             trial.hold(WARM_UP);
             if (traffic.acknowledgedCount() == 0)
                 return TrialResult.voided(number, "nothing was acknowledged before the fault: " + traffic.firstError());
             var brokerNames = cluster.plan().brokerNames();
-            if (!Polling.until(CONSUMER_IS_BACK_WITHIN, POLL, () -> consumption.hasHeardOf(brokerNames)))
+            if (!Polling.until(CONSUMER_IS_BACK_WITHIN, POLL, () -> consumption.hasReceivedFrom(brokerNames)))
                 return TrialResult.voided(
                         number, "the consumer did not receive messages from every broker name before the fault");
             var stuck = others.awaitWorking(CONSUMER_IS_BACK_WITHIN);
             if (!stuck.isEmpty())
                 return TrialResult.voided(number, "these clients made no progress before the fault: " + stuck);
-            var taking = new Taking(number, topic, traffic, consumption, others);
-            return settings.fault() == FailoverFault.ROLLING ? rolling(taking) : struck(taking);
+            var runningTrial = new RunningTrial(number, topic, traffic, consumption, others);
+            return settings.fault() == FailoverFault.ROLLING ? rolling(runningTrial) : runWithFault(runningTrial);
         }
     }
 
     /// The number, topic and clients of the running trial.
-    private record Taking(
+    private record RunningTrial(
             int number,
             String topic,
             SendingApplication traffic,
@@ -134,15 +134,15 @@ final class FailoverTrial {
 
     // ---- Fault on a leader
 
-    private TrialResult struck(Taking taking) throws ClusterException, IOException, InterruptedException {
+    private TrialResult runWithFault(RunningTrial runningTrial) throws ClusterException, IOException, InterruptedException {
         trial.play(settings.fault().steps());
         var fault = trial.last();
         var name = fault.node().name();
         var brokerNames = fault.led().keySet();
-        if (brokerNames.isEmpty() || !fault.hasBitten()) {
+        if (brokerNames.isEmpty() || !fault.hadEffect()) {
             trial.play("heal, settle");
             return TrialResult.voided(
-                    taking.number(),
+                    runningTrial.number(),
                     brokerNames.isEmpty()
                             ? "no node was a leader when the fault was due"
                             : "the fault had no effect: " + name + " kept running");
@@ -152,40 +152,40 @@ final class FailoverTrial {
                 .map(NodePlan::brokerAddress)
                 .toList();
         try (var probes = LeaderProbes.start(PROBE_TOPIC, brokerNames, live)) {
-            var acknowledged = taking.traffic().byShard();
+            var acknowledged = runningTrial.traffic().byShard();
             var busiest = Collections.max(
                     brokerNames, Comparator.comparing(brokerName -> acknowledged.getOrDefault(brokerName, 0L)));
             var change = new SwitchWatch(cluster, fault, busiest);
-            boolean isConsumerBack = endure(fault, probes, change, taking);
+            boolean isConsumerBack = awaitRecovery(fault, probes, change, runningTrial);
             var watch = new ConsumerResult.Watch(brokerNames, fault.atNanos(), System.nanoTime(), isConsumerBack);
-            taking.traffic().stop();
-            taking.others().stop();
+            runningTrial.traffic().stop();
+            runningTrial.others().stop();
             trial.play("heal, settle");
-            change.look();
-            long underWay = taking.traffic().failedBegunBefore(fault.atNanos() + NOTICED.toNanos());
+            change.poll();
+            long failedInFlight = runningTrial.traffic().failedBegunBefore(fault.atNanos() + DETECTION_TIME.toNanos());
             return result(
-                    taking,
+                    runningTrial,
                     name,
                     watch,
-                    new Account(shards(fault, probes), change.phases(probes.firstNanos(busiest)), underWay));
+                    new FailoverMeasurements(shards(fault, probes), change.phases(probes.firstNanos(busiest)), failedInFlight));
         }
     }
 
     /// Waits until the minimum observation time has passed and every affected shard has acknowledged a send and
     /// delivered to the consumer. Returns false if that times out.
-    private boolean endure(InjectedFault fault, LeaderProbes probes, SwitchWatch change, Taking taking)
+    private boolean awaitRecovery(InjectedFault fault, LeaderProbes probes, SwitchWatch change, RunningTrial runningTrial)
             throws ClusterException, IOException, InterruptedException {
         boolean isPaused = settings.fault() == FailoverFault.PAUSE && !settings.watchdog();
         var min = isPaused ? settings.pause().plus(AFTER_THE_PAUSE) : settings.observe();
         if (settings.fault().isSlowness()) min = min.plus(Latencies.AFTER);
-        long longest = Math.max(PATIENCE * min.toNanos(), CONSUMER_IS_BACK_WITHIN.toNanos());
+        long longest = Math.max(TIMEOUT_FACTOR * min.toNanos(), CONSUMER_IS_BACK_WITHIN.toNanos());
         while (true) {
             long passed = System.nanoTime() - fault.atNanos();
             if (settings.restart() || (isPaused && passed >= settings.pause().toNanos())) trial.play("heal");
-            change.look();
+            change.poll();
             boolean isBack = fault.led().keySet().stream()
-                            .allMatch(brokerName -> isBack(fault, brokerName, probes, taking.consumption()))
-                    && (passed < min.toNanos() || taking.others().areWorking());
+                            .allMatch(brokerName -> isBack(fault, brokerName, probes, runningTrial.consumption()))
+                    && (passed < min.toNanos() || runningTrial.others().areWorking());
             if (passed >= (isBack ? min.toNanos() : longest)) return isBack;
             trial.hold(POLL);
         }
@@ -211,29 +211,29 @@ final class FailoverTrial {
 
     // ---- Rolling restart
 
-    private TrialResult rolling(Taking taking) throws ClusterException, IOException, InterruptedException {
+    private TrialResult rolling(RunningTrial runningTrial) throws ClusterException, IOException, InterruptedException {
         long began = System.nanoTime();
         trial.play(settings.fault().steps());
         var watch = new ConsumerResult.Watch(cluster.plan().brokerNames(), began, System.nanoTime(), true);
-        taking.traffic().stop();
-        taking.others().stop();
-        return result(taking, "all", watch, new Account(List.of(), Map.of(), 0));
+        runningTrial.traffic().stop();
+        runningTrial.others().stop();
+        return result(runningTrial, "all", watch, new FailoverMeasurements(List.of(), Map.of(), 0));
     }
 
     // ---- Results
 
     /// The measurements of the leader change itself.
-    private record Account(List<ShardResult> shards, Map<String, Long> phases, long failedUnderWay) {}
+    private record FailoverMeasurements(List<ShardResult> shards, Map<String, Long> phases, long failedUnderWay) {}
 
-    private TrialResult result(Taking taking, String struck, ConsumerResult.Watch watch, Account account)
+    private TrialResult result(RunningTrial runningTrial, String struck, ConsumerResult.Watch watch, FailoverMeasurements account)
             throws ClusterException, IOException, InterruptedException {
-        var traffic = taking.traffic();
+        var traffic = runningTrial.traffic();
         var acknowledged = traffic.acknowledged();
-        taking.consumption()
-                .awaitAll(acknowledged.stream().map(Acknowledged::place).toList(), CONSUMER_IS_PATIENT_FOR);
-        var proof = taking.others().prove(trial.prove(taking.topic(), acknowledged));
+        runningTrial.consumption()
+                .awaitAll(acknowledged.stream().map(Acknowledged::place).toList(), CONSUMER_CATCH_UP_TIMEOUT);
+        var proof = runningTrial.others().prove(trial.verify(runningTrial.topic(), acknowledged));
         return new TrialResult(
-                taking.number(),
+                runningTrial.number(),
                 "",
                 struck,
                 traffic.acknowledgedCount(),
@@ -245,8 +245,8 @@ final class FailoverTrial {
                 account.phases(),
                 proof,
                 cluster.leaders().contested().isEmpty(),
-                ConsumerResult.of(taking.consumption().deliveries(), acknowledged, watch),
-                taking.others().result(watch.fromNanos(), watch.toNanos()),
+                ConsumerResult.of(runningTrial.consumption().deliveries(), acknowledged, watch),
+                runningTrial.others().result(watch.fromNanos(), watch.toNanos()),
                 settings.fault().isSlowness()
                         ? Latencies.of(traffic.sent(), watch.brokerNames(), watch.fromNanos())
                         : null);

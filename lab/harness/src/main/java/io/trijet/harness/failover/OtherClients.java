@@ -34,7 +34,7 @@ record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clien
 
     /// Waits until all clients make progress, and returns the kinds of client that are still stuck at the timeout.
     List<String> awaitWorking(Duration within) throws InterruptedException {
-        return Polling.ask(within, POLL, this::stuck, List::isEmpty);
+        return Polling.poll(within, POLL, this::stuck, List::isEmpty);
     }
 
     boolean areWorking() {
@@ -57,7 +57,7 @@ record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clien
     VerificationResult prove(VerificationResult others) throws ClusterException, IOException, InterruptedException {
         return clients.isEmpty()
                 ? others
-                : others.and(trial.prove(topic, clients.get().acknowledged()));
+                : others.and(trial.verify(topic, clients.get().acknowledged()));
     }
 
     Result result(long fromNanos, long toNanos) {

@@ -24,12 +24,12 @@ final class SwitchWatch {
         this.brokerName = brokerName;
     }
 
-    void look() throws InterruptedException {
-        var accounts = new ArrayList<SwitchTimes.Account>();
+    void poll() throws InterruptedException {
+        var accounts = new ArrayList<SwitchTimes.NodeShardReport>();
         for (var node : cluster.plan().nodes())
             cluster.replication(node)
                     .flatMap(account -> account.shard(brokerName))
-                    .ifPresent(row -> accounts.add(new SwitchTimes.Account(node.name(), row)));
+                    .ifPresent(row -> accounts.add(new SwitchTimes.NodeShardReport(node.name(), row)));
         // An election may have to be repeated, and a later term may be a transfer back to the preferred leader.
         var term = firstTerm(accounts, "safe").or(() -> firstTerm(accounts, "leads"));
         if (term.isEmpty()) return;
@@ -40,7 +40,7 @@ final class SwitchWatch {
     }
 
     /// Returns the first term after the fault in which a node reports the given kind of leadership change.
-    private Optional<Long> firstTerm(List<SwitchTimes.Account> accounts, String change) {
+    private Optional<Long> firstTerm(List<SwitchTimes.NodeShardReport> accounts, String change) {
         return accounts.stream()
                 .flatMap(account -> account.shard().changes().stream())
                 .filter(row -> row.change().equals(change))

@@ -20,7 +20,7 @@ final class ConnectionFaults {
     /// A file descriptor limit that covers the node's own reserve (`files-kept`) and 100 clients.
     private static final long FEW_FILES = 612;
 
-    private static final int CROWD = 1_000;
+    private static final int EXTRA_CONNECTIONS = 1_000;
     private static final int HALF_FRAMES = 5_000;
 
     private ConnectionFaults() {}
@@ -30,9 +30,9 @@ final class ConnectionFaults {
     static Injection noFiles(FaultScene stage, NodePlan node) throws IOException, InterruptedException {
         long complaintsBefore = stage.countInLog(node, COMPLAINT);
         limitFiles(stage.process(node), openFiles(stage.process(node)));
-        var strangers = Strangers.come(node, 20);
+        var clients = StalledClients.connect(node, 20);
         return new Injection(() -> stage.countInLog(node, COMPLAINT) > complaintsBefore, () -> {
-            strangers.leave();
+            clients.close();
             liftLimit(stage.process(node));
             stage.start(node);
         });
@@ -48,15 +48,15 @@ final class ConnectionFaults {
     /// the node should then close most of them.
     static Injection fewFiles(FaultScene stage, NodePlan node) throws IOException, InterruptedException {
         limitFiles(stage.process(node), FEW_FILES);
-        var strangers = Strangers.come(node, CROWD);
+        var clients = StalledClients.connect(node, EXTRA_CONNECTIONS);
         return new Injection(
                 () -> {
-                    int standing = strangers.standing();
-                    stage.report(standing + " of " + CROWD + " extra connections were accepted");
-                    return strangers.open().size() == CROWD && standing < FEW_FILES;
+                    int openCount = clients.openCount();
+                    stage.report(openCount + " of " + EXTRA_CONNECTIONS + " extra connections were accepted");
+                    return clients.open().size() == EXTRA_CONNECTIONS && openCount < FEW_FILES;
                 },
                 () -> {
-                    strangers.leave();
+                    clients.close();
                     liftLimit(stage.process(node));
                 });
     }
@@ -64,46 +64,46 @@ final class ConnectionFaults {
     /// Opens thousands of connections that each occupy a buffer with an incomplete frame. Most should still be open
     /// at the end, because a node allows 30 s for a frame.
     static Injection halfFrames(FaultScene stage, NodePlan node) {
-        var strangers = Strangers.come(node, HALF_FRAMES);
+        var clients = StalledClients.connect(node, HALF_FRAMES);
         return new Injection(
                 () -> {
-                    int standing = strangers.standing();
-                    stage.report(standing + " of " + HALF_FRAMES + " connections with a partial frame are still open");
-                    return standing > HALF_FRAMES / 2;
+                    int openCount = clients.openCount();
+                    stage.report(openCount + " of " + HALF_FRAMES + " connections with a partial frame are still open");
+                    return openCount > HALF_FRAMES / 2;
                 },
-                strangers::leave);
+                clients::close);
     }
 
     /// Connections to a node's broker port that each send only the start of a frame. A single thread handles them
     /// all.
-    private record Strangers(List<SilentConnection> open) {
+    private record StalledClients(List<SilentConnection> open) {
         /// The start of a 512-byte frame, truncated within its header.
         private static final byte[] HALF = {0, 0, 2, 0, 0, 0, 1, 0, '{', '"', 'c', 'o', 'd', 'e', '"'};
 
-        private static final Duration PATIENCE = Duration.ofSeconds(2);
+        private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
         /// Opens up to `count` connections. Stops at the first failure, for example if the node is down.
-        static Strangers come(NodePlan node, int count) {
+        static StalledClients connect(NodePlan node, int count) {
             var broker = Address.parse(node.brokerAddress());
             var open = new ArrayList<SilentConnection>();
             try {
                 while (open.size() < count) {
-                    var connection = SilentConnection.open(broker, PATIENCE);
+                    var connection = SilentConnection.open(broker, CONNECT_TIMEOUT);
                     open.add(connection);
-                    connection.say(HALF);
+                    connection.write(HALF);
                 }
             } catch (IOException e) {
                 // The caller sees the failure from the size of `open`.
             }
-            return new Strangers(open);
+            return new StalledClients(open);
         }
 
         /// Returns the number of connections that the node has not closed.
-        int standing() {
-            return (int) open.stream().filter(SilentConnection::stands).count();
+        int openCount() {
+            return (int) open.stream().filter(SilentConnection::isOpen).count();
         }
 
-        void leave() throws IOException {
+        void close() throws IOException {
             for (var connection : open) connection.close();
         }
     }

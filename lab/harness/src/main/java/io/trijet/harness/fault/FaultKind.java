@@ -75,7 +75,7 @@ public enum FaultKind {
     }
 
     /// Returns whether this is a network fault between members, rather than a fault of a node.
-    public boolean isOfLinks() {
+    public boolean isNetworkFault() {
         return LINKS.contains(this);
     }
 
@@ -85,12 +85,12 @@ public enum FaultKind {
     }
 
     /// Returns whether the fault affects the whole machine, or all nodes at once.
-    public boolean isOfAll() {
+    public boolean affectsAllNodes() {
         return this == BUSY || this == QUOTA;
     }
 
     /// Returns whether the fault destroys the node's data, so that another replica must stay intact while it lasts.
-    public boolean takesACopy() {
+    public boolean destroysReplica() {
         return this == WIPE || (mayEndNode() && this != LITTLE_MEMORY && this != NO_FILES);
     }
 

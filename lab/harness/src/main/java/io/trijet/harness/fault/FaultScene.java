@@ -29,8 +29,8 @@ import java.util.function.Consumer;
 public final class FaultScene implements AutoCloseable {
     private static final Duration SETTLES_WITHIN = Duration.ofMinutes(2);
     private static final Duration LED_WITHIN = Duration.ofSeconds(5);
-    private static final Duration HELPLESS = Duration.ofSeconds(15);
-    private static final Duration RESTS_BEFORE_RESTART = Duration.ofSeconds(2);
+    private static final Duration PROMOTION_DELAY = Duration.ofSeconds(15);
+    private static final Duration RESTART_BACKOFF = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration PROMOTES_WITHIN = Duration.ofSeconds(15);
     private static final int MAX_RESTARTS = 20;
@@ -40,7 +40,7 @@ public final class FaultScene implements AutoCloseable {
     private final Consumer<String> listener;
     private final List<Closeable> leftovers = new ArrayList<>();
     private final Set<String> mayEnd = new TreeSet<>();
-    private final List<String> crashes = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
     private boolean isMasterReplaced;
 
     public FaultScene(TemporaryCluster cluster, Relays relays, Consumer<String> listener) {
@@ -81,7 +81,7 @@ public final class FaultScene implements AutoCloseable {
     }
 
     /// Registers a resource to be closed at the end of the run, before the cluster is removed.
-    void leave(Closeable what) {
+    void closeAtEnd(Closeable what) {
         leftovers.add(what);
     }
 
@@ -167,17 +167,17 @@ public final class FaultScene implements AutoCloseable {
         if (process.state() != NodeProcess.State.CRASHED) return;
         var what = node.name() + " exited unexpectedly with code " + process.exitCode();
         report(what);
-        if (!mayEnd.contains(node.name())) crashes.add(what);
+        if (!mayEnd.contains(node.name())) violations.add(what);
     }
 
     /// Records the violation of a guarantee that the history checks do not cover.
-    public void blame(String what) {
-        crashes.add(what);
+    public void addViolation(String what) {
+        violations.add(what);
     }
 
-    /// Returns the node exits that no fault explains, and the violations recorded by `blame`.
-    public List<String> crashes() {
-        return List.copyOf(crashes);
+    /// Returns the node exits that no fault explains, and the violations recorded by `addViolation`.
+    public List<String> violations() {
+        return List.copyOf(violations);
     }
 
     /// Starts the nodes that are not running, and waits until each shard has a leader and all replicas are in sync.
@@ -191,9 +191,9 @@ public final class FaultScene implements AutoCloseable {
             if (now - began > SETTLES_WITHIN.toNanos())
                 throw new ClusterException(
                         "the cluster has not settled " + SETTLES_WITHIN.toSeconds()
-                                + " s after all faults were healed: " + standing(),
+                                + " s after all faults were healed: " + describeState(),
                         "the nodes' logs are in " + cluster.path());
-            if (now - started > RESTS_BEFORE_RESTART.toNanos()) {
+            if (now - started > RESTART_BACKOFF.toNanos()) {
                 started = now;
                 for (var node : cluster.plan().nodes()) {
                     if (cluster.process(node).isAlive() || restarts == MAX_RESTARTS) continue;
@@ -202,7 +202,7 @@ public final class FaultScene implements AutoCloseable {
                 }
             }
             if (!isHelped
-                    && now - began > HELPLESS.toNanos()
+                    && now - began > PROMOTION_DELAY.toNanos()
                     && cluster.leaders().all().isEmpty()) {
                 isHelped = true;
                 promoteBest();
@@ -219,7 +219,7 @@ public final class FaultScene implements AutoCloseable {
         report("operator: no leader; " + promoteBestOf(cluster.plan().nodes()).orElse("nobody") + " promoted");
     }
 
-    private String standing() throws InterruptedException {
+    private String describeState() throws InterruptedException {
         var text = new ArrayList<String>();
         for (var node : cluster.plan().nodes()) {
             var account = cluster.replication(node);

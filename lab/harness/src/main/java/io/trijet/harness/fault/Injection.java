@@ -8,10 +8,10 @@ import java.util.List;
 
 /// A fault that was injected into particular nodes. Single-threaded.
 ///
-/// `hasBitten` says whether the fault had its intended effect, as far as is visible from outside; it is called before
+/// `hadEffect` says whether the fault had its intended effect, as far as is visible from outside; it is called before
 /// healing. A run in which a fault had no effect proves nothing. `heal` is called once: it reverts the fault and
 /// restarts the nodes that it terminated, which may then have to catch up.
-public record Injection(Check hasBitten, Work heal) {
+public record Injection(Check hadEffect, Work heal) {
     /// A check of whether a fault had its intended effect on the nodes.
     public interface Check {
         boolean holds() throws ClusterException, IOException, InterruptedException;

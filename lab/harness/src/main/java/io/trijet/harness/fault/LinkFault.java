@@ -38,10 +38,10 @@ final class LinkFault {
             FaultKind.LOSS,
             LOSSY);
     /// The kinds that affect the node's outgoing traffic, and those that affect its incoming traffic.
-    private static final Set<FaultKind> SPEAKING =
+    private static final Set<FaultKind> OUTGOING =
             EnumSet.of(FaultKind.ISOLATE, FaultKind.FLAP, FaultKind.DELAY, FaultKind.LATE, FaultKind.MUTE);
 
-    private static final Set<FaultKind> HEARING =
+    private static final Set<FaultKind> INCOMING =
             EnumSet.of(FaultKind.ISOLATE, FaultKind.FLAP, FaultKind.DELAY, FaultKind.DEAF, FaultKind.LAG);
 
     private LinkFault() {}
@@ -63,14 +63,14 @@ final class LinkFault {
 
     /// Returns the relay setting that the fault applies to one direction of a link.
     static Setting of(FaultKind kind, String node, String next, Direction direction) {
-        boolean says = direction.from().equals(node);
-        boolean hears = direction.to().equals(node);
-        boolean isPair = (says && direction.to().equals(next))
-                || (hears && direction.from().equals(next));
+        boolean isOutgoing = direction.from().equals(node);
+        boolean isIncoming = direction.to().equals(node);
+        boolean isPair = (isOutgoing && direction.to().equals(next))
+                || (isIncoming && direction.from().equals(next));
         var setting = SETTINGS.get(kind);
         if (setting == null) throw new IllegalArgumentException(kind + " is not a network fault");
-        boolean isConcerned = (says && SPEAKING.contains(kind))
-                || (hears && HEARING.contains(kind))
+        boolean isConcerned = (isOutgoing && OUTGOING.contains(kind))
+                || (isIncoming && INCOMING.contains(kind))
                 || (isPair && kind == FaultKind.PART)
                 || kind == FaultKind.LOSS;
         return isConcerned ? setting : Setting.UNTOUCHED;

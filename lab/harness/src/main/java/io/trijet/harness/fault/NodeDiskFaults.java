@@ -58,10 +58,10 @@ final class NodeDiskFaults {
         }
     }
 
-    private static Injection startedAgain(FaultScene stage, NodePlan node, boolean hasBitten)
+    private static Injection startedAgain(FaultScene stage, NodePlan node, boolean hadEffect)
             throws ClusterException, InterruptedException {
         stage.start(node);
-        return new Injection(() -> hasBitten, () -> stage.start(node));
+        return new Injection(() -> hadEffect, () -> stage.start(node));
     }
 
     /// Kills the node, deletes each shard's oldest segment or all files derived from the log, and restarts the
@@ -126,7 +126,7 @@ final class NodeDiskFaults {
         var volume = SmallVolume.of(node);
         stage.process(node).kill();
         volume.move();
-        stage.leave(CleanUp.of("unmount-" + node.name(), () -> unmount(stage, node, thaw))::close);
+        stage.closeAtEnd(CleanUp.of("unmount-" + node.name(), () -> unmount(stage, node, thaw))::close);
         stage.start(node);
         stage.cluster().awaitReady(node);
         stage.settle();
@@ -171,7 +171,7 @@ final class NodeDiskFaults {
             isFrozen.set(false);
         };
         moveToOwnVolume(stage, node, thaw);
-        for (var cgroup : led) giveBack(stage, node, cgroup);
+        for (var brokerName : led) transferBack(stage, node, brokerName);
         var leads = leaders.ledBy(List.of(node)).keySet();
         // Set first, so that an exit of this process in between does not leave the file system frozen.
         isFrozen.set(true);
@@ -190,16 +190,16 @@ final class NodeDiskFaults {
 
     /// Transfers a shard's leadership back to `node`, which lost it by restarting, so that freezing the node's file
     /// system affects a leader.
-    private static void giveBack(FaultScene stage, NodePlan node, String cgroup)
+    private static void transferBack(FaultScene stage, NodePlan node, String brokerName)
             throws IOException, InterruptedException {
         if (!stage.cluster().plan().mode().electsLeaders()) return;
         var leader =
-                stage.cluster().leaders().of(cgroup).map(Leaders.Leader::node).orElse(node);
+                stage.cluster().leaders().of(brokerName).map(Leaders.Leader::node).orElse(node);
         if (leader.equals(node)) return;
         try {
-            stage.cluster().http().transfer(leader, cgroup, node.name(), TRANSFERS_WITHIN);
+            stage.cluster().http().transfer(leader, brokerName, node.name(), TRANSFERS_WITHIN);
         } catch (NodeApiClient.Rejected e) {
-            stage.report(cgroup + " was not transferred back to " + node.name() + ": " + e.detail());
+            stage.report(brokerName + " was not transferred back to " + node.name() + ": " + e.detail());
         }
     }
 }

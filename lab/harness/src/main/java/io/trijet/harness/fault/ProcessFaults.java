@@ -24,8 +24,8 @@ final class ProcessFaults {
     private static final String STARVE =
             "while kill -CONT \"$1\"; do sleep \"$2\"; kill -STOP \"$1\"; sleep \"$3\"; done";
 
-    private static final int LOOKS = 20;
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(17);
+    private static final int SAMPLE_COUNT = 20;
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(17);
     private static final Duration STOPS_WITHIN = Duration.ofMillis(500);
     private static final int QUOTA_MILLIS = 20;
     private static final int NEIGHBOURS = 30;
@@ -52,7 +52,7 @@ final class ProcessFaults {
                 () -> {
                     // A busy process stops once each of its threads has noticed the signal.
                     for (var node : nodes)
-                        if (!Polling.until(STOPS_WITHIN, BETWEEN_LOOKS, () -> isStopped(stage, node))) return false;
+                        if (!Polling.until(STOPS_WITHIN, SAMPLE_INTERVAL, () -> isStopped(stage, node))) return false;
                     return true;
                 },
                 () -> {
@@ -68,7 +68,7 @@ final class ProcessFaults {
     /// healed.
     static Injection dark(FaultScene stage, List<NodePlan> nodes) throws ClusterException, InterruptedException {
         return new Injection(
-                pause(stage, nodes).hasBitten(), () -> kill(stage, nodes).heal().run());
+                pause(stage, nodes).hadEffect(), () -> kill(stage, nodes).heal().run());
     }
 
     private static boolean isStopped(FaultScene stage, NodePlan node) throws IOException {
@@ -108,11 +108,11 @@ final class ProcessFaults {
 
     private static boolean isMostlyStopped(FaultScene stage, NodePlan node) throws IOException, InterruptedException {
         int stopped = 0;
-        for (int i = 0; i < LOOKS; i++) {
+        for (int i = 0; i < SAMPLE_COUNT; i++) {
             if (isStopped(stage, node)) stopped++;
-            Thread.sleep(BETWEEN_LOOKS);
+            Thread.sleep(SAMPLE_INTERVAL);
         }
-        return stopped > LOOKS / 2;
+        return stopped > SAMPLE_COUNT / 2;
     }
 
     /// Limits each node to 20 ms of CPU time per 100 ms, like a container with a fifth of a core. All its threads
@@ -126,7 +126,7 @@ final class ProcessFaults {
         for (var node : nodes) limits.add(isKernels ? throttle(stage, node) : starve(stage, node, QUOTA_MILLIS));
         return new Injection(
                 () -> {
-                    for (var limit : limits) if (!limit.hasBitten().holds()) return false;
+                    for (var limit : limits) if (!limit.hadEffect().holds()) return false;
                     return true;
                 },
                 () -> {
@@ -156,7 +156,7 @@ final class ProcessFaults {
         /// Applies the limits. The fault counts as effective once a line of the control file `file` matches
         /// `showsIt`.
         Injection limit(Map<String, Long> limits, String file, Predicate<String> showsIt) throws IOException {
-            stage.leave(this::free);
+            stage.closeAtEnd(this::free);
             Files.createDirectories(own());
             for (var limit : limits.entrySet())
                 Files.writeString(

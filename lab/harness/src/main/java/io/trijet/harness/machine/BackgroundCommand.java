@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /// An external program that runs until it is stopped, at the latest when this process exits.
 public record BackgroundCommand(Process process, CleanUp cleanUp) {
-    private static final Duration LEAVES_WITHIN = Duration.ofSeconds(15);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
     /// Starts the command, appending its output to the file `log`.
     public static BackgroundCommand start(Path log, List<String> line) throws IOException {
@@ -28,7 +28,7 @@ public record BackgroundCommand(Process process, CleanUp cleanUp) {
     /// Sends SIGTERM and waits for the process to exit. Kills it on timeout.
     public void end() throws InterruptedException {
         cleanUp.close();
-        if (!process.waitFor(LEAVES_WITHIN.toSeconds(), TimeUnit.SECONDS))
+        if (!process.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
             process.destroyForcibly().waitFor();
     }
 }

@@ -43,12 +43,12 @@ public record FsyncTracer(BackgroundCommand strace, long pid) {
     }
 
     /// Waits until strace has attached to the process. Returns false on timeout, or if strace has exited.
-    public boolean awaitHold(Duration within) throws InterruptedException {
-        return Polling.until(within, POLL, () -> hasHold() || !isWorking()) && isWorking();
+    public boolean awaitAttached(Duration within) throws InterruptedException {
+        return Polling.until(within, POLL, () -> isAttached() || !isWorking()) && isWorking();
     }
 
     /// Returns whether a tracer is attached to the process: its `TracerPid` is not 0.
-    private boolean hasHold() {
+    private boolean isAttached() {
         try (var lines = Files.lines(Path.of("/proc", Long.toString(pid), "status"))) {
             return lines.filter(line -> line.startsWith("TracerPid:")).noneMatch(line -> line.endsWith("\t0"));
         } catch (IOException | UncheckedIOException e) {

@@ -41,7 +41,7 @@ public final class SmallVolume {
     private static final List<String> SUFFIXES = List.of(SUFFIX, NEW, ASIDE, BACK);
     private static final long ROOM_BYTES = 64L << 20;
     private static final int PIECE_BYTES = 1 << 12;
-    private static final Duration LEAVES_WITHIN = Duration.ofSeconds(10);
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final Path directory;
@@ -89,7 +89,7 @@ public final class SmallVolume {
     }
 
     /// Returns whether a volume or the leftovers of a move exist, so that `restore` has work to do.
-    public boolean isLeft() {
+    public boolean needsRestore() {
         return Stream.of(image, unfinished, aside, back).anyMatch(Files::exists);
     }
 
@@ -106,7 +106,7 @@ public final class SmallVolume {
                     + " can be moved to a small disk: choose a node with less data,"
                     + " or discard all data with ./trijet up --fresh");
         try {
-            make(bytes + bytes / 8 + ROOM_BYTES);
+            createImage(bytes + bytes / 8 + ROOM_BYTES);
             Files.move(directory, aside, StandardCopyOption.ATOMIC_MOVE);
             Files.createDirectory(directory);
             mount(unfinished);
@@ -127,11 +127,11 @@ public final class SmallVolume {
 
     /// Returns the disk space that the directory occupies. Sparse files occupy less than their size.
     private long allocated() throws IOException, InterruptedException {
-        var said = ShortProcess.require("du", "-s", "-B1", directory.toString());
-        return Long.parseLong(said.substring(0, said.indexOf('\t')));
+        var output = ShortProcess.require("du", "-s", "-B1", directory.toString());
+        return Long.parseLong(output.substring(0, output.indexOf('\t')));
     }
 
-    private void make(long bytes) throws IOException, InterruptedException {
+    private void createImage(long bytes) throws IOException, InterruptedException {
         long free = Files.getFileStore(beside).getUsableSpace();
         if (free < 2 * bytes)
             throw new IOException("a small disk needs " + ((2 * bytes) >> 20) + " MiB in " + beside + ", but only "
@@ -185,7 +185,7 @@ public final class SmallVolume {
         if (!isMounted()) mount(image);
         empty();
         // The kernel allows a read-only remount only once all writers are gone.
-        patiently("mount", "-o", "remount,ro", directory.toString());
+        runWithRetries("mount", "-o", "remount,ro", directory.toString());
         try {
             ShortProcess.require("cp", "-a", directory.toString(), back.toString());
             ShortProcess.require("sync", "-f", back.toString());
@@ -199,7 +199,7 @@ public final class SmallVolume {
     }
 
     private void putBack(Path content) throws IOException, InterruptedException {
-        if (isMounted()) patiently("umount", directory.toString());
+        if (isMounted()) runWithRetries("umount", directory.toString());
         ClusterDirectory.deleteTree(directory);
         Files.move(content, directory, StandardCopyOption.ATOMIC_MOVE);
         fsyncNames();
@@ -210,8 +210,8 @@ public final class SmallVolume {
     }
 
     /// Runs a command with retries, because the process that used the volume may take a moment to exit.
-    private static void patiently(String... line) throws IOException, InterruptedException {
-        Polling.retry(LEAVES_WITHIN, POLL, () -> ShortProcess.require(line));
+    private static void runWithRetries(String... line) throws IOException, InterruptedException {
+        Polling.retry(RETRY_TIMEOUT, POLL, () -> ShortProcess.require(line));
     }
 
     private void fsyncNames() throws IOException {

@@ -55,7 +55,7 @@ final class BalancerChecks implements AutoCloseable {
     }
 
     private void repeat(NodePlan node, String route, IntPredicate passes) {
-        var task = RepeatedTask.resting(Duration.ofMillis(INTERVAL_MILLIS), "health-check", () -> {
+        var task = RepeatedTask.withFixedDelay(Duration.ofMillis(INTERVAL_MILLIS), "health-check", () -> {
             var failure = check(node, route, passes);
             if (Thread.interrupted()) throw new InterruptedException();
             count.increment();

@@ -30,7 +30,7 @@ final class OfferRound {
     private final Offer offer;
     private final SendLedger ledger;
     /// For each channel, the permits that limit its sends in flight.
-    private final List<Semaphore> rooms;
+    private final List<Semaphore> permitsByChannel;
     private final long backlogNanos;
     private final Queue<SendChannel> channels = new ConcurrentLinkedQueue<>();
     private final List<SendChannel.Source> sources;
@@ -42,7 +42,7 @@ final class OfferRound {
         this.offer = offer;
         this.sources = List.copyOf(sources);
         this.ledger = new SendLedger(offer);
-        this.rooms = sources.stream()
+        this.permitsByChannel = sources.stream()
                 .map(_ -> new Semaphore(Math.max(1, maxInFlight(plan, offer) / sources.size())))
                 .toList();
         this.backlogNanos =
@@ -77,7 +77,7 @@ final class OfferRound {
 
     void ended(int number, SendEnd end, long startNanos) {
         ledger.ended(number, end, startNanos, nowNanos());
-        rooms.get(number % rooms.size()).release();
+        permitsByChannel.get(number % permitsByChannel.size()).release();
     }
 
     /// Records a connection failure. The sends in flight on that connection will count as timed out.
@@ -96,12 +96,12 @@ final class OfferRound {
     /// The sending thread of one channel. With n channels, each sends every n-th message.
     private final class Sender implements Runnable {
         private final SendChannel.Source source;
-        private final Semaphore room;
+        private final Semaphore permits;
         private int next;
 
         Sender(int index) {
             this.source = sources.get(index);
-            this.room = rooms.get(index);
+            this.permits = permitsByChannel.get(index);
             this.next = index;
         }
 
@@ -138,7 +138,7 @@ final class OfferRound {
                 LockSupport.parkNanos(Math.max(TICK_NANOS, due - now));
             } else if (now - due > backlogNanos) {
                 next += sources.size();
-            } else if (room.tryAcquire()) {
+            } else if (permits.tryAcquire()) {
                 int number = next;
                 next += sources.size();
                 ledger.offered(number);
@@ -146,7 +146,7 @@ final class OfferRound {
                 channel.send(number, plan.kind().isLean() ? due : now);
             } else {
                 channel.flush();
-                if (room.tryAcquire(PAUSE.toMillis(), TimeUnit.MILLISECONDS)) room.release();
+                if (permits.tryAcquire(PAUSE.toMillis(), TimeUnit.MILLISECONDS)) permits.release();
             }
         }
     }

@@ -130,7 +130,7 @@ public final class OverloadCommand implements Callable<Integer> {
             for (var kind : kinds) series.add(measure(kind));
         } finally {
             // A load that cannot be measured does not discard the results of the earlier ones.
-            var report = new OverloadReport(output.typed(), series, machine);
+            var report = new OverloadReport(output.originalCommand(), series, machine);
             if (!series.isEmpty()) output.print(report, report::toText);
         }
         return series.stream().flatMap(each -> each.steps().stream()).allMatch(OverloadStep::survived)

@@ -157,7 +157,7 @@ final class OverloadRun {
 
     private static OverloadStep.Recovery awaitRecovery(
             PoliteProducer.Sending sending, long loadEndNanos, double normalMillis) throws InterruptedException {
-        var seconds = Polling.ask(
+        var seconds = Polling.poll(
                 OverloadStep.Recovery.WAIT,
                 POLL,
                 () -> sending.sends().recoverySeconds(loadEndNanos, normalMillis),

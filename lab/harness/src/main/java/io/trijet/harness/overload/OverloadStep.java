@@ -26,7 +26,7 @@ record OverloadStep(
         Polite polite,
         Optional<Health> health,
         Optional<Recovery> recovery) {
-    private static final double LEAST_OF_PEAK = 0.8;
+    private static final double MIN_FRACTION_OF_PEAK = 0.8;
     private static final double MAX_RECOVERY_SECONDS = 5;
 
     /// The store rate and CPU usage while the load ran. Percentages are of one core.
@@ -99,7 +99,7 @@ record OverloadStep(
         if (offer.isClosedLoop())
             aims.put("no send fails", Aim.of(sends.busy() + sends.timedOut() + sends.failed() == 0));
         else {
-            aims.put("0.8 of the peak", Aim.of(ofPeak, ratio -> ratio >= LEAST_OF_PEAK));
+            aims.put("0.8 of the peak", Aim.of(ofPeak, ratio -> ratio >= MIN_FRACTION_OF_PEAK));
             aims.put(
                     "normal within 5 s",
                     Aim.of(

@@ -63,7 +63,7 @@ record WatchedCluster(BenchTarget target) {
     /// Returns the sum of the terms of all shards, or empty unless every node responds.
     Optional<Long> terms() throws InterruptedException {
         if (target.own().isEmpty()) return Optional.empty();
-        return Polling.ask(RESPONDS_WITHIN, POLL, target::terms, OptionalLong::isPresent).stream()
+        return Polling.poll(RESPONDS_WITHIN, POLL, target::terms, OptionalLong::isPresent).stream()
                 .boxed()
                 .findFirst();
     }

@@ -36,11 +36,11 @@ public final class KafkaCluster extends PeerCluster {
     /// a connecting client does.
     public static KafkaCluster start(Path below, Path jars, int partitions)
             throws ClusterException, InterruptedException {
-        return begun(new KafkaCluster(below, jars, partitions));
+        return startOrClose(new KafkaCluster(below, jars, partitions));
     }
 
     @Override
-    void begin() throws ClusterException, InterruptedException {
+    void startProcesses() throws ClusterException, InterruptedException {
         format();
         for (int node : plan.nodes()) launch(KafkaPlan.name(node), node(node));
     }

@@ -36,7 +36,7 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
     }
 
     /// Starts all processes of the cluster.
-    abstract void begin() throws ClusterException, InterruptedException;
+    abstract void startProcesses() throws ClusterException, InterruptedException;
 
     /// Returns the names of the processes that are brokers.
     abstract List<String> brokerNames();
@@ -53,9 +53,9 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
     public abstract String describe();
 
     /// Starts a cluster and returns it. If the start fails, kills its processes and deletes its files.
-    static <C extends PeerCluster> C begun(C cluster) throws ClusterException, InterruptedException {
+    static <C extends PeerCluster> C startOrClose(C cluster) throws ClusterException, InterruptedException {
         try {
-            cluster.begin();
+            cluster.startProcesses();
             return cluster;
         } catch (ClusterException | InterruptedException | RuntimeException e) {
             cluster.close();

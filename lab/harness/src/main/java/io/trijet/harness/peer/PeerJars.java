@@ -70,7 +70,7 @@ public record PeerJars(PeerProduct product, Path directory, String maven) {
             if (process.waitFor() != 0)
                 throw new Failure(
                         ExitCode.UNREACHABLE,
-                        "Maven could not download " + product.title() + ": " + complaint(log),
+                        "Maven could not download " + product.title() + ": " + errorLine(log),
                         "check that `mvn` can reach a repository; its settings are in ~/.m2/settings.xml");
         } finally {
             process.destroy();
@@ -112,7 +112,7 @@ public record PeerJars(PeerProduct product, Path directory, String maven) {
     }
 
     /// Returns the first error line in Maven's log, or else its last line.
-    private static String complaint(Path log) throws IOException {
+    private static String errorLine(Path log) throws IOException {
         var lines =
                 Files.readAllLines(log).stream().filter(line -> !line.isBlank()).toList();
         return lines.stream()

@@ -45,7 +45,7 @@ public record PeerProcess(String title, Path log, Process process) {
         // directory when they are killed.
         line.add("-Duser.home=" + home);
         line.add("-Djava.io.tmpdir=" + home);
-        line.addAll(List.of("-cp", program.jars() + File.separator + "*" + File.pathSeparator + ownPlace()));
+        line.addAll(List.of("-cp", program.jars() + File.separator + "*" + File.pathSeparator + harnessClassPath()));
         line.addAll(List.of(ChildMain.class.getName(), program.main()));
         line.addAll(program.arguments());
         try {
@@ -63,7 +63,7 @@ public record PeerProcess(String title, Path log, Process process) {
     }
 
     /// Returns the jar or directory with the harness's classes, which follows the product's jars on the class path.
-    private static String ownPlace() {
+    private static String harnessClassPath() {
         try {
             var source = ChildMain.class.getProtectionDomain().getCodeSource();
             return Path.of(source.getLocation().toURI()).toString();
@@ -83,10 +83,10 @@ public record PeerProcess(String title, Path log, Process process) {
     }
 
     private ClusterException ended() {
-        return new ClusterException(title + " exited with code " + process.exitValue() + ": " + lastWords(), "");
+        return new ClusterException(title + " exited with code " + process.exitValue() + ": " + logTail(), "");
     }
 
-    private String lastWords() {
+    private String logTail() {
         try {
             var text = Files.readString(log, StandardCharsets.UTF_8).strip();
             return text.substring(Math.max(0, text.length() - QUOTED));

@@ -39,18 +39,18 @@ public final class RocketMqCluster extends PeerCluster {
     /// it.
     public static RocketMqCluster start(ClusterShape shape, Path below, Path jars)
             throws ClusterException, InterruptedException {
-        return begun(new RocketMqCluster(shape, false, below, jars));
+        return startOrClose(new RocketMqCluster(shape, false, below, jars));
     }
 
     /// Starts a broker inside a proxy, for version 5 clients, and waits until it is ready. The mode must be
     /// `single`.
     public static RocketMqCluster startWithProxy(ClusterShape shape, Path below, Path jars)
             throws ClusterException, InterruptedException {
-        return begun(new RocketMqCluster(shape, true, below, jars));
+        return startOrClose(new RocketMqCluster(shape, true, below, jars));
     }
 
     @Override
-    void begin() throws ClusterException, InterruptedException {
+    void startProcesses() throws ClusterException, InterruptedException {
         write(plan.files());
         launch(RocketMqPlan.NAME_SERVER_FILE, plan.nameServerProgram(RocketMqPlan.NAME_SERVER_FILE, jars));
         await("the name server does not respond", () -> clusterInfo().isPresent());
@@ -91,7 +91,7 @@ public final class RocketMqCluster extends PeerCluster {
     public Optional<Broker> master() {
         try {
             var leaders = new ClusterAdmin(List.of(Address.parse(plan.nameServer()))).leaders();
-            var master = leaders.get(RocketMqPlan.GROUP);
+            var master = leaders.get(RocketMqPlan.BROKER_NAME);
             return plan.brokers().stream()
                     .filter(broker -> Address.parse(plan.address(broker)).equals(master))
                     .findFirst();
@@ -133,18 +133,18 @@ public final class RocketMqCluster extends PeerCluster {
         for (var broker : plan.brokers())
             await(
                     broker.name() + " does not know topic " + topic,
-                    () -> answer(plan.address(broker), RequestCode.GET_TOPIC_CONFIG, Fields.of("topic", topic))
+                    () -> query(plan.address(broker), RequestCode.GET_TOPIC_CONFIG, Fields.of("topic", topic))
                             .isPresent());
     }
 
     private Optional<JsonObject> clusterInfo() {
-        return answer(plan.nameServer(), RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE);
+        return query(plan.nameServer(), RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE);
     }
 
     private long registered() {
         return clusterInfo()
                 .flatMap(info -> info.object("brokerAddrTable"))
-                .flatMap(table -> table.object(RocketMqPlan.GROUP))
+                .flatMap(table -> table.object(RocketMqPlan.BROKER_NAME))
                 .flatMap(group -> group.object("brokerAddrs"))
                 .map(addresses -> (long) addresses.members().size())
                 .orElse(0L);
@@ -152,15 +152,15 @@ public final class RocketMqCluster extends PeerCluster {
 
     /// Returns the number of slaves that the master reports as in sync.
     private long inSync() {
-        return master().flatMap(broker -> answer(plan.address(broker), RequestCode.GET_BROKER_HA_STATUS, Fields.NONE))
+        return master().flatMap(broker -> query(plan.address(broker), RequestCode.GET_BROKER_HA_STATUS, Fields.NONE))
                 .map(status -> status.number("inSyncSlaveNums", 0))
                 .orElse(0L);
     }
 
     /// Sends a request and returns the response's JSON body, or empty if there is no successful response.
-    private static Optional<JsonObject> answer(String address, int code, Fields fields) {
+    private static Optional<JsonObject> query(String address, int code, Fields fields) {
         try (var client = OwnCredentials.connect(Address.parse(address), ANSWERS_WITHIN)) {
-            return Optional.of(client.ask(code, fields))
+            return Optional.of(client.call(code, fields))
                     .filter(frame -> frame.code() == ResponseCode.SUCCESS)
                     .map(RocketMqCluster::body);
         } catch (IOException e) {

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 /// Version 5 clients need a proxy. If they are used, the broker of `single` runs inside one (its local mode).
 public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int firstPort, boolean isProxied) {
     /// The broker name that all brokers share.
-    public static final String GROUP = "rocketmq-a";
+    public static final String BROKER_NAME = "rocketmq-a";
 
     /// The heap size of each broker. The heap is not pre-touched, so only the part in use takes memory.
     static final int HEAP_MEBIBYTES = 1_024;
@@ -146,7 +146,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
         var store = home(broker.name()).resolve("store");
         var settings = new LinkedHashMap<String, Object>();
         settings.put("brokerClusterName", "DefaultCluster");
-        settings.put("brokerName", GROUP);
+        settings.put("brokerName", BROKER_NAME);
         settings.put("namesrvAddr", nameServer());
         settings.put("brokerIP1", HOST);
         settings.put("brokerIP2", HOST);
@@ -174,7 +174,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
     /// Adds the DLedger settings, following RocketMQ's sample configuration (`conf/dledger`).
     private void addRaft(Map<String, Object> settings, Broker broker) {
         settings.put("enableDLegerCommitLog", true);
-        settings.put("dLegerGroup", GROUP);
+        settings.put("dLegerGroup", BROKER_NAME);
         settings.put("dLegerSelfId", broker.name());
         settings.put(
                 "dLegerPeers",

@@ -11,9 +11,9 @@ import java.util.random.RandomGenerator;
 /// relay's pumps pass their bytes through it.
 public final class Flow {
     private static final int PERCENT = 100;
-    private static final long LOOKS_UP_MILLIS = 100;
+    private static final long POLL_MILLIS = 100;
 
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final AtomicLong touched = new AtomicLong();
     private Setting setting = Setting.UNTOUCHED;
 
@@ -41,8 +41,8 @@ public final class Flow {
         }
     }
 
-    Flow(RandomGenerator chance) {
-        this.chance = chance;
+    Flow(RandomGenerator random) {
+        this.random = random;
     }
 
     synchronized void set(Setting wanted) {
@@ -65,7 +65,7 @@ public final class Flow {
         var now = setting();
         if (now.equals(Setting.UNTOUCHED)) return;
         touched.incrementAndGet();
-        if (now.lossPercent() > 0 && chance.nextInt(PERCENT) < now.lossPercent()) {
+        if (now.lossPercent() > 0 && random.nextInt(PERCENT) < now.lossPercent()) {
             throw new IOException("connection broken by an injected fault");
         }
         if (now.delayMillis() > 0) TimeUnit.MILLISECONDS.sleep(now.delayMillis());
@@ -75,7 +75,7 @@ public final class Flow {
     private synchronized void awaitHealed(BooleanSupplier isOpen) throws IOException, InterruptedException {
         while (setting.isCut()) {
             if (!isOpen.getAsBoolean()) throw new IOException("closed during a partition");
-            TimeUnit.MILLISECONDS.timedWait(this, LOOKS_UP_MILLIS);
+            TimeUnit.MILLISECONDS.timedWait(this, POLL_MILLIS);
         }
     }
 }

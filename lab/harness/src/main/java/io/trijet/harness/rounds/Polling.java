@@ -23,12 +23,12 @@ public final class Polling {
     /// Polls until `condition` holds. Returns false on timeout.
     public static <E extends Exception> boolean until(Duration within, Duration pause, Call<Boolean, E> condition)
             throws E, InterruptedException {
-        return ask(within, pause, condition, isSo -> isSo);
+        return poll(within, pause, condition, isSo -> isSo);
     }
 
     /// Repeats `query` until its result satisfies `isWanted`, and returns that result. Returns the last result on
     /// timeout.
-    public static <T, E extends Exception> T ask(
+    public static <T, E extends Exception> T poll(
             Duration within, Duration pause, Call<T, E> query, Predicate<T> isWanted) throws E, InterruptedException {
         long deadline = System.nanoTime() + within.toNanos();
         while (true) {
@@ -56,15 +56,15 @@ public final class Polling {
     }
 
     /// Polls until `condition` holds. Returns false if `progress` stays unchanged for longer than the timeout.
-    public static boolean whileMoving(
-            Duration patience, Duration pause, LongSupplier progress, BooleanSupplier condition)
+    public static boolean whileProgressing(
+            Duration stallTimeout, Duration pause, LongSupplier progress, BooleanSupplier condition)
             throws InterruptedException {
         long last = progress.getAsLong();
         long changedNanos = System.nanoTime();
         while (!condition.getAsBoolean()) {
             long now = progress.getAsLong();
             if (now != last) changedNanos = System.nanoTime();
-            else if (System.nanoTime() - changedNanos > patience.toNanos()) return false;
+            else if (System.nanoTime() - changedNanos > stallTimeout.toNanos()) return false;
             last = now;
             Thread.sleep(pause);
         }

@@ -17,17 +17,17 @@ public final class RepeatedTask implements AutoCloseable {
     }
 
     /// Creates a task that sleeps after each run.
-    public static RepeatedTask resting(Duration rest, String name, Round round) {
+    public static RepeatedTask withFixedDelay(Duration delay, String name, Round round) {
         return new RepeatedTask(name, () -> {
             round.go();
-            Thread.sleep(rest);
+            Thread.sleep(delay);
         });
     }
 
     /// Creates a task that sleeps before each run, including the first.
-    public static RepeatedTask after(Duration rest, String name, Round round) {
+    public static RepeatedTask after(Duration delay, String name, Round round) {
         return new RepeatedTask(name, () -> {
-            Thread.sleep(rest);
+            Thread.sleep(delay);
             round.go();
         });
     }

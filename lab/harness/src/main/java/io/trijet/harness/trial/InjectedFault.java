@@ -19,7 +19,7 @@ public final class InjectedFault {
     private final Injection injection;
     private final long atNanos;
     private final long atMillis;
-    private Optional<Boolean> hasBitten = Optional.empty();
+    private Optional<Boolean> hadEffect = Optional.empty();
     private long healedNanos;
 
     InjectedFault(String what, List<NodePlan> nodes, SortedMap<String, Long> led, Injection injection, long atNanos) {
@@ -66,13 +66,13 @@ public final class InjectedFault {
     }
 
     /// Returns whether the fault had its intended effect. The check runs once, at the latest just before healing.
-    public boolean hasBitten() throws ClusterException, IOException, InterruptedException {
-        if (hasBitten.isEmpty()) hasBitten = Optional.of(injection.hasBitten().holds());
-        return hasBitten.get();
+    public boolean hadEffect() throws ClusterException, IOException, InterruptedException {
+        if (hadEffect.isEmpty()) hadEffect = Optional.of(injection.hadEffect().holds());
+        return hadEffect.get();
     }
 
     void heal() throws ClusterException, IOException, InterruptedException {
-        hasBitten();
+        hadEffect();
         injection.heal().run();
         healedNanos = System.nanoTime();
     }

@@ -12,32 +12,32 @@ import java.util.concurrent.TimeUnit;
 ///
 /// The first minute is a grace period in which the cluster may adapt its timeouts.
 record StabilityCheck(TemporaryCluster cluster, SendingApplication producers) {
-    private static final Duration FINDS_OUT = Duration.ofMinutes(1);
+    private static final Duration GRACE_PERIOD = Duration.ofMinutes(1);
     private static final long CHANGES_PER_MINUTE = 2;
 
     /// Observes the cluster for `time`, and returns the violations found. Writes the measurements to `runLog`.
-    List<String> judge(Duration time, RunLog runLog) throws InterruptedException {
+    List<String> check(Duration time, RunLog runLog) throws InterruptedException {
         long rejectedBefore = producers.failedCount();
-        long began = opened();
-        Thread.sleep(FINDS_OUT);
-        long opened = opened();
+        long began = termSum();
+        Thread.sleep(GRACE_PERIOD);
+        long opened = termSum();
         long from = System.nanoTime();
-        Thread.sleep(time.minus(FINDS_OUT));
-        long changes = opened() - opened;
+        Thread.sleep(time.minus(GRACE_PERIOD));
+        long changes = termSum() - opened;
         double minutes = (System.nanoTime() - from) / (double) TimeUnit.MINUTES.toNanos(1);
         long rejected = producers.failedCount() - rejectedBefore;
         runLog.note(String.format(
                 "new terms: %d in the first minute, %d in the following %.1f minutes; sends not acknowledged: %d",
                 opened - began, changes, minutes, rejected));
-        var wrong = new ArrayList<String>();
+        var violations = new ArrayList<String>();
         if (changes > Math.ceil(CHANGES_PER_MINUTE * minutes))
-            wrong.add(changes + " new terms in the " + Math.round(minutes * 60) + " s after the first minute");
-        if (rejected > 0) wrong.add(rejected + " sends were not acknowledged");
-        return wrong;
+            violations.add(changes + " new terms in the " + Math.round(minutes * 60) + " s after the first minute");
+        if (rejected > 0) violations.add(rejected + " sends were not acknowledged");
+        return violations;
     }
 
-    private long opened() throws InterruptedException {
+    private long termSum() throws InterruptedException {
         cluster.leaders().all();
-        return cluster.termLeaders().opened();
+        return cluster.termLeaders().termSum();
     }
 }

@@ -20,7 +20,7 @@ public sealed interface Step {
     record Endure(Duration time) implements Step {}
 
     /// Creates a topic and a consumer group. The next step runs as soon as both are acknowledged.
-    record Found() implements Step {}
+    record CreateTopic() implements Step {}
 
     /// In modes without elections, promotes another node to replace the target of the last fault, as an operator
     /// would.
@@ -52,7 +52,7 @@ public sealed interface Step {
         return switch (words[0]) {
             case "hold" -> new Step.Hold(Duration.ofSeconds(Long.parseLong(words[1])));
             case "endure" -> new Step.Endure(Duration.ofSeconds(Long.parseLong(words[1])));
-            case "found" -> new Step.Found();
+            case "found" -> new Step.CreateTopic();
             case "promote" -> new Step.Promote();
             case "recover" -> new Step.Recover();
             case "heal" -> new Step.Heal();

@@ -18,7 +18,7 @@ public final class TopicWorkload {
 
     private final ClusterPlan plan;
     private final String run;
-    private final List<String> founded = new ArrayList<>();
+    private final List<String> created = new ArrayList<>();
     private int tried;
 
     /// Creates the workload. The run id `run` makes its topic and group names unique.
@@ -28,13 +28,13 @@ public final class TopicWorkload {
     }
 
     /// Creates a topic and a consumer group with the same name, and returns the outcome as a log message.
-    String found() {
+    String create() {
         var name = "chaos-new-" + run + "-" + ++tried;
         try {
             var admin = Connections.admin(plan.namesrvAddresses());
             admin.createTopic(name, QUEUES, Permission.READ_WRITE);
             admin.createGroup(GroupConfig.named(name));
-            founded.add(name);
+            created.add(name);
             return "founded: topic and group " + name;
         } catch (Failure e) {
             return "not created: " + e.getMessage();
@@ -44,7 +44,7 @@ public final class TopicWorkload {
     /// Returns whether creation was attempted but never acknowledged, in which case the run proves nothing about
     /// it.
     public boolean isVoid() {
-        return tried > 0 && founded.isEmpty();
+        return tried > 0 && created.isEmpty();
     }
 
     /// Returns the acknowledged topics and groups that are now missing, and where. Every node's name server must
@@ -53,12 +53,12 @@ public final class TopicWorkload {
         var gone = new ArrayList<String>();
         for (var node : plan.nodes()) {
             var admin = Connections.admin(node.namesrvAddress());
-            for (var name : founded) if (!isRouted(admin, name)) gone.add("topic " + name + " on " + node.name());
+            for (var name : created) if (!isRouted(admin, name)) gone.add("topic " + name + " on " + node.name());
         }
         var groups = Connections.admin(plan.namesrvAddresses()).groups().stream()
                 .map(GroupConfig::name)
                 .toList();
-        for (var name : founded) if (!groups.contains(name)) gone.add("group " + name);
+        for (var name : created) if (!groups.contains(name)) gone.add("group " + name);
         return gone;
     }
 

@@ -53,9 +53,9 @@ public final class Trial {
     /// Relays run in this process, so they add latency, and all links stall when this process is starved of CPU.
     public record Setup(
             ClusterShape shape, Path directory, Map<String, String> settings, boolean isRelayed, NodeCommand command) {
-        /// Returns a setup with relays and default nodes, in a new subdirectory of `below`.
-        public static Setup relayed(ClusterShape shape, Path below, String prefix) {
-            return new Setup(shape, TemporaryCluster.place(below, prefix), Map.of(), true, NodeCommand.ofThisProcess());
+        /// Returns a setup with relays and default nodes, in a new subdirectory of `parentDirectory`.
+        public static Setup relayed(ClusterShape shape, Path parentDirectory, String prefix) {
+            return new Setup(shape, TemporaryCluster.place(parentDirectory, prefix), Map.of(), true, NodeCommand.ofThisProcess());
         }
     }
 
@@ -73,8 +73,8 @@ public final class Trial {
     /// Starts a cluster, runs `act` on it, and deletes the cluster. `progress` receives each event.
     public static <T> T run(Setup setup, Consumer<String> progress, Act<T> act) throws Failure, InterruptedException {
         var relays = new Relays();
-        var ways = setup.isRelayed() ? relays : PeerAddresses.direct();
-        var options = new TemporaryCluster.Options(setup.shape(), setup.directory(), ways, setup.settings());
+        var peerAddresses = setup.isRelayed() ? relays : PeerAddresses.direct();
+        var options = new TemporaryCluster.Options(setup.shape(), setup.directory(), peerAddresses, setup.settings());
         try (relays;
                 var cluster = TemporaryCluster.start(options, setup.command())) {
             var log = new RunLog(progress);
@@ -82,11 +82,11 @@ public final class Trial {
                 return act.play(new Trial(scene, log));
             }
         } catch (IOException e) {
-            throw unjudged(setup.shape().describe(), e);
+            throw verificationFailure(setup.shape().describe(), e);
         }
     }
 
-    public static Failure unjudged(String what, IOException cause) {
+    public static Failure verificationFailure(String what, IOException cause) {
         return new Failure(
                 ExitCode.UNREACHABLE,
                 what + " could not be verified: " + cause.getMessage(),
@@ -110,7 +110,7 @@ public final class Trial {
         return log;
     }
 
-    /// Returns the record of the topics and groups that `Step.Found` has created.
+    /// Returns the record of the topics and groups that `Step.CreateTopic` has created.
     public TopicWorkload newTopics() {
         return newTopics;
     }
@@ -125,12 +125,12 @@ public final class Trial {
 
     /// Starts the standard load on a topic. The caller must close it.
     public SendingApplication send(String topic, SendingApplication.Pace pace) throws ClusterException {
-        return under(SendingApplication.start(plan().namesrvAddresses(), topic, SentMessageId.newRun(), pace));
+        return useLoad(SendingApplication.start(plan().namesrvAddresses(), topic, SentMessageId.newRun(), pace));
     }
 
     /// Registers and returns the producer whose sends are used to pick the fault target `busiest` and to check
     /// availability in the scenario step `endure`.
-    public SendingApplication under(SendingApplication application) {
+    public SendingApplication useLoad(SendingApplication application) {
         load = Optional.of(application);
         return application;
     }
@@ -152,9 +152,9 @@ public final class Trial {
             case Step.Hold(var time) -> hold(time);
             case Step.Endure(var time) ->
                 new StabilityCheck(cluster(), load.orElseThrow())
-                        .judge(time, log)
-                        .forEach(scene::blame);
-            case Step.Found _ -> log.note(newTopics.found());
+                        .check(time, log)
+                        .forEach(scene::addViolation);
+            case Step.CreateTopic _ -> log.note(newTopics.create());
             case Step.Promote _ -> {
                 if (!injected.isEmpty()) scene.promoteAnother(last().node());
             }
@@ -200,7 +200,7 @@ public final class Trial {
     public void hold(Duration time) throws ClusterException, InterruptedException {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
-            for (var node : plan().nodes()) if (cluster().process(node).wasPutDown()) scene.start(node);
+            for (var node : plan().nodes()) if (cluster().process(node).wasKilledByWatchdog()) scene.start(node);
             Thread.sleep(Duration.ofNanos(Math.min(left, POLL.toNanos())));
         }
     }
@@ -219,7 +219,7 @@ public final class Trial {
     private void heal() throws ClusterException, IOException, InterruptedException {
         for (var fault : active.reversed()) {
             fault.heal();
-            log.note("healed: " + fault.what() + (fault.hasBitten() ? "" : ", which had no effect"));
+            log.note("healed: " + fault.what() + (fault.hadEffect() ? "" : ", which had no effect"));
         }
         active.clear();
     }
@@ -236,7 +236,7 @@ public final class Trial {
     // ---- Verification
 
     /// Heals all faults, and verifies that every replica has the acknowledged messages.
-    public VerificationResult prove(String topic, List<Acknowledged> acknowledged)
+    public VerificationResult verify(String topic, List<Acknowledged> acknowledged)
             throws ClusterException, IOException, InterruptedException {
         play("heal, settle");
         for (var node : plan().nodes()) cluster().awaitReady(node);

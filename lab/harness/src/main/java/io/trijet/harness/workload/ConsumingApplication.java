@@ -128,7 +128,7 @@ public final class ConsumingApplication implements AutoCloseable {
     }
 
     /// Returns whether a message has been received from each of the given shards.
-    public boolean hasHeardOf(Collection<String> brokers) {
+    public boolean hasReceivedFrom(Collection<String> brokers) {
         return newestMillis.keySet().containsAll(brokers);
     }
 
@@ -139,19 +139,19 @@ public final class ConsumingApplication implements AutoCloseable {
     }
 
     /// Describes the number of deliveries, for error messages.
-    public String reported() {
+    public String describe() {
         return subscription.group() + " was given " + deliveries.size();
     }
 
     /// Waits until a message has been delivered from each of the given queue offsets, or until no new message
     /// arrives within the timeout.
-    public void awaitAll(Collection<MessagePlace> owed, Duration patience) throws InterruptedException {
-        await(() -> places.containsAll(owed), patience);
+    public void awaitAll(Collection<MessagePlace> owed, Duration stallTimeout) throws InterruptedException {
+        await(() -> places.containsAll(owed), stallTimeout);
     }
 
     /// Waits until `isComplete` holds, or until no new message arrives within the timeout.
-    public void await(BooleanSupplier isComplete, Duration patience) throws InterruptedException {
-        Polling.whileMoving(patience, POLL, places::size, isComplete);
+    public void await(BooleanSupplier isComplete, Duration stallTimeout) throws InterruptedException {
+        Polling.whileProgressing(stallTimeout, POLL, places::size, isComplete);
     }
 
     @Override

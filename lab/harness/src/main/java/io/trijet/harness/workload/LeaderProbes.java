@@ -17,9 +17,9 @@ import java.util.concurrent.Executors;
 /// Probes for new leaders: repeatedly sends a message for a shard to every live node until one accepts it. That is the
 /// moment the shard is available again, independent of any client's timeouts.
 ///
-/// The probes go to a separate topic. An attempt waits at most `PATIENCE`; a rejected one is retried after `PAUSE`.
+/// The probes go to a separate topic. An attempt waits at most `TIMEOUT`; a rejected one is retried after `PAUSE`.
 public final class LeaderProbes implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration PAUSE = Duration.ofMillis(10);
     private static final byte[] BODY = "probe".getBytes(StandardCharsets.US_ASCII);
 
@@ -53,7 +53,7 @@ public final class LeaderProbes implements AutoCloseable {
 
     private boolean isTaken(String brokerName, String node) {
         try {
-            var answer = new PlainSend(topic, brokerName, PATIENCE).to(node, BODY);
+            var answer = new PlainSend(topic, brokerName, TIMEOUT).to(node, BODY);
             return answer.code() == ResponseCode.SUCCESS;
         } catch (IOException e) {
             return false;

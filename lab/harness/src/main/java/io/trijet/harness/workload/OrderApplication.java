@@ -54,7 +54,7 @@ public final class OrderApplication implements AutoCloseable {
     /// The application's record of each order's transaction decision, by message id. Thread-safe.
     private static final class Journal implements TransactionListener {
         private final Map<String, LocalTransactionState> decided = new ConcurrentHashMap<>();
-        private final Set<String> asked = ConcurrentHashMap.newKeySet();
+        private final Set<String> checked = ConcurrentHashMap.newKeySet();
 
         @Override
         public LocalTransactionState executeLocalTransaction(Message half, Object number) {
@@ -72,7 +72,7 @@ public final class OrderApplication implements AutoCloseable {
         /// Returns the recorded decision, or `UNKNOW` for an order that is still being sent.
         @Override
         public LocalTransactionState checkLocalTransaction(MessageExt half) {
-            asked.add(half.getKeys());
+            checked.add(half.getKeys());
             return decided.getOrDefault(half.getKeys(), LocalTransactionState.UNKNOW);
         }
     }
@@ -164,22 +164,22 @@ public final class OrderApplication implements AutoCloseable {
 
     /// Waits until all transactions are decided and `consumer`, which filters by `WANTED`, has received all
     /// expected messages. Gives up if no new message arrives within the timeout.
-    public void awaitSettled(ConsumingApplication consumer, Duration patience) throws InterruptedException {
+    public void awaitSettled(ConsumingApplication consumer, Duration stallTimeout) throws InterruptedException {
         var owed = messages().stream()
                 .filter(message -> message.fate() == Fate.DELIVERED)
                 .map(DeferredMessage::id)
                 .filter(OrderApplication::isWanted)
                 .collect(Collectors.toSet());
-        consumer.await(() -> unasked().isEmpty() && consumer.ids().containsAll(owed), patience);
+        consumer.await(() -> unchecked().isEmpty() && consumer.ids().containsAll(owed), stallTimeout);
     }
 
     /// Returns the acknowledged orders that are still waiting for the broker's transaction check.
-    public List<SentMessageId> unasked() {
+    public List<SentMessageId> unchecked() {
         return sending.sent().stream()
                 .filter(SentMessage::isAcknowledged)
                 .map(SentMessage::id)
                 .filter(id -> id.stream() == ORDERS && Journal.isLeftOpen(id.sequence()))
-                .filter(id -> !journal.asked.contains(id.toString()))
+                .filter(id -> !journal.checked.contains(id.toString()))
                 .toList();
     }
 

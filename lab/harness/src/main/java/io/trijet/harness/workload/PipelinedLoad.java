@@ -30,7 +30,7 @@ public final class PipelinedLoad implements AutoCloseable {
     public static final int IN_FLIGHT = 4_500;
 
     private static final Duration SUSTAINED_FOR = Duration.ofMillis(500);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(5);
 
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
@@ -60,7 +60,7 @@ public final class PipelinedLoad implements AutoCloseable {
     /// Waits until every shard is acknowledging sends and is close to its limit of sends in flight. The caller
     /// should then inject the fault.
     public void awaitSaturated() throws ClusterException, InterruptedException {
-        if (!Polling.until(PATIENCE, POLL, () -> pipelines.stream().allMatch(SendPipeline::isSaturated)))
+        if (!Polling.until(TIMEOUT, POLL, () -> pipelines.stream().allMatch(SendPipeline::isSaturated)))
             throw new ClusterException("the pipelined load did not build up: " + pipelines, "check the nodes' logs");
         saturatedNanos = OptionalLong.of(System.nanoTime());
     }
@@ -76,7 +76,7 @@ public final class PipelinedLoad implements AutoCloseable {
         threads.shutdown();
         var acknowledged = new ArrayList<Acknowledged>();
         try {
-            for (var result : results) acknowledged.addAll(result.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+            for (var result : results) acknowledged.addAll(result.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
         } catch (ExecutionException | TimeoutException e) {
             throw new ClusterException("the pipelined load failed: " + e, "check the nodes' logs", e);
         }

@@ -74,12 +74,12 @@ public final class PoppingApplication implements AutoCloseable {
 
     /// Waits until every acknowledged message is consumed, or until no new message is consumed within the timeout.
     /// Returns the ids of the consumed messages.
-    public Set<SentMessageId> awaitConsumed(Duration patience) throws InterruptedException {
+    public Set<SentMessageId> awaitConsumed(Duration stallTimeout) throws InterruptedException {
         var owed = sending.sent().stream()
                 .filter(SentMessage::isAcknowledged)
                 .map(SentMessage::id)
                 .toList();
-        Polling.whileMoving(patience, POLL, consumed::size, () -> consumed.containsAll(owed));
+        Polling.whileProgressing(stallTimeout, POLL, consumed::size, () -> consumed.containsAll(owed));
         return Set.copyOf(consumed);
     }
 

@@ -122,8 +122,8 @@ public final class SendingApplication implements AutoCloseable {
 
     /// Waits until `wanted` sends are acknowledged. Returns false if no new acknowledgement arrives within the
     /// timeout.
-    public boolean awaitAcknowledged(long wanted, Duration patience) throws InterruptedException {
-        return Polling.whileMoving(patience, POLL, this::acknowledgedCount, () -> acknowledgedCount() >= wanted);
+    public boolean awaitAcknowledged(long wanted, Duration stallTimeout) throws InterruptedException {
+        return Polling.whileProgressing(stallTimeout, POLL, this::acknowledgedCount, () -> acknowledgedCount() >= wanted);
     }
 
     /// Returns the sends that were not acknowledged.
@@ -171,7 +171,7 @@ public final class SendingApplication implements AutoCloseable {
     }
 
     /// Describes the send counts and the last error.
-    public String reported() {
+    public String describe() {
         return acknowledgedCount() + " sends acknowledged, " + failedCount() + " not"
                 + failed().reduce((_, last) -> last)
                         .map(last -> ", the last: " + last.why())

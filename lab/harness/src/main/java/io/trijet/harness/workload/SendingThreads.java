@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 /// Threads that send continuously, each one message at a time. Started and stopped by one thread.
 public final class SendingThreads {
     /// The backoff after a failed send; a real application would not retry in a tight loop either.
-    private static final Duration RESTS_AFTER_FAILURE = Duration.ofMillis(20);
+    private static final Duration FAILURE_BACKOFF = Duration.ofMillis(20);
 
     private final Duration pause;
     private final Duration pauseAfterFailure;
@@ -32,7 +32,7 @@ public final class SendingThreads {
     /// Creates a set of threads that sleep for `pause` after each acknowledged message. `record` receives each
     /// send's outcome on the sending thread.
     public SendingThreads(Duration pause, Consumer<SentMessage> record) {
-        this(pause, RESTS_AFTER_FAILURE, record);
+        this(pause, FAILURE_BACKOFF, record);
     }
 
     public SendingThreads(Duration pause, Duration pauseAfterFailure, Consumer<SentMessage> record) {

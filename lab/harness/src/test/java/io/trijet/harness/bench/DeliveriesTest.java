@@ -26,7 +26,7 @@ final class DeliveriesTest {
             load.run(new LoadPlan("T", 1_000, 10, 1, 8, 0), tally);
             assertThat(tally.count(AckStatus.ACKNOWLEDGED)).isEqualTo(900);
             assertThat(deliveries.takeMicros().getTotalCount()).isEqualTo(900);
-            assertThat(deliveries.underWay()).isZero();
+            assertThat(deliveries.undeliveredCount()).isZero();
 
             load.run(new LoadPlan("T", 103, 10, 10, 8, 0), tally);
             assertThat(deliveries.takeMicros().getTotalCount())
@@ -40,7 +40,7 @@ final class DeliveriesTest {
         try (var broker = new FakeBroker(send -> 0);
                 var deliveries = DeliveryTimes.begin(admin(broker), "T", 1)) {
             deliveries.acknowledged("broker-a", 0, 7, 3);
-            assertThat(deliveries.underWay()).isEqualTo(3);
+            assertThat(deliveries.undeliveredCount()).isEqualTo(3);
         }
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.harness.chaos.ChaosResult.FaultSpan;
 import io.trijet.harness.chaos.ChaosResult.Sends;
 import io.trijet.harness.chaos.ChaosResult.Verdict;
-import io.trijet.harness.chaos.judge.Judge.History;
+import io.trijet.harness.chaos.judge.HistoryChecker.History;
 import io.trijet.harness.chaos.judge.OrderHistory;
 import io.trijet.harness.chaos.judge.PopHistory;
 import io.trijet.harness.evidence.DeliveredMessage;

@@ -23,9 +23,9 @@ final class ShortProcessTest {
     @Test
     void what_hangs_is_killed() throws Exception {
         var hung = run(Duration.ofSeconds(2), "echo begun; sleep 60 & echo $!; wait");
-        assertThat(hung.isDone()).isFalse();
-        assertThat(hung.said()).startsWith("it hung for 2 s. begun");
-        var child = Long.parseLong(hung.said().lines().toList().getLast());
+        assertThat(hung.succeeded()).isFalse();
+        assertThat(hung.output()).startsWith("it hung for 2 s. begun");
+        var child = Long.parseLong(hung.output().lines().toList().getLast());
         ProcessHandle.of(child).ifPresent(ProcessHandle::destroyForcibly);
     }
 }

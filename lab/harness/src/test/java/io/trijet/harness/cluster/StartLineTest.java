@@ -30,7 +30,7 @@ final class StartLineTest {
 
     @Test
     void what_is_too_long_for_a_line_is_cut() {
-        assertThat(StartLine.cut("x".repeat(79))).hasSize(79).doesNotContain("…");
-        assertThat(StartLine.cut("x".repeat(80))).hasSize(79).endsWith("…");
+        assertThat(StartLine.truncate("x".repeat(79))).hasSize(79).doesNotContain("…");
+        assertThat(StartLine.truncate("x".repeat(80))).hasSize(79).endsWith("…");
     }
 }

@@ -3,7 +3,7 @@ package io.trijet.harness.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.cluster.StartProgress.Sign;
+import io.trijet.harness.cluster.StartProgress.Observation;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -14,12 +14,12 @@ final class StartProgressTest {
     private static final OptionalLong NO_LOG = OptionalLong.empty();
 
     /// Process 7 of `n0`.
-    private static Map<String, Sign> n0(String waitsFor, OptionalLong logEnds, double cpuSeconds) {
-        return Map.of("n0", new Sign(7, waitsFor, logEnds, (long) (cpuSeconds * SECOND)));
+    private static Map<String, Observation> n0(String waitsFor, OptionalLong logEnds, double cpuSeconds) {
+        return Map.of("n0", new Observation(7, waitsFor, logEnds, (long) (cpuSeconds * SECOND)));
     }
 
-    private static StartProgress after(Map<String, Sign> signs) {
-        return StartProgress.begun(0).next(signs, SECOND);
+    private static StartProgress after(Map<String, Observation> signs) {
+        return StartProgress.initial(0).next(signs, SECOND);
     }
 
     private static long standsStillFor(StartProgress progress, long second) {
@@ -53,7 +53,7 @@ final class StartProgressTest {
         assertThat(standsStillFor(
                         progress.next(n0("group broker-a has no leader", OptionalLong.of(97), 2), 30 * SECOND), 30))
                 .isZero();
-        var restarted = Map.of("n0", new Sign(8, "group broker-a has no leader", OptionalLong.of(96), 0));
+        var restarted = Map.of("n0", new Observation(8, "group broker-a has no leader", OptionalLong.of(96), 0));
         assertThat(standsStillFor(progress.next(restarted, 30 * SECOND), 30)).isZero();
     }
 
@@ -66,18 +66,18 @@ final class StartProgressTest {
 
     @Test
     void one_node_that_moves_is_enough() {
-        var still = new Sign(1, "starts", NO_LOG, 0);
-        var progress = after(Map.of("n0", still, "n1", new Sign(2, "starts", NO_LOG, 0)))
-                .next(Map.of("n0", still, "n1", new Sign(2, "", OptionalLong.of(0), 0)), 30 * SECOND);
+        var still = new Observation(1, "starts", NO_LOG, 0);
+        var progress = after(Map.of("n0", still, "n1", new Observation(2, "starts", NO_LOG, 0)))
+                .next(Map.of("n0", still, "n1", new Observation(2, "", OptionalLong.of(0), 0)), 30 * SECOND);
         assertThat(standsStillFor(progress, 31)).isEqualTo(1);
     }
 
     @Test
     void people_read_which_nodes_wait_for_what() {
-        var recovering = new Sign(1, "the log is being recovered", NO_LOG, 0);
-        var progress = after(Map.of("n0", recovering, "n1", recovering, "n2", new Sign(3, "", OptionalLong.of(0), 0)));
-        assertThat(progress.words(2 * SECOND)).isEqualTo("n0, n1: the log is being recovered; n2: ready");
-        assertThat(progress.words(21 * SECOND))
+        var recovering = new Observation(1, "the log is being recovered", NO_LOG, 0);
+        var progress = after(Map.of("n0", recovering, "n1", recovering, "n2", new Observation(3, "", OptionalLong.of(0), 0)));
+        assertThat(progress.describe(2 * SECOND)).isEqualTo("n0, n1: the log is being recovered; n2: ready");
+        assertThat(progress.describe(21 * SECOND))
                 .isEqualTo("no progress for 20 s; n0, n1: the log is being recovered; n2: ready");
     }
 }

@@ -4,7 +4,7 @@ package io.trijet.harness.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.answer.ReplicationReport;
-import io.trijet.harness.cluster.SwitchTimes.Account;
+import io.trijet.harness.cluster.SwitchTimes.NodeShardReport;
 import io.trijet.harness.cluster.SwitchTimes.Step;
 import io.trijet.harness.cluster.SwitchTimes.Switch;
 import java.util.ArrayList;
@@ -18,14 +18,14 @@ final class SwitchTimesTest {
     private static final Switch AWAY_FROM_N0 = new Switch("n0", 2, 1_000);
 
     /// `changes` are `atMillis change term`.
-    private static Account account(String node, String... changes) {
+    private static NodeShardReport account(String node, String... changes) {
         var rows = new ArrayList<Map<String, Object>>();
         for (var change : changes) {
             var parts = change.split(" ", -1);
             rows.add(
                     Map.of("atMillis", Long.parseLong(parts[0]), "change", parts[1], "term", Long.parseLong(parts[2])));
         }
-        return new Account(
+        return new NodeShardReport(
                 node,
                 ReplicationReport.of(
                                 JsonMapper.shared().valueToTree(Map.of("groups", List.of(Map.of("changes", rows)))))

@@ -5,7 +5,7 @@ import io.trijet.harness.bench.BenchReport;
 import io.trijet.harness.bench.BenchReport.Machine;
 import io.trijet.harness.bench.RateSeries.Point;
 import io.trijet.harness.cluster.ClusterMode;
-import io.trijet.harness.compare.ModeTrial.Mishaps;
+import io.trijet.harness.compare.ModeTrial.FaultResults;
 import io.trijet.harness.evidence.VerificationResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,14 +21,14 @@ final class Results {
 
     static ModeResult speedOnly(String mode) {
         return ModeResult.of(
-                Contender.ours(ClusterMode.parse(mode)), List.of(report(mode, 12_345.6, 9, 20)), Mishaps.NONE);
+                Contender.ours(ClusterMode.parse(mode)), List.of(report(mode, 12_345.6, 9, 20)), FaultResults.NONE);
     }
 
     /// Of several runs with these messages a second.
     static ModeResult runs(Contender contender, double... tps) {
         var passes = new ArrayList<BenchReport>();
         for (double each : tps) passes.add(report(contender.mode().word(), each, 90_000 / each, 200_000 / each));
-        return ModeResult.of(contender, passes, Mishaps.NONE);
+        return ModeResult.of(contender, passes, FaultResults.NONE);
     }
 
     static Comparison.Result comparison(ModeResult... results) {
@@ -83,7 +83,7 @@ final class Results {
         return ModeResult.of(
                 Contender.ours(ClusterMode.parse(mode)),
                 List.of(report(mode, 12_345.6, 9, 20)),
-                new Mishaps(crash, new DiskLoss.Result(10_000, 0), split));
+                new FaultResults(crash, new DiskLoss.Result(10_000, 0), split));
     }
 
     private static CrashPass.Result crash(

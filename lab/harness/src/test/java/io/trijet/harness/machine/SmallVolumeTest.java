@@ -52,7 +52,7 @@ final class SmallVolumeTest {
         assertThat(volume().isInPlace()).isTrue();
         assertThat(Files.getFileStore(data)).isEqualTo(Files.getFileStore(beside));
         assertThat(beside).isEmptyDirectory();
-        assertThat(volume().isLeft()).isFalse();
+        assertThat(volume().needsRestore()).isFalse();
         try (var names = Files.list(data)) {
             assertThat(names.map(Path::getFileName).map(Path::toString)).doesNotContain("fill", "lost+found");
         }
@@ -62,7 +62,7 @@ final class SmallVolumeTest {
     void a_directory_that_moved_can_be_filled_to_the_last_byte_and_comes_back_with_what_was_written() throws Exception {
         volume().move();
         assertContent();
-        assertThat(volume().isLeft()).isTrue();
+        assertThat(volume().needsRestore()).isTrue();
         assertThat(Files.getFileStore(data)).isNotEqualTo(Files.getFileStore(beside));
         var late = data.resolve("log").resolve("late");
         volume().fill();
@@ -153,7 +153,7 @@ final class SmallVolumeTest {
                 .hasMessageContaining("./trijet up --fresh");
         assertIsBack();
         new SmallVolume(data, beside, bytes).move();
-        assertThat(volume().isLeft()).isTrue();
+        assertThat(volume().needsRestore()).isTrue();
     }
 
     @Test

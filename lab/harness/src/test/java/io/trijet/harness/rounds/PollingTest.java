@@ -21,9 +21,9 @@ class PollingTest {
 
     @Test
     void the_first_wanted_answer_is_returned_and_the_last_one_when_the_time_is_over() throws InterruptedException {
-        assertThat(Polling.ask(LONG, PAUSE, asked::incrementAndGet, answer -> answer == 3))
+        assertThat(Polling.poll(LONG, PAUSE, asked::incrementAndGet, answer -> answer == 3))
                 .isEqualTo(3);
-        assertThat(Polling.ask(Duration.ZERO, PAUSE, asked::incrementAndGet, _ -> false))
+        assertThat(Polling.poll(Duration.ZERO, PAUSE, asked::incrementAndGet, _ -> false))
                 .isGreaterThan(3);
     }
 
@@ -38,9 +38,9 @@ class PollingTest {
 
     @Test
     void waiting_goes_on_for_as_long_as_there_is_progress() throws InterruptedException {
-        assertThat(Polling.whileMoving(LONG, PAUSE, asked::incrementAndGet, () -> asked.get() > 5))
+        assertThat(Polling.whileProgressing(LONG, PAUSE, asked::incrementAndGet, () -> asked.get() > 5))
                 .isTrue();
-        assertThat(Polling.whileMoving(Duration.ZERO, PAUSE, () -> 1, () -> false))
+        assertThat(Polling.whileProgressing(Duration.ZERO, PAUSE, () -> 1, () -> false))
                 .isFalse();
     }
 }

@@ -12,7 +12,7 @@ final class RepeatedTaskTest {
     @Test
     void one_follows_the_other() throws InterruptedException {
         var left = new CountDownLatch(3);
-        try (var rounds = RepeatedTask.resting(Duration.ofMillis(1), "test", left::countDown)) {
+        try (var rounds = RepeatedTask.withFixedDelay(Duration.ofMillis(1), "test", left::countDown)) {
             rounds.start();
             left.await();
         }
@@ -40,7 +40,7 @@ final class RepeatedTaskTest {
     @Test
     void what_never_began_is_closed_at_once() {
         var hasRun = new AtomicBoolean();
-        RepeatedTask.resting(Duration.ZERO, "test", () -> hasRun.set(true)).close();
+        RepeatedTask.withFixedDelay(Duration.ZERO, "test", () -> hasRun.set(true)).close();
         assertThat(hasRun).isFalse();
     }
 }

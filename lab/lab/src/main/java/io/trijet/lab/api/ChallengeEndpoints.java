@@ -23,7 +23,7 @@ import java.util.Set;
 
 /// The endpoints of level 14, all GET. Validates their parameters and delegates to `Challenge`.
 public record ChallengeEndpoints(
-        Challenge challenge, ClusterObserver observer, Operations operations, ToolRunner errands)
+        Challenge challenge, ClusterObserver observer, Operations operations, ToolRunner tools)
         implements LabServer.Endpoints {
     public static final String PREFIX = "/challenge/level14/";
 
@@ -114,7 +114,7 @@ public record ChallengeEndpoints(
                 operations,
                 "bench",
                 options.describe(),
-                (progress, listener) -> errands.compare(options, options.arguments("--no-report"), progress, listener));
+                (progress, listener) -> tools.compare(options, options.arguments("--no-report"), progress, listener));
     }
 
     private Reply bug(Parameters given) {
@@ -123,6 +123,6 @@ public record ChallengeEndpoints(
                 operations,
                 "bug-" + bug.number(),
                 bug.lesson().question(),
-                (progress, listener) -> errands.show(bug, progress, listener));
+                (progress, listener) -> tools.show(bug, progress, listener));
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 public record ClusterReader(
         Supervisor supervisor, ClusterObserver observer, Challenge challenge, Evidence evidence, ActiveFaults faults) {
     /// Polls the cluster once; empty if there is no cluster. Called by one thread only.
-    Optional<ClusterView> look() throws InterruptedException {
+    Optional<ClusterView> poll() throws InterruptedException {
         var view = observer.observe();
         observer.failovers().acknowledged(evidence.meter()::firstAcknowledgedAfter);
         return view;

@@ -29,7 +29,7 @@ public record ClusterUsers(Supervisor supervisor, NodeApiClient http) implements
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (OwnCredentials.are(given)) return Optional.empty();
+        if (OwnCredentials.matches(given)) return Optional.empty();
         return Optional.of("no node responds, so only the user in the lab's own file can be authenticated");
     }
 }

@@ -36,7 +36,7 @@ public record ControlEndpoints(
         ClusterGrowth growth,
         LiveApi live,
         Operations operations,
-        ToolRunner errands,
+        ToolRunner tools,
         Comparisons comparisons)
         implements LabServer.Endpoints {
     private static final String WAIT = "wait";
@@ -78,16 +78,16 @@ public record ControlEndpoints(
     }
 
     private static void delete(LabRoutes routes, String path, LabRoutes.Action action) {
-        routes.delete(path, request -> made(action, request));
+        routes.delete(path, request -> runChecked(action, request));
     }
 
     private static void post(LabRoutes routes, String path, LabRoutes.Action action) {
-        routes.post(path, request -> made(action, request));
+        routes.post(path, request -> runChecked(action, request));
     }
 
     /// Runs the action, rejecting any query parameter except `wait`. All other parameters belong in the body, and
     /// misplaced ones must not be silently ignored.
-    private static Object made(LabRoutes.Action action, ServerRequest request) throws Exception {
+    private static Object runChecked(LabRoutes.Action action, ServerRequest request) throws Exception {
         Parameters.ofQuery(request, List.of(WAIT));
         return action.answer(request);
     }
@@ -190,7 +190,7 @@ public record ControlEndpoints(
         var options = ChallengeEndpoints.comparison(modes, given);
         return operate(request, "bench", options.describe(), progress -> {
             var report = comparisons.report().toAbsolutePath().toString();
-            var result = errands.compare(options, options.arguments("--report", report), progress, _ -> {});
+            var result = tools.compare(options, options.arguments("--report", report), progress, _ -> {});
             comparisons.keep(new Comparisons.Kept(System.currentTimeMillis(), result));
             return result;
         });
@@ -210,7 +210,7 @@ public record ControlEndpoints(
                 request,
                 "bug-" + bug.number(),
                 bug.lesson().question(),
-                progress -> errands.show(bug, progress, _ -> {}));
+                progress -> tools.show(bug, progress, _ -> {}));
     }
 
     /// Keeps the lab's nodes stopped for as long as the caller reads the response. Used by external commands that
@@ -221,15 +221,15 @@ public record ControlEndpoints(
                 operations,
                 "stand-still",
                 "your nodes are stopped while another command runs its own clusters",
-                (_, listener) -> errands.standStill(listener));
+                (_, listener) -> tools.standStill(listener));
     }
 
     /// Starts an operation, and returns its result if it finishes within the caller's `wait` time. Otherwise
     /// responds with 202 and the running operation.
     private Object operate(ServerRequest request, String kind, String text, Work work) throws InterruptedException {
-        var patience = Waiting.parse(request.query().first(WAIT).asOptional());
+        var timeout = Waiting.parse(request.query().first(WAIT).asOptional());
         var begun = operations.start(kind, text, work);
-        var now = operations.await(begun.id(), patience);
+        var now = operations.await(begun.id(), timeout);
         if (now.state() == Operation.State.RUNNING) return Reply.accepted(now);
         var result = now.result();
         return result == null ? now : result;

@@ -68,20 +68,20 @@ public final class EventStream implements AutoCloseable {
         }
 
         /// Queues the state, replacing any state that has not been written yet.
-        void putState(Encoded reported) {
-            if (state.getAndSet(Optional.of(reported)).isEmpty()) available.release();
+        void putState(Encoded encoded) {
+            if (state.getAndSet(Optional.of(encoded)).isEmpty()) available.release();
         }
 
         /// Queues an event. Returns false, without queuing it, if the queue is full.
-        boolean put(Encoded reported) {
-            if (!waiting.offer(reported)) return false;
+        boolean put(Encoded encoded) {
+            if (!waiting.offer(encoded)) return false;
             available.release();
             return true;
         }
 
         /// Removes and returns the next item to write; events come before the state. Returns empty on timeout.
-        Optional<Encoded> take(Duration patience) throws InterruptedException {
-            if (!available.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) return Optional.empty();
+        Optional<Encoded> take(Duration timeout) throws InterruptedException {
+            if (!available.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) return Optional.empty();
             var next = waiting.poll();
             return next == null ? state.getAndSet(Optional.empty()) : Optional.of(next);
         }
@@ -102,20 +102,20 @@ public final class EventStream implements AutoCloseable {
     public void publish(State state) {
         latest = Optional.of(state);
         if (listeners.isEmpty()) return;
-        var reported = reported(state);
+        var encoded = encode(state);
         long now = System.nanoTime();
         for (var listener : listeners) {
             var since = listener.writingSinceNanos;
             if (since.isPresent() && now - since.getAsLong() > limits.stuck().toNanos()) {
                 listener.disconnect("takes nothing");
             } else {
-                listener.putState(reported);
+                listener.putState(encoded);
             }
         }
     }
 
     public void publish(ClusterEvent happening) {
-        if (!listeners.isEmpty()) toAll(reported(happening));
+        if (!listeners.isEmpty()) toAll(encode(happening));
     }
 
     /// Publishes an event without an id. It is delivered once, to the current listeners only.
@@ -123,17 +123,17 @@ public final class EventStream implements AutoCloseable {
         if (!listeners.isEmpty()) toAll(new Encoded(event, "", AnswerJson.text(page)));
     }
 
-    private void toAll(Encoded reported) {
+    private void toAll(Encoded encoded) {
         for (var listener : listeners) {
-            if (!listener.put(reported)) listener.disconnect("too slow");
+            if (!listener.put(encoded)) listener.disconnect("too slow");
         }
     }
 
-    private static Encoded reported(State state) {
+    private static Encoded encode(State state) {
         return new Encoded("state", "", AnswerJson.text(state));
     }
 
-    private static Encoded reported(ClusterEvent happening) {
+    private static Encoded encode(ClusterEvent happening) {
         return new Encoded("happening", Long.toString(happening.id()), AnswerJson.text(happening));
     }
 
@@ -189,9 +189,9 @@ public final class EventStream implements AutoCloseable {
 
     /// A listener and the sink that its events are written to.
     private record Line(Listener listener, SseSink sink) {
-        void write(Encoded reported) {
-            var event = SseEvent.builder().name(reported.event()).data(reported.data());
-            if (!reported.id().isEmpty()) event.id(reported.id());
+        void write(Encoded encoded) {
+            var event = SseEvent.builder().name(encoded.event()).data(encoded.data());
+            if (!encoded.id().isEmpty()) event.id(encoded.id());
             emit(event.build());
         }
 
@@ -221,11 +221,11 @@ public final class EventStream implements AutoCloseable {
             line.writeFirst(latest, eventLog.after(Long.MAX_VALUE).newestId());
             return 0;
         }
-        latest.ifPresent(state -> line.write(reported(state)));
+        latest.ifPresent(state -> line.write(encode(state)));
         var missed = eventLog.after(after.getAsLong());
         if (!missed.isWhole())
             line.write(new Encoded("reset", "", AnswerJson.text(Map.of("oldestId", missed.oldestId()))));
-        for (var happening : missed.happenings()) line.write(reported(happening));
+        for (var happening : missed.happenings()) line.write(encode(happening));
         return missed.newestId();
     }
 
@@ -233,11 +233,11 @@ public final class EventStream implements AutoCloseable {
         long beatNanos = System.nanoTime();
         while (true) {
             var left = limits.beat().minusNanos(System.nanoTime() - beatNanos);
-            var reported = left.isPositive() ? line.listener().take(left) : Optional.<Encoded>empty();
-            if (reported.isPresent()) {
-                boolean isKnown = !reported.get().id().isEmpty()
-                        && Long.parseLong(reported.get().id()) <= last;
-                if (!isKnown) line.write(reported.get());
+            var encoded = left.isPositive() ? line.listener().take(left) : Optional.<Encoded>empty();
+            if (encoded.isPresent()) {
+                boolean isKnown = !encoded.get().id().isEmpty()
+                        && Long.parseLong(encoded.get().id()) <= last;
+                if (!isKnown) line.write(encoded.get());
             } else {
                 line.beat();
                 beatNanos = System.nanoTime();

@@ -71,7 +71,7 @@ public record LiveApi(
                 routes,
                 "/v1/history",
                 this::history,
-                request -> Tables.happenings(history(request).happenings()));
+                request -> Tables.events(history(request).happenings()));
         get(routes, "/v1/nodes/{node}", this::node, request -> Tables.node(node(request)));
         get(routes, "/v1/faults", _ -> faults(), _ -> Tables.faults(faults().active()));
         routes.get("/v1/state", _ -> watch.state());

@@ -44,17 +44,17 @@ public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements 
 
     private JsonNode read(ServerRequest request) throws NodeApiClient.Rejected, InterruptedException {
         var query = request.query().rawValue();
-        return asked(PATH + request.path().pathParameters().get("name") + (query.isEmpty() ? "" : "?" + query))
+        return getFromAnyNode(PATH + request.path().pathParameters().get("name") + (query.isEmpty() ? "" : "?" + query))
                 .answer();
     }
 
-    private record Asked(NodePlan node, JsonNode answer) {}
+    private record NodeResponse(NodePlan node, JsonNode answer) {}
 
     /// Sends a GET request to each running node in turn, and returns the first response.
-    private Asked asked(String path) throws NodeApiClient.Rejected, InterruptedException {
+    private NodeResponse getFromAnyNode(String path) throws NodeApiClient.Rejected, InterruptedException {
         for (var node : supervisor.running()) {
             try {
-                return new Asked(node, http.get(node, path, QUICK));
+                return new NodeResponse(node, http.get(node, path, QUICK));
             } catch (IOException _) {
                 // The node may be hung or may just have exited. Try the next one.
             }
@@ -66,7 +66,7 @@ public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements 
     /// Forwards a mutating request to one node. It is not retried, because its outcome is unknown if the response
     /// is lost.
     private JsonNode change(String name, Object body) throws NodeApiClient.Rejected, InterruptedException {
-        var node = asked(PATH + "access").node();
+        var node = getFromAnyNode(PATH + "access").node();
         try {
             return http.post(node, PATH + name, body, LONG);
         } catch (IOException e) {

@@ -93,7 +93,7 @@ final class Tables {
         return table.toString();
     }
 
-    static String happenings(List<ClusterEvent> happenings) {
+    static String events(List<ClusterEvent> happenings) {
         var table = new TextTable("ID", "TIME", "KIND", "WHAT HAPPENED");
         for (var each : happenings) {
             table.row(each.id(), CLOCK.format(Instant.ofEpochMilli(each.atMillis())), each.kind(), each.text());

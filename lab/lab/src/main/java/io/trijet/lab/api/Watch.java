@@ -31,23 +31,23 @@ public final class Watch implements AutoCloseable {
     public static final Duration INTERVAL = Duration.ofMillis(500);
 
     private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
-    private static final int LOOKS_PER_SAMPLE = 2;
+    private static final int POLLS_PER_SAMPLE = 2;
 
     private final ClusterReader cluster;
     private final EventLog eventLog;
     private final Consumer<State> listener;
     private final Samples samples = new Samples();
     private final Thread thread;
-    private volatile Picture picture;
+    private volatile CachedState cached;
 
     /// The state returned to callers, and the snapshot that it was derived from.
-    private record Picture(ClusterSnapshot snapshot, State state) {}
+    private record CachedState(ClusterSnapshot snapshot, State state) {}
 
     private Watch(ClusterReader cluster, EventLog eventLog, Consumer<State> listener) {
         this.cluster = cluster;
         this.eventLog = eventLog;
         this.listener = listener;
-        this.picture = picture(ClusterSnapshot.nothing(System.currentTimeMillis()));
+        this.cached = buildState(ClusterSnapshot.nothing(System.currentTimeMillis()));
         this.thread = Thread.ofVirtual().name("watch").unstarted(this::run);
     }
 
@@ -60,12 +60,12 @@ public final class Watch implements AutoCloseable {
 
     /// Returns the state as of the last poll.
     public State state() {
-        return picture.state();
+        return cached.state();
     }
 
     /// Returns the nodes' status from the last poll, updated with the given process states.
     public List<LabNode> nodes(ClusterView processes) {
-        var now = picture.snapshot().next(processes);
+        var now = cached.snapshot().next(processes);
         return now.nodes().stream().map(node -> node(now, node)).toList();
     }
 
@@ -81,7 +81,7 @@ public final class Watch implements AutoCloseable {
         try {
             long due = System.nanoTime();
             for (long count = 1; !Thread.currentThread().isInterrupted(); count++) {
-                look(count % LOOKS_PER_SAMPLE == 0);
+                poll(count % POLLS_PER_SAMPLE == 0);
                 due = Math.max(due + INTERVAL.toNanos(), System.nanoTime());
                 Thread.sleep(Duration.ofNanos(Math.max(0, due - System.nanoTime())));
             }
@@ -91,16 +91,16 @@ public final class Watch implements AutoCloseable {
     }
 
     /// Polls the cluster once. A failure is logged and skipped, because monitoring must continue.
-    private void look(boolean isSampling) throws InterruptedException {
+    private void poll(boolean isSampling) throws InterruptedException {
         try {
-            var before = picture.snapshot();
-            var now = cluster.look()
+            var before = cached.snapshot();
+            var now = cluster.poll()
                     .map(before::next)
                     .orElseGet(() -> ClusterSnapshot.nothing(System.currentTimeMillis()));
             for (var draft : EventRule.between(before, now)) eventLog.add(draft);
             if (isSampling) samples.add(sample(now));
-            picture = picture(now);
-            listener.accept(picture.state());
+            cached = buildState(now);
+            listener.accept(cached.state());
         } catch (RuntimeException e) {
             LOG.error("polling the cluster failed", e);
         }
@@ -109,8 +109,8 @@ public final class Watch implements AutoCloseable {
     /// Returns the sample for the last second, and logs events for the failed sends and outages of the lab's
     /// producer.
     private Sample sample(ClusterSnapshot snapshot) {
-        var sends = cluster.evidence().meter().look();
-        for (var draft : happenings(sends, snapshot.atMillis())) eventLog.add(draft);
+        var sends = cluster.evidence().meter().sample();
+        for (var draft : events(sends, snapshot.atMillis())) eventLog.add(draft);
         return new Sample(
                 snapshot.atMillis(),
                 sends.acknowledged(),
@@ -120,7 +120,7 @@ public final class Watch implements AutoCloseable {
                 Samples.shards(ShardRule.shards(snapshot)));
     }
 
-    static List<Draft> happenings(SendMeter.Look sends, long nowMillis) {
+    static List<Draft> events(SendMeter.IntervalStats sends, long nowMillis) {
         var drafts = new ArrayList<Draft>();
         if (sends.failed() > 0) {
             var text = sends.failed() + " sends of the lab's producer were not acknowledged.";
@@ -133,12 +133,12 @@ public final class Watch implements AutoCloseable {
         return drafts;
     }
 
-    private Picture picture(ClusterSnapshot snapshot) {
+    private CachedState buildState(ClusterSnapshot snapshot) {
         var shards = ShardRule.shards(snapshot);
         var faults = cluster.faults().active();
         var failover = cluster.observer().failovers().latest();
         var standStill = cluster.supervisor().standStill();
-        var besides = new VerdictRule.Besides(
+        var besides = new VerdictRule.LabFacts(
                 faults, failover.map(last -> lastSwitch(snapshot.atMillis(), last)), standStill, samples.last());
         var verdict = VerdictRule.verdict(snapshot, shards, besides);
         var state = new State(
@@ -152,7 +152,7 @@ public final class Watch implements AutoCloseable {
                 failover.orElse(null),
                 cluster.ledger(),
                 standStill.orElse(null));
-        return new Picture(snapshot, state);
+        return new CachedState(snapshot, state);
     }
 
     private static VerdictRule.LastSwitch lastSwitch(long nowMillis, Failover last) {

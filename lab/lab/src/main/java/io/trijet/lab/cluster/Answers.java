@@ -54,7 +54,7 @@ public final class Answers {
             @JsonIncludeProperties({"node", "role", "end", "flushed", "lagBytes", "inSync"})
             List<ReplicaReport> replicas) {
         public static ShardProgress of(ClusterView view, String brokerName) {
-            var account = view.account(brokerName);
+            var account = view.bestReport(brokerName);
             return new ShardProgress(
                     brokerName,
                     view.mode().word(),
@@ -108,7 +108,7 @@ public final class Answers {
             boolean automaticFailover,
             List<ReplicaStatus> replicas) {
         public static ShardStatus of(ClusterView view, String brokerName) {
-            long term = view.account(brokerName).map(ShardReport::term).orElse(0L);
+            long term = view.bestReport(brokerName).map(ShardReport::term).orElse(0L);
             var replicas = new ArrayList<ReplicaStatus>();
             for (var node : view.nodes()) replicas.add(ReplicaStatus.of(node, brokerName));
             var leader = view.leader(brokerName).map(NodeView::name).orElse(null);

@@ -75,7 +75,7 @@ public final class Challenge {
         var plan = supervisor.plan();
         if (plan.isEmpty()) plan = Optional.of(supervisor.form(forming.apply(wanted.orElse(ClusterMode.RAFT))));
         requireMode(plan.get(), wanted);
-        var view = observer.look();
+        var view = observer.poll();
         var leader = ClusterObserver.leader(view);
         if (leader.isPresent()) return started(plan.get(), leader.get(), List.of(), true);
         var first = observer.lastLeader()
@@ -183,7 +183,7 @@ public final class Challenge {
         if (!supervisor.state(node).isRunning()) {
             throw LabProblem.conflict("node " + node.name() + " is not running", "start it first");
         }
-        answer(node, () -> http.post(node, "/v1/drain", Map.of(), DRAINS_WITHIN));
+        call(node, () -> http.post(node, "/v1/drain", Map.of(), DRAINS_WITHIN));
         var text = " is drained: it is not a leader, does not vote and"
                 + " does not count toward a quorum until it is restarted.";
         eventLog.add(Draft.ofNode(System.currentTimeMillis(), Kind.DRAINED, node.name(), node.name() + text));
@@ -195,7 +195,7 @@ public final class Challenge {
 
     /// Runs a request against a node and returns the response. Converts a rejection to a `LabProblem` with the
     /// node's own message.
-    private static <T> T answer(NodePlan node, Query<T> query) throws InterruptedException {
+    private static <T> T call(NodePlan node, Query<T> query) throws InterruptedException {
         try {
             return query.ask();
         } catch (NodeApiClient.Rejected e) {
@@ -229,7 +229,7 @@ public final class Challenge {
                                 ? "check leaderStatus: an election may be in progress, or too few nodes are running"
                                 : "restart it with startMaster, or promote a slave with promote?node=n1"));
         long pid = supervisor.stop(master, how);
-        return new MasterStopped(master.name(), how, pid, Status.howToSwitch(observer.look()));
+        return new MasterStopped(master.name(), how, pid, Status.howToSwitch(observer.poll()));
     }
 
     /// Promotes a node to master.
@@ -245,11 +245,11 @@ public final class Challenge {
         if (!supervisor.state(target).isRunning()) {
             throw LabProblem.conflict("node " + node + " is not running", "start it first with startSlave");
         }
-        var answer = answer(target, () -> http.promote(target, brokerName, acceptDataLoss, PROMOTES_WITHIN));
+        var answer = call(target, () -> http.promote(target, brokerName, acceptDataLoss, PROMOTES_WITHIN));
         observer.promoted(node);
         var part = new Part(brokerName, node, answer.term());
         failovers.handedOver(brokerName, part.term());
-        happened(Kind.PROMOTED, part, node + " was manually promoted to leader of " + brokerName + ".");
+        logEvent(Kind.PROMOTED, part, node + " was manually promoted to leader of " + brokerName + ".");
         observer.awaitSettled();
         return new LabPromotion(node, brokerName, Optional.of(answer));
     }
@@ -269,10 +269,10 @@ public final class Challenge {
                 .orElseThrow(() -> LabProblem.conflict("no leader for " + name, "check leaderStatus"));
         if (leader.equals(target)) {
             return new Transferred(
-                    name, to, to, view.account(name).map(ShardReport::term).orElse(0L), 0);
+                    name, to, to, view.bestReport(name).map(ShardReport::term).orElse(0L), 0);
         }
         long began = System.nanoTime();
-        var answer = answer(leader, () -> http.transfer(leader, name, target.name(), PROMOTES_WITHIN));
+        var answer = call(leader, () -> http.transfer(leader, name, target.name(), PROMOTES_WITHIN));
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
         failovers.handedOver(name, answer.term());
         observer.awaitSettled();
@@ -281,7 +281,7 @@ public final class Challenge {
 
     /// Reads all messages back from every live replica and compares them with the recorded acknowledgements.
     public Verification verifyData() throws IOException, InterruptedException {
-        var verdict = evidence.verify(observer.requireStarted(), observer::look);
+        var verdict = evidence.verify(observer.requireStarted(), observer::poll);
         failovers.verified(new Counted(
                 verdict.acknowledged(),
                 verdict.lost(),
@@ -301,7 +301,7 @@ public final class Challenge {
                 verdict.replicasIdentical() ? "identical" : "not identical");
     }
 
-    private void happened(Kind kind, Part part, String text) {
+    private void logEvent(Kind kind, Part part, String text) {
         eventLog.add(Draft.inShard(System.currentTimeMillis(), kind, part, text));
     }
 

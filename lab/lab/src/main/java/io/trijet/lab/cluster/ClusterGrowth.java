@@ -10,7 +10,7 @@ import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.cluster.NodeProcesses;
 import io.trijet.harness.cluster.PeerAddresses;
-import io.trijet.harness.cluster.StartWait.Patience;
+import io.trijet.harness.cluster.StartWait.WaitPolicy;
 import io.trijet.lab.http.LabProblem;
 import io.trijet.lab.operation.Operation.Work;
 import io.trijet.lab.watch.ClusterEvent.Kind;
@@ -36,24 +36,24 @@ import org.slf4j.LoggerFactory;
 /// when it is reopened. If the cluster rejects the nodes, they are deleted.
 public final class ClusterGrowth {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterGrowth.class);
-    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(30);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(300);
     private static final int REJECTIONS = 3;
 
     private final Supervisor supervisor;
     private final NodeProcesses processes;
-    private final PeerAddresses ways;
-    private final LabHistory memory;
+    private final PeerAddresses peerAddresses;
+    private final LabHistory history;
     private final AtomicBoolean isGrowing = new AtomicBoolean();
 
     /// The result of adding nodes. `mayFail` is the number of voter failures that the cluster now tolerates.
     public record Grown(List<String> added, List<String> voters, int mayFail) {}
 
-    public ClusterGrowth(Supervisor supervisor, NodeProcesses processes, PeerAddresses ways, LabHistory memory) {
+    public ClusterGrowth(Supervisor supervisor, NodeProcesses processes, PeerAddresses peerAddresses, LabHistory history) {
         this.supervisor = supervisor;
         this.processes = processes;
-        this.ways = ways;
-        this.memory = memory;
+        this.peerAddresses = peerAddresses;
+        this.history = history;
     }
 
     /// Repeats the join request for nodes that a previous lab process prepared, but that have not joined the
@@ -64,7 +64,7 @@ public final class ClusterGrowth {
                 .takeWhile(ClusterDirectory::isWaiting)
                 .toList();
         if (last.isEmpty()) return;
-        var _ = asking(last.reversed());
+        var _ = startJoinRequest(last.reversed());
     }
 
     /// Adds nodes, and waits until they have caught up, are voters in every shard and accept clients. Interrupting
@@ -74,13 +74,13 @@ public final class ClusterGrowth {
             throw LabProblem.conflict(
                     "nodes are already being added", "wait until they are voters; see GET /v1/operations");
         try {
-            var coming = supervisor.whileHolding(() -> begin(count));
-            var names = coming.stream().map(NodePlan::name).toList();
+            var joining = supervisor.withLock(() -> begin(count));
+            var names = joining.stream().map(NodePlan::name).toList();
             progress.report(String.join(", ", names) + " start");
-            await(asking(coming));
+            await(startJoinRequest(joining));
             var voters = awaitVotes(names, progress);
-            supervisor.starts(Patience.usual()).untilServing(coming);
-            for (var node : coming) memory.happened(Kind.JOINED, node, "is a voter for every broker name.");
+            supervisor.starts(WaitPolicy.usual()).untilServing(joining);
+            for (var node : joining) history.logEvent(Kind.JOINED, node, "is a voter for every broker name.");
             return new Grown(names, voters, (voters.size() - 1) / 2);
         } finally {
             isGrowing.set(false);
@@ -90,15 +90,15 @@ public final class ClusterGrowth {
     // ---- Node processes (under the supervisor's lock)
 
     private List<NodePlan> begin(int count) throws ClusterException, InterruptedException {
-        supervisor.requireMoving();
+        supervisor.requireNotSuspended();
         supervisor.requireOpen();
         int size = requireRoom(count);
         try {
-            var coming = supervisor.resize(size + count).nodes().subList(size, size + count);
-            for (var node : coming) supervisor.begin(node);
-            return coming;
+            var joining = supervisor.resize(size + count).nodes().subList(size, size + count);
+            for (var node : joining) supervisor.begin(node);
+            return joining;
         } catch (ClusterException e) {
-            giveUp(size);
+            rollBack(size);
             throw e;
         }
     }
@@ -128,8 +128,8 @@ public final class ClusterGrowth {
 
     /// Rolls the cluster back to its first `size` nodes. If the other nodes have joined after all, keeps them and
     /// returns false, because a quorum may depend on their data.
-    private boolean giveUp(int size) throws ClusterException, InterruptedException {
-        return supervisor.whileHolding(() -> {
+    private boolean rollBack(int size) throws ClusterException, InterruptedException {
+        return supervisor.withLock(() -> {
             var others = supervisor.states().stream().skip(size).toList();
             for (var state : others) if (state.pid().isPresent()) supervisor.stop(state.plan(), Supervisor.How.KILL);
             if (others.stream().map(NodeView::plan).allMatch(ClusterDirectory::isWaiting)) {
@@ -144,14 +144,14 @@ public final class ClusterGrowth {
     // ---- Cluster membership
 
     /// Sends the join request on a separate thread, so that the caller can stop waiting.
-    private FutureTask<Boolean> asking(List<NodePlan> coming) {
+    private FutureTask<Boolean> startJoinRequest(List<NodePlan> joining) {
         var task = new FutureTask<>(() -> {
             try {
-                ask(coming);
+                requestJoin(joining);
                 return true;
             } catch (NodeApiClient.Rejected e) {
-                LOG.warn("nodes not added nodes={} reason=\"{}\"", coming.size(), e.detail());
-                if (!giveUp(supervisor.states().size() - coming.size())) return true;
+                LOG.warn("nodes not added nodes={} reason=\"{}\"", joining.size(), e.detail());
+                if (!rollBack(supervisor.states().size() - joining.size())) return true;
                 throw new LabProblem(e.status(), e.detail(), e.hint(), e);
             }
         });
@@ -169,14 +169,14 @@ public final class ClusterGrowth {
 
     /// Retries the idempotent join request until a member responds, waiting indefinitely for a leader. Only a
     /// repeated rejection is final: the first may be a timeout on a leader that added the nodes anyway.
-    private void ask(List<NodePlan> coming) throws ClusterException, InterruptedException, NodeApiClient.Rejected {
+    private void requestJoin(List<NodePlan> joining) throws ClusterException, InterruptedException, NodeApiClient.Rejected {
         int rejections = 0;
         while (true) {
             supervisor.requireOpen();
             for (var member : supervisor.running()) {
-                var known = coming.contains(member) ? Optional.<ClusterVoters>empty() : voters(member);
+                var known = joining.contains(member) ? Optional.<ClusterVoters>empty() : voters(member);
                 try {
-                    if (known.isPresent() && ask(member, known.get(), coming)) return;
+                    if (known.isPresent() && requestJoin(member, known.get(), joining)) return;
                 } catch (NodeApiClient.Rejected e) {
                     if (++rejections == REJECTIONS) throw e;
                 }
@@ -185,9 +185,9 @@ public final class ClusterGrowth {
         }
     }
 
-    private boolean ask(NodePlan member, ClusterVoters known, List<NodePlan> coming)
+    private boolean requestJoin(NodePlan member, ClusterVoters known, List<NodePlan> joining)
             throws InterruptedException, NodeApiClient.Rejected {
-        var unknown = coming.stream()
+        var unknown = joining.stream()
                 .filter(node -> !known.members().contains(node.name()))
                 .toList();
         if (unknown.isEmpty()) return true;
@@ -195,9 +195,9 @@ public final class ClusterGrowth {
         for (var node : unknown) wanted.add(node.name());
         try {
             var addresses = new TreeSet<String>();
-            for (var node : unknown) addresses.add(node.name() + "@" + ways.addressForAll(node, processes));
+            for (var node : unknown) addresses.add(node.name() + "@" + peerAddresses.addressForAll(node, processes));
             var request = Map.of("nodes", wanted, "coming", String.join(",", addresses));
-            processes.http().post(member, "/v1/voters", request, ANSWERS_WITHIN);
+            processes.http().post(member, "/v1/voters", request, RESPONSE_TIMEOUT);
             return true;
         } catch (IOException e) {
             LOG.info("no response to the request to add nodes node={} reason={}", member.name(), e.getMessage());
@@ -209,14 +209,14 @@ public final class ClusterGrowth {
     private Optional<ClusterVoters> voters(NodePlan member) throws InterruptedException {
         try {
             return Optional.of(
-                    AnswerJson.read(processes.http().get(member, "/v1/voters", ANSWERS_WITHIN), ClusterVoters.class));
+                    AnswerJson.read(processes.http().get(member, "/v1/voters", RESPONSE_TIMEOUT), ClusterVoters.class));
         } catch (IOException | NodeApiClient.Rejected e) {
             return Optional.empty();
         }
     }
 
     /// Waits until the new nodes are voters in every shard, and returns all voters.
-    private List<String> awaitVotes(List<String> coming, Work.Progress progress)
+    private List<String> awaitVotes(List<String> joining, Work.Progress progress)
             throws ClusterException, InterruptedException {
         var percent = new AtomicInteger();
         progress.measuredBy(percent::get);
@@ -224,7 +224,7 @@ public final class ClusterGrowth {
         while (true) {
             supervisor.requireOpen();
             for (var member : supervisor.running()) {
-                var now = voters(member).filter(known -> known.wanted().containsAll(coming));
+                var now = voters(member).filter(known -> known.wanted().containsAll(joining));
                 if (now.isEmpty()) continue;
                 if (now.get().areAllSettled()) return now.get().wanted();
                 var shards = now.get().shards();
@@ -236,7 +236,7 @@ public final class ClusterGrowth {
                         .filter(ClusterVoters.Shard::hasWantedVoters)
                         .count();
                 percent.set((int) (settled * 100 / shards.size()));
-                var text = String.join(", ", coming) + " replicate all messages, then become voters for " + missing;
+                var text = String.join(", ", joining) + " replicate all messages, then become voters for " + missing;
                 if (!text.equals(reported)) progress.report(text);
                 reported = text;
                 break;

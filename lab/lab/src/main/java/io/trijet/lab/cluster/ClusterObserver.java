@@ -5,7 +5,7 @@ import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
-import io.trijet.harness.cluster.StartWait.Patience;
+import io.trijet.harness.cluster.StartWait.WaitPolicy;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.lab.http.LabProblem;
 import io.trijet.lab.watch.ClusterView;
@@ -22,11 +22,11 @@ public final class ClusterObserver {
             + " if they are just starting, retry in a few seconds";
 
     private static final Duration LEADS_WITHIN = Duration.ofSeconds(15);
-    private static final Duration STANDSTILL = Duration.ofSeconds(30);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration SETTLES_WITHIN = Duration.ofSeconds(5);
-    private static final Duration ANSWERS_WITHIN = Duration.ofMillis(1_500);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(1_500);
     /// The response timeout for background polls, which run twice a second.
-    private static final Duration WATCHED_WITHIN = Duration.ofMillis(400);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(400);
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final Supervisor supervisor;
@@ -64,12 +64,12 @@ public final class ClusterObserver {
     /// Returns the cluster's current state. Throws if no node was ever started.
     public ClusterView requireStarted() throws InterruptedException {
         if (!supervisor.hasStarted()) throw nothingRuns();
-        return look();
+        return poll();
     }
 
     /// Returns the running nodes. Throws if there are none.
     public List<NodePlan> requireRunning() {
-        supervisor.requireMoving();
+        supervisor.requireNotSuspended();
         var running = supervisor.running();
         if (running.isEmpty()) throw nothingRuns();
         return running;
@@ -83,25 +83,25 @@ public final class ClusterObserver {
     /// without requests.
     public Optional<ClusterView> observe() throws InterruptedException {
         var plan = supervisor.plan();
-        return plan.isEmpty() ? Optional.empty() : Optional.of(look(plan.get(), WATCHED_WITHIN));
+        return plan.isEmpty() ? Optional.empty() : Optional.of(poll(plan.get(), POLL_TIMEOUT));
     }
 
-    ClusterView look() throws InterruptedException {
+    ClusterView poll() throws InterruptedException {
         var plan = supervisor.plan().orElseThrow(() -> LabProblem.conflict("there is no cluster yet", START_ONE));
-        return look(plan, ANSWERS_WITHIN);
+        return poll(plan, RESPONSE_TIMEOUT);
     }
 
-    private ClusterView look(ClusterPlan plan, Duration patience) throws InterruptedException {
+    private ClusterView poll(ClusterPlan plan, Duration waitLimit) throws InterruptedException {
         var states = supervisor.states();
         var reported = http.replication(
-                states.stream().filter(NodeView::isRunning).map(NodeView::plan).toList(), patience);
+                states.stream().filter(NodeView::isRunning).map(NodeView::plan).toList(), waitLimit);
         var nodes = states.stream()
                 .map(node -> new NodeView(
                         node.plan(), node.process(), node.pid(), Optional.ofNullable(reported.get(node.plan()))))
                 .toList();
         var view = new ClusterView(System.currentTimeMillis(), plan, nodes);
         leader(view).ifPresent(leader -> lastLeader = Optional.of(leader.name()));
-        for (var brokerName : view.brokerNames()) failovers.observe(brokerName, view.accounts(brokerName));
+        for (var brokerName : view.brokerNames()) failovers.observe(brokerName, view.reports(brokerName));
         return view;
     }
 
@@ -114,9 +114,9 @@ public final class ClusterObserver {
 
     /// Waits for a leader and returns it. In a mode with elections, keeps waiting as long as the nodes make
     /// progress.
-    public NodePlan awaitLeader(Patience patience) throws ClusterException, InterruptedException {
-        var plan = look().plan();
-        if (plan.mode().electsLeaders()) supervisor.starts(patience).until(plan.nodes(), this::isUp);
+    public NodePlan awaitLeader(WaitPolicy waitLimit) throws ClusterException, InterruptedException {
+        var plan = poll().plan();
+        if (plan.mode().electsLeaders()) supervisor.starts(waitLimit).until(plan.nodes(), this::isUp);
         return firstLeaderWithin(LEADS_WITHIN)
                 .orElseThrow(() -> new ClusterException(
                         "no leader after " + LEADS_WITHIN.toSeconds() + " s",
@@ -126,8 +126,8 @@ public final class ClusterObserver {
 
     /// Waits for the first leader after a start, and then for the cluster to settle. Leader changes during that
     /// time are not recorded as failovers.
-    Optional<NodePlan> firstLeaderWithin(Duration patience) throws InterruptedException {
-        var leader = leaderWithin(patience);
+    Optional<NodePlan> firstLeaderWithin(Duration waitLimit) throws InterruptedException {
+        var leader = leaderWithin(waitLimit);
         if (leader.isPresent()) {
             awaitSettled();
             failovers.settled();
@@ -135,30 +135,30 @@ public final class ClusterObserver {
         return leader;
     }
 
-    Optional<NodePlan> leaderWithin(Duration patience) throws InterruptedException {
-        return Polling.ask(patience, POLL, () -> leader(look()), Optional::isPresent);
+    Optional<NodePlan> leaderWithin(Duration waitLimit) throws InterruptedException {
+        return Polling.poll(waitLimit, POLL, () -> leader(poll()), Optional::isPresent);
     }
 
     /// Waits until all running nodes agree on the leaders and each leader has its replicas, so that the next sends
     /// find a stable cluster.
     void awaitSettled() throws InterruptedException {
-        Polling.until(SETTLES_WITHIN, POLL, () -> look().isSettled());
+        Polling.until(SETTLES_WITHIN, POLL, () -> poll().isSettled());
     }
 
     /// Waits until a starting cluster has a leader, because it rejects all requests until then. Does not wait for a
     /// cluster that was stopped on purpose.
     void awaitStart() throws InterruptedException {
-        var patience = new Patience(Optional.of(STANDSTILL), _ -> {});
-        supervisor.starts(patience).until(supervisor.running(), this::isUp);
+        var waitLimit = new WaitPolicy(Optional.of(STALL_TIMEOUT), _ -> {});
+        supervisor.starts(waitLimit).until(supervisor.running(), this::isUp);
     }
 
     /// Returns the cluster's state, after waiting up to five seconds for any election in progress.
     ClusterView awaitElected() throws InterruptedException {
-        return Polling.ask(SETTLES_WITHIN, POLL, this::requireStarted, view -> !isElecting(view));
+        return Polling.poll(SETTLES_WITHIN, POLL, this::requireStarted, view -> !isElecting(view));
     }
 
     private boolean isUp() throws InterruptedException {
-        var view = look();
+        var view = poll();
         return !view.isStarting(lastLeader) && !view.isPreparing();
     }
 

@@ -6,7 +6,7 @@ import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.FreePorts;
 import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.cluster.NodePlan;
-import io.trijet.harness.cluster.StartWait.Patience;
+import io.trijet.harness.cluster.StartWait.WaitPolicy;
 import io.trijet.harness.machine.SmallVolume;
 import io.trijet.harness.rounds.Polling.Call;
 import io.trijet.lab.http.LabProblem;
@@ -18,18 +18,18 @@ public record NodeDisks(Supervisor supervisor, ClusterDirectory directory, NodeC
     /// Kills a node, erases its data, and restarts it with a newly formatted directory that the other nodes do not
     /// know.
     public void wipe(NodePlan node) throws ClusterException, InterruptedException {
-        supervisor.requireMoving();
+        supervisor.requireNotSuspended();
         if (supervisor.plan().orElseThrow().nodes().size() == 1) {
             throw LabProblem.conflict(
                     node.name() + " holds the only replica",
                     "wipe a node of a cluster with several nodes: ./trijet up --mode raft");
         }
         if (supervisor.state(node).pid().isPresent()) supervisor.stop(node, Supervisor.How.KILL);
-        supervisor.whileHolding(() -> {
+        supervisor.withLock(() -> {
             directory.replaceDisk(node, command);
             return node;
         });
-        FreePorts.awaitFree(node, Supervisor.LEAVES);
+        FreePorts.awaitFree(node, Supervisor.STOP_TIMEOUT);
         supervisor.start(List.of(node));
     }
 
@@ -37,21 +37,21 @@ public record NodeDisks(Supervisor supervisor, ClusterDirectory directory, NodeC
     /// even if `work` fails, unless its data was left in the middle of a move.
     public void whileStopped(NodePlan node, Call<?, ClusterException> work)
             throws ClusterException, InterruptedException {
-        boolean wasRunning = supervisor.whileHolding(() -> {
+        boolean wasRunning = supervisor.withLock(() -> {
             supervisor.requireOpen();
             var state = supervisor.state(node);
             if (state.pid().isPresent() && !state.isRunning())
                 throw LabProblem.conflict("node " + node.name() + " is " + state.process(), "resume it first");
             if (state.isRunning()) supervisor.stop(node, Supervisor.How.GRACEFUL);
             try {
-                FreePorts.awaitFree(node, Supervisor.LEAVES);
+                FreePorts.awaitFree(node, Supervisor.STOP_TIMEOUT);
                 work.run();
             } finally {
                 if (state.isRunning() && isInPlace(node)) supervisor.begin(node);
             }
             return state.isRunning();
         });
-        if (wasRunning) supervisor.starts(Patience.usual()).untilServing(List.of(node));
+        if (wasRunning) supervisor.starts(WaitPolicy.usual()).untilServing(List.of(node));
     }
 
     /// Throws if the node's data is being moved. A node started without its data could contradict its earlier votes

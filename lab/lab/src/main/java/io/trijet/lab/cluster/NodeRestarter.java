@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class NodeRestarter {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRestarter.class);
 
-    private final LabHistory memory;
+    private final LabHistory history;
     private final boolean restarts;
     private final Successor successor;
     private final Map<String, Integer> quickDeaths = new ConcurrentHashMap<>();
@@ -28,8 +28,8 @@ final class NodeRestarter {
     }
 
     /// Creates a restarter. If `restarts` is false, it only reports crashes.
-    NodeRestarter(LabHistory memory, boolean restarts, Successor successor) {
-        this.memory = memory;
+    NodeRestarter(LabHistory history, boolean restarts, Successor successor) {
+        this.history = history;
         this.restarts = restarts;
         this.successor = successor;
     }
@@ -69,12 +69,12 @@ final class NodeRestarter {
     private void died(NodeProcess process, long livedNanos) throws ClusterException, InterruptedException {
         var node = process.plan();
         int code = process.exitCode();
-        report(node, code, process.wasPutDown());
+        report(node, code, process.wasKilledByWatchdog());
         LOG.error(
                 "node exited unexpectedly node={} code={} hung={} log={}",
                 node.name(),
                 code,
-                process.wasPutDown(),
+                process.wasKilledByWatchdog(),
                 node.logFile());
         int quick = RestartRule.isQuick(livedNanos) ? quickDeaths.merge(node.name(), 1, Integer::sum) : 0;
         if (quick == 0) forget(node);
@@ -85,7 +85,7 @@ final class NodeRestarter {
 
     private void report(NodePlan node, int code, boolean wasHung) {
         var how = wasHung ? "stopped responding and was killed by the watchdog" : "died";
-        memory.failovers().fault(node.name(), how, System.currentTimeMillis());
-        memory.happened(Kind.CRASHED, node, wasHung ? how + "." : "exited unexpectedly with code " + code + ".");
+        history.failovers().fault(node.name(), how, System.currentTimeMillis());
+        history.logEvent(Kind.CRASHED, node, wasHung ? how + "." : "exited unexpectedly with code " + code + ".");
     }
 }

@@ -12,7 +12,7 @@ import io.trijet.harness.cluster.NodeProcess;
 import io.trijet.harness.cluster.NodeProcesses;
 import io.trijet.harness.cluster.PortPlan;
 import io.trijet.harness.cluster.StartWait;
-import io.trijet.harness.cluster.StartWait.Patience;
+import io.trijet.harness.cluster.StartWait.WaitPolicy;
 import io.trijet.harness.rounds.Polling.Call;
 import io.trijet.lab.http.LabProblem;
 import io.trijet.lab.watch.ClusterEvent.Kind;
@@ -34,13 +34,13 @@ import org.slf4j.LoggerFactory;
 /// killed or paused here stays so until it is started here; a node that crashes is restarted.
 public final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
-    static final Duration LEAVES = Duration.ofSeconds(10);
-    private static final long PATIENCE_SECONDS = 60;
+    static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final long LOCK_TIMEOUT_SECONDS = 60;
 
     private final ClusterDirectory directory;
     private final PortPlan ports;
     private final NodeProcesses processes;
-    private final LabHistory memory;
+    private final LabHistory history;
     private final NodeRestarter restarter;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile Optional<ClusterPlan> plan = Optional.empty();
@@ -56,12 +56,12 @@ public final class Supervisor {
 
     /// Creates a supervisor. If `restarts` is set, it restarts nodes that crash.
     public Supervisor(
-            ClusterDirectory directory, PortPlan ports, NodeProcesses processes, LabHistory memory, boolean restarts) {
+            ClusterDirectory directory, PortPlan ports, NodeProcesses processes, LabHistory history, boolean restarts) {
         this.directory = directory;
         this.ports = ports;
         this.processes = processes;
-        this.memory = memory;
-        this.restarter = new NodeRestarter(memory, restarts, this::startAgain);
+        this.history = history;
+        this.restarter = new NodeRestarter(history, restarts, this::startAgain);
     }
 
     /// Returns the plan of the directory's cluster, whether or not it is running; empty if there is no cluster.
@@ -77,10 +77,10 @@ public final class Supervisor {
     /// Sets or clears the reason for keeping all nodes stopped. While it is set, no node can be started.
     public void standStill(Optional<String> because) {
         standStill = because;
-        memory.failovers().standStill(because.isPresent());
+        history.failovers().standStill(because.isPresent());
     }
 
-    public void requireMoving() {
+    public void requireNotSuspended() {
         standStill.ifPresent(why -> {
             throw LabProblem.conflict(
                     "the nodes are stopped because " + why,
@@ -108,7 +108,7 @@ public final class Supervisor {
 
     /// Sets the cluster's shape and prepares its directories, without starting any node.
     public ClusterPlan form(ClusterShape shape) throws ClusterException, InterruptedException {
-        return whileHolding(() -> {
+        return withLock(() -> {
             var wanted = ClusterPlan.of(shape, directory.path(), ports);
             for (var node : wanted.nodes()) NodeDisks.requireInPlace(node);
             for (var node : directory.prepare(wanted, processes.command()))
@@ -134,19 +134,19 @@ public final class Supervisor {
     /// Starts the nodes concurrently, and waits until each is ready. Resumes a paused node, restarts a drained one,
     /// and skips one that is already running.
     public void start(List<NodePlan> nodes) throws ClusterException, InterruptedException {
-        start(nodes, Patience.usual());
+        start(nodes, WaitPolicy.usual());
     }
 
     /// Starts the nodes, and waits until each is ready under the given wait policy.
-    public void start(List<NodePlan> nodes, Patience patience) throws ClusterException, InterruptedException {
-        requireMoving();
-        var started = whileHolding(() -> {
+    public void start(List<NodePlan> nodes, WaitPolicy policy) throws ClusterException, InterruptedException {
+        requireNotSuspended();
+        var started = withLock(() -> {
             requireOpen();
             var begun = new ArrayList<NodePlan>();
             for (var node : nodes) if (begin(node)) begun.add(node);
             return begun;
         });
-        starts(patience).untilServing(started);
+        starts(policy).untilServing(started);
     }
 
     void requireOpen() throws ClusterException {
@@ -155,8 +155,8 @@ public final class Supervisor {
 
     /// Returns a helper that waits for nodes to start. Use it without holding the lock, so that `NodeRestarter` can
     /// restart a node that is killed meanwhile, for example by the watchdog on a busy machine.
-    StartWait starts(Patience patience) {
-        return processes.starts(restarter::mayReplace, patience);
+    StartWait starts(WaitPolicy policy) {
+        return processes.starts(restarter::mayReplace, policy);
     }
 
     /// Starts or resumes a node. Returns false if it is already running and not drained. The caller must hold the
@@ -168,12 +168,12 @@ public final class Supervisor {
             // Restart only a node that reports being drained; leave an unresponsive one alone.
             if (processes.replication(node).filter(ReplicationReport::drained).isEmpty()) return false;
             stop(node, How.GRACEFUL);
-            FreePorts.awaitFree(node, LEAVES);
+            FreePorts.awaitFree(node, STOP_TIMEOUT);
         }
         if (state == NodeProcess.State.PAUSED) {
             known.get().resume();
             LOG.info("node resumed node={} pid={}", node.name(), known.get().pid());
-            memory.happened(Kind.RESUMED, node, "was resumed.");
+            history.logEvent(Kind.RESUMED, node, "was resumed.");
             return true;
         }
         restarter.forget(node);
@@ -186,16 +186,16 @@ public final class Supervisor {
         var process = processes.launch(node);
         restarter.watch(process);
         LOG.info("node started node={} pid={}", node.name(), process.pid());
-        memory.happened(Kind.STARTED, node, "was started.");
+        history.logEvent(Kind.STARTED, node, "was started.");
     }
 
     /// Restarts a node whose process exited unexpectedly.
     private void startAgain(NodeProcess ended) throws ClusterException, InterruptedException {
-        whileHolding(() -> {
+        withLock(() -> {
             var node = ended.plan();
             // The node may have been started in the meantime, or the lab may be shutting down.
             if (isClosed || processes.get(node) != ended) return false;
-            FreePorts.awaitFree(node, LEAVES);
+            FreePorts.awaitFree(node, STOP_TIMEOUT);
             launch(node);
             return true;
         });
@@ -203,28 +203,28 @@ public final class Supervisor {
 
     /// Stops a node; it stays stopped until it is started. Returns the process id it had.
     public long stop(NodePlan node, How how) throws ClusterException, InterruptedException {
-        return whileHolding(() -> {
+        return withLock(() -> {
             var process = processes
                     .find(node)
                     .filter(NodeProcess::isAlive)
                     .orElseThrow(
                             () -> LabProblem.conflict("node " + node.name() + " is not running", "start it first"));
-            memory.failovers().fault(node.name(), "stopped by the lab: " + how, System.currentTimeMillis());
+            history.failovers().fault(node.name(), "stopped by the lab: " + how, System.currentTimeMillis());
             switch (how) {
                 case KILL -> {
-                    memory.happened(Kind.KILLED, node, "was killed (SIGKILL).");
+                    history.logEvent(Kind.KILLED, node, "was killed (SIGKILL).");
                     process.kill();
                 }
                 case PAUSE -> {
-                    memory.happened(
+                    history.logEvent(
                             Kind.PAUSED,
                             node,
                             "was paused (SIGSTOP): its connections stay open, but it does not respond.");
                     process.pause();
                 }
                 case GRACEFUL -> {
-                    memory.happened(Kind.STOPPED, node, "was asked to shut down (SIGTERM).");
-                    if (!process.stop(LEAVES)) LOG.warn("node had to be killed node={}", node.name());
+                    history.logEvent(Kind.STOPPED, node, "was asked to shut down (SIGTERM).");
+                    if (!process.stop(STOP_TIMEOUT)) LOG.warn("node had to be killed node={}", node.name());
                 }
             }
             LOG.info("node stopped node={} pid={} how={}", node.name(), process.pid(), how);
@@ -235,7 +235,7 @@ public final class Supervisor {
     /// Stops a node gracefully and starts it again.
     public void restart(NodePlan node) throws ClusterException, InterruptedException {
         stop(node, How.GRACEFUL);
-        FreePorts.awaitFree(node, LEAVES);
+        FreePorts.awaitFree(node, STOP_TIMEOUT);
         start(List.of(node));
     }
 
@@ -275,30 +275,30 @@ public final class Supervisor {
         lock.lockInterruptibly();
         try {
             isClosed = true;
-            for (var process : processes.all()) askToStop(process);
+            for (var process : processes.all()) requestStop(process);
             for (var process : processes.all()) awaitStop(process);
         } finally {
             lock.unlock();
         }
     }
 
-    private static void askToStop(NodeProcess process) throws InterruptedException {
+    private static void requestStop(NodeProcess process) throws InterruptedException {
         try {
-            process.askToStop();
+            process.requestStop();
         } catch (ClusterException e) {
             LOG.warn("shutdown request failed node={} reason={}", process.plan().name(), e.getMessage());
         }
     }
 
     private static void awaitStop(NodeProcess process) throws InterruptedException {
-        if (!process.awaitEnd(LEAVES)) {
+        if (!process.awaitEnd(STOP_TIMEOUT)) {
             LOG.warn("node had to be killed node={}", process.plan().name());
             process.kill();
         }
     }
 
-    <T> T whileHolding(Call<T, ClusterException> change) throws ClusterException, InterruptedException {
-        if (!lock.tryLock(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+    <T> T withLock(Call<T, ClusterException> change) throws ClusterException, InterruptedException {
+        if (!lock.tryLock(LOCK_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new ClusterException("another change to the cluster is still in progress", "try again in a moment");
         }
         try {

@@ -25,7 +25,7 @@ public final class ActiveFaults implements AutoCloseable {
 
     private final Optional<Relays> relays;
     private final Nodes nodes;
-    private final LabHistory memory;
+    private final LabHistory history;
     private final List<Active> known = new CopyOnWriteArrayList<>();
     private long count;
 
@@ -57,10 +57,10 @@ public final class ActiveFaults implements AutoCloseable {
             @Nullable String why) {}
 
     /// Creates an empty set of faults. Without `relays`, network faults are unavailable.
-    public ActiveFaults(Optional<Relays> relays, Nodes nodes, LabHistory memory) {
+    public ActiveFaults(Optional<Relays> relays, Nodes nodes, LabHistory history) {
         this.relays = relays;
         this.nodes = nodes;
-        this.memory = memory;
+        this.history = history;
     }
 
     public List<Choice> choices() {
@@ -89,7 +89,7 @@ public final class ActiveFaults implements AutoCloseable {
 
     /// Removes a fault that has ended. Only the first caller reports it.
     private void forget(Active gone) {
-        if (known.remove(gone)) memory.healed(gone.fault());
+        if (known.remove(gone)) history.healed(gone.fault());
     }
 
     public synchronized Fault inject(FaultRequest request) throws ClusterException, InterruptedException {
@@ -106,7 +106,7 @@ public final class ActiveFaults implements AutoCloseable {
         requireDisk(request);
         var effect = kind.place() == LabFaultKind.Place.NETWORK ? Effect.NONE : nodes.inject(request);
         // Record the fault first, because other threads see its consequences immediately.
-        memory.broken(fault);
+        history.injected(fault);
         // A wipe is a one-time action, and does not stay active.
         if (kind == LabFaultKind.WIPE) return fault;
         known.add(new Active(fault, request, effect));

@@ -65,9 +65,9 @@ public record FaultRequest(LabFaultKind kind, String node, Optional<String> peer
     /// the node's outgoing traffic, to one peer or to all.
     Setting on(Direction direction) {
         if (kind == LabFaultKind.ISOLATE) return Settings.isolating(node).of(direction);
-        boolean says =
+        boolean isOutgoing =
                 direction.from().equals(node) && peer.orElse(direction.to()).equals(direction.to());
-        if (!says) return Setting.UNTOUCHED;
+        if (!isOutgoing) return Setting.UNTOUCHED;
         return switch (kind) {
             case CUT, ISOLATE -> Setting.CUT;
             case DELAY -> Setting.late(millis);

@@ -88,7 +88,7 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
             throw LabProblem.conflict("node " + node.name() + " is " + state.process(), "start it first");
         try {
             var tracer = FsyncTracer.slow(state.pid().orElseThrow(), millis, NOWHERE, log);
-            if (tracer.awaitHold(HOLD_WITHIN)) return new Effect(tracer::isWorking, tracer::end);
+            if (tracer.awaitAttached(HOLD_WITHIN)) return new Effect(tracer::isWorking, tracer::end);
             tracer.end();
         } catch (IOException e) {
             throw new ClusterException("strace could not be started: " + e.getMessage(), "look at " + log, e);
@@ -115,7 +115,7 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
 
     /// Frees the volume's space immediately, then moves the data back. The node is stopped during the move.
     private void empty(NodePlan node, SmallVolume volume) throws ClusterException, InterruptedException {
-        if (!volume.isLeft()) return;
+        if (!volume.needsRestore()) return;
         change(node, volume::empty).run();
         disks.whileStopped(node, change(node, volume::restore));
     }

@@ -58,7 +58,7 @@ public final class LabAccess {
         if (foreign.isPresent()) return foreign;
         if (call.isChange() && call.source().isPageUnknown()) return Optional.of(HIDDEN_PAGE);
         if (rule.hasToken(call.authorization())) return Optional.empty();
-        if (rule.trustsPlace(call.source(), call.isLocal() && !hasToken)) return rule.rejectHost(call.source());
+        if (rule.trustsAddress(call.source(), call.isLocal() && !hasToken)) return rule.rejectHost(call.source());
         var given = Credentials.ofBasic(call.authorization());
         if (given.isEmpty()) return Optional.of(unknown());
         return users.rejection(given.get(), call.isChange() ? Action.UPDATE : Action.GET)

@@ -88,46 +88,46 @@ public record Parameters(JsonNode given, boolean areQuery) {
                                 "send for example {\"" + name + "\":\"" + example + "\"}"));
     }
 
-    public boolean flag(String name, boolean unlessGiven) {
+    public boolean flag(String name, boolean defaultValue) {
         var value = value(name);
-        if (value.isMissingNode()) return unlessGiven;
+        if (value.isMissingNode()) return defaultValue;
         if (value.isBoolean()) return value.booleanValue();
-        throw wrong(
+        throw invalid(
                 name,
                 " is neither true nor false",
                 areQuery ? name + "=true, or omit it" : name + " must be true or false");
     }
 
-    public int number(String name, int unlessGiven, int smallest, int largest) {
+    public int number(String name, int defaultValue, int smallest, int largest) {
         var value = value(name);
-        if (value.isMissingNode()) return unlessGiven;
+        if (value.isMissingNode()) return defaultValue;
         if (value.isInt() && value.intValue() >= smallest && value.intValue() <= largest) return value.intValue();
-        throw wrong(
+        throw invalid(
                 name,
                 value.isInt() ? " is out of range" : " is not a number",
                 name + " must be a number from " + smallest + " to " + largest);
     }
 
-    public List<String> texts(String name, List<String> unlessGiven) {
+    public List<String> texts(String name, List<String> defaultValue) {
         var value = given.path(name);
-        if (value.isMissingNode()) return unlessGiven;
+        if (value.isMissingNode()) return defaultValue;
         var texts = value.valueStream()
                 .filter(JsonNode::isString)
                 .map(JsonNode::asString)
                 .toList();
         if (value.isArray() && !texts.isEmpty() && texts.size() == value.size()) return texts;
-        throw wrong(name, " is not a list", name + " must be a list of words");
+        throw invalid(name, " is not a list", name + " must be a list of words");
     }
 
     /// Returns the enum constant that the parameter names in lower case, or the default if the parameter is absent.
-    public <E extends Enum<E>> E constant(String name, E unlessGiven) {
+    public <E extends Enum<E>> E constant(String name, E defaultValue) {
         var constants = new LinkedHashMap<String, E>();
-        for (var constant : unlessGiven.getDeclaringClass().getEnumConstants())
+        for (var constant : defaultValue.getDeclaringClass().getEnumConstants())
             constants.put(constant.name().toLowerCase(Locale.ROOT), constant);
-        if (!has(name)) return unlessGiven;
+        if (!has(name)) return defaultValue;
         var chosen = constants.get(given.path(name).asString(""));
         if (chosen != null) return chosen;
-        throw wrong(name, " is unknown", name + " must be one of " + String.join(", ", constants.keySet()));
+        throw invalid(name, " is unknown", name + " must be one of " + String.join(", ", constants.keySet()));
     }
 
     /// Returns the parameter's value. Query values are text, so they are converted to a Boolean or an integer where
@@ -144,7 +144,7 @@ public record Parameters(JsonNode given, boolean areQuery) {
         }
     }
 
-    private LabProblem wrong(String name, String why, String hint) {
+    private LabProblem invalid(String name, String why, String hint) {
         return LabProblem.badParameter(
                 areQuery ? name + "=" + value(name).asString("") + why : "field '" + name + "' is " + given.path(name),
                 hint);

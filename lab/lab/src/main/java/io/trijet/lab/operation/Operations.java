@@ -203,9 +203,9 @@ public final class Operations {
 
     /// Waits until the operation finishes or the timeout expires, and returns its state. Throws the operation's
     /// `LabProblem` if it failed.
-    public Operation await(String id, Duration patience) throws InterruptedException {
+    public Operation await(String id, Duration timeout) throws InterruptedException {
         var task = task(id);
-        boolean hasEnded = task.ended.await(patience.toMillis(), TimeUnit.MILLISECONDS);
+        boolean hasEnded = task.ended.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         if (hasEnded && task.problem().isPresent()) throw task.problem().get();
         return task.now();
     }

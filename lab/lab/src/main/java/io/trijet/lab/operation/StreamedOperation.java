@@ -19,12 +19,12 @@ import java.util.concurrent.TimeUnit;
 ///
 /// A disconnect can only be detected by writing. So while there is no output, a space is sent twice a second: JSON
 /// allows white space before a value, so it affects neither line readers nor JSON parsers.
-public record StreamedOperation(Operations operations, String kind, String text, Errand errand) implements Reply {
+public record StreamedOperation(Operations operations, String kind, String text, StreamingWork errand) implements Reply {
     static final int MAX_WAITING = 1_024;
     private static final Duration BEAT = Duration.ofMillis(500);
 
     /// Work that passes its output lines to a listener, and returns its result.
-    public interface Errand {
+    public interface StreamingWork {
         Object run(Work.Progress progress, ToolRunner.Listener listener) throws Exception;
     }
 

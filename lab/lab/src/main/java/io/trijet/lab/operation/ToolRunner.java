@@ -67,7 +67,7 @@ public final class ToolRunner {
             Line.step(line).ifPresent(progress::report);
             listener.line(line);
         };
-        var result = alone(both, () -> send(arguments, both));
+        var result = runExclusively(both, () -> execute(arguments, both));
         listener.line(result);
         return AnswerJson.MAPPER.readTree(result);
     }
@@ -93,14 +93,14 @@ public final class ToolRunner {
     /// Keeps the lab's nodes stopped until this thread is interrupted, so that another process can run its own
     /// clusters. The listener receives its first line, which names the nodes, once they have stopped.
     public Object standStill(Listener listener) throws ClusterException, IOException, InterruptedException {
-        return alone(listener, () -> {
+        return runExclusively(listener, () -> {
             listener.line("{\"type\":\"still\"}");
             new CountDownLatch(1).await();
             return "";
         });
     }
 
-    private <T> T alone(Listener listener, Call<T, IOException> errand)
+    private <T> T runExclusively(Listener listener, Call<T, IOException> work)
             throws ClusterException, IOException, InterruptedException {
         if (!isRunning.compareAndSet(false, true))
             throw LabProblem.conflict(
@@ -111,7 +111,7 @@ public final class ToolRunner {
             var stopped = nodes.stopAll();
             try {
                 report(stopped, listener);
-                return errand.run();
+                return work.run();
             } finally {
                 startAgain(stopped);
             }
@@ -151,7 +151,7 @@ public final class ToolRunner {
     }
 
     /// Runs the command, passes its progress lines to the listener, and returns its result line.
-    private String send(List<String> arguments, Listener listener) throws IOException, InterruptedException {
+    private String execute(List<String> arguments, Listener listener) throws IOException, InterruptedException {
         var process = new ProcessBuilder(command.program(HARNESS, withData(arguments)))
                 .redirectError(ProcessBuilder.Redirect.PIPE)
                 .start();
@@ -160,7 +160,7 @@ public final class ToolRunner {
         try (var output = process.inputReader();
                 var errors = process.errorReader()) {
             // Read standard error on a dedicated thread, because the read blocks until the tool exits.
-            var said = CompletableFuture.supplyAsync(
+            var errorOutput = CompletableFuture.supplyAsync(
                     () -> text(errors),
                     reading ->
                             Thread.ofPlatform().daemon().name("errand errors").start(reading));
@@ -171,7 +171,7 @@ public final class ToolRunner {
             }
             int code = process.waitFor();
             if (code == 0 && !result.isEmpty()) return result;
-            throw new LabProblem(500, "the command exited with code " + code + ": " + said.join(), "try again");
+            throw new LabProblem(500, "the command exited with code " + code + ": " + errorOutput.join(), "try again");
         } finally {
             current = Optional.empty();
             end(process);

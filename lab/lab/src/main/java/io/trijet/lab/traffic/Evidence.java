@@ -44,7 +44,7 @@ import org.apache.rocketmq.common.message.MessageDecoder;
 /// Only one send or verify run is active at a time, because a verdict over a changing ledger would be meaningless.
 public final class Evidence implements AutoCloseable {
     private static final Duration CATCHES_UP_WITHIN = Duration.ofSeconds(20);
-    private static final Duration LOOKS_WITHIN = Duration.ofSeconds(5);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration SENDS_AT_LEAST = Duration.ofSeconds(30);
     private static final long MILLIS_PER_MESSAGE = 2;
     private static final Duration POLL = Duration.ofMillis(50);
@@ -110,7 +110,7 @@ public final class Evidence implements AutoCloseable {
     /// the sender before it starts.
     public Sender.Outcome send(List<NodePlan> running, int count, int size, Consumer<Sender> begun)
             throws ClusterException, IOException, InterruptedException {
-        take();
+        acquire();
         try {
             ledgerWithRoom(count);
             var namesrvs = String.join(
@@ -118,7 +118,7 @@ public final class Evidence implements AutoCloseable {
             var deadline = SENDS_AT_LEAST.plusMillis(count * MILLIS_PER_MESSAGE);
             return run(namesrvs, new Sender.Order(count, size, 0, deadline), begun);
         } finally {
-            give();
+            release();
         }
     }
 
@@ -149,9 +149,9 @@ public final class Evidence implements AutoCloseable {
     }
 
     /// Reads the lab's topic back from every responding node, and compares it with the ledger.
-    public Verification verify(ClusterView first, Call<ClusterView, RuntimeException> look)
+    public Verification verify(ClusterView first, Call<ClusterView, RuntimeException> poll)
             throws IOException, InterruptedException {
-        take();
+        acquire();
         toRead = 0;
         try {
             if (first.reported().isEmpty()) {
@@ -159,20 +159,20 @@ public final class Evidence implements AutoCloseable {
                         "no node is responding", "start one with startMaster, or resume a paused node");
             }
             var expectation = new Expectation(ledger().entries());
-            var view = awaitCaughtUp(first, look);
-            requireAllKept(view);
+            var view = awaitCaughtUp(first, poll);
+            requireFullReplication(view);
             var answering = view.reported().keySet();
-            for (var node : answering) requireLetIn(node);
+            for (var node : answering) requireAcceptsClients(node);
             wasRead.reset();
             toRead = (long) expectation.count() * answering.size();
             var leaderless = leaderless(view);
             var tallies = readAll(answering, expectation, leaderless);
             boolean areIdentical =
-                    areLevel(first, view) && VerificationResult.areIdentical(http, view.brokerNames(), view.reported());
+                    areCaughtUp(first, view) && VerificationResult.areIdentical(http, view.brokerNames(), view.reported());
             var leader = view.leader(view.plan().firstBrokerName()).map(NodeView::name);
-            return VerificationRule.judge(expectation.count(), tallies, leader, areIdentical);
+            return VerificationRule.evaluate(expectation.count(), tallies, leader, areIdentical);
         } finally {
-            give();
+            release();
         }
     }
 
@@ -184,9 +184,9 @@ public final class Evidence implements AutoCloseable {
 
     /// Throws unless every node replicates every shard, because otherwise a node cannot be checked against all
     /// messages.
-    private static void requireAllKept(ClusterView view) {
+    private static void requireFullReplication(ClusterView view) {
         for (var brokerName : view.brokerNames())
-            for (var account : view.accounts(brokerName))
+            for (var account : view.reports(brokerName))
                 if (account.shard().role().equals("none"))
                     throw LabProblem.conflict(
                             "node " + account.node() + " has no replica of " + brokerName
@@ -195,9 +195,9 @@ public final class Evidence implements AutoCloseable {
     }
 
     /// Throws if the node rejects clients, because verification reads messages as an ordinary client.
-    private void requireLetIn(NodePlan node) throws IOException, InterruptedException {
+    private void requireAcceptsClients(NodePlan node) throws IOException, InterruptedException {
         try {
-            var shutBecause = AnswerJson.read(http.get(node, "/v1/node", LOOKS_WITHIN), NodeStatus.class)
+            var shutBecause = AnswerJson.read(http.get(node, "/v1/node", STATUS_TIMEOUT), NodeStatus.class)
                     .shutBecause();
             if (shutBecause.isEmpty()) return;
             throw LabProblem.conflict(
@@ -216,27 +216,27 @@ public final class Evidence implements AutoCloseable {
 
     /// Waits, with a timeout, until every responding node has reached the safe end (high watermark) that the leader
     /// had in the view `first`.
-    private static ClusterView awaitCaughtUp(ClusterView first, Call<ClusterView, RuntimeException> look)
+    private static ClusterView awaitCaughtUp(ClusterView first, Call<ClusterView, RuntimeException> poll)
             throws InterruptedException {
-        if (areLevel(first, first)) return first;
-        return Polling.ask(CATCHES_UP_WITHIN, POLL, look, view -> areLevel(first, view));
+        if (areCaughtUp(first, first)) return first;
+        return Polling.poll(CATCHES_UP_WITHIN, POLL, poll, view -> areCaughtUp(first, view));
     }
 
-    private static boolean areLevel(ClusterView first, ClusterView view) {
-        return first.brokerNames().stream().allMatch(brokerName -> areLevel(first, view, brokerName));
+    private static boolean areCaughtUp(ClusterView first, ClusterView view) {
+        return first.brokerNames().stream().allMatch(brokerName -> areCaughtUp(first, view, brokerName));
     }
 
     /// Returns whether the shard's replicas have reached the safe end (high watermark) that the leader had in the
     /// view `first`. Returns true if there was no leader: no replica can catch up then, so verification compares
     /// only the log range that all replicas have.
-    private static boolean areLevel(ClusterView first, ClusterView view, String brokerName) {
+    private static boolean areCaughtUp(ClusterView first, ClusterView view, String brokerName) {
         if (first.leader(brokerName).isEmpty()) return true;
-        long target = first.account(brokerName).map(ShardReport::safeEnd).orElse(0L);
+        long target = first.bestReport(brokerName).map(ShardReport::safeEnd).orElse(0L);
         return view.running() == view.reported().size() && smallestSafeEnd(view, brokerName) >= target;
     }
 
     private static long smallestSafeEnd(ClusterView view, String brokerName) {
-        return view.accounts(brokerName).stream()
+        return view.reports(brokerName).stream()
                 .mapToLong(account -> account.shard().safeEnd())
                 .min()
                 .orElse(0);
@@ -270,8 +270,8 @@ public final class Evidence implements AutoCloseable {
         return tally.result();
     }
 
-    /// Pauses the continuous traffic and acquires the lock. `give` undoes both.
-    private void take() throws InterruptedException {
+    /// Pauses the continuous traffic and acquires the lock. `release` undoes both.
+    private void acquire() throws InterruptedException {
         boolean mustEnd = traffic.pause();
         boolean isTaken = false;
         try {
@@ -282,7 +282,7 @@ public final class Evidence implements AutoCloseable {
         if (!isTaken) throw new LabProblem(409, "another call is still sending or verifying", "wait for it to finish");
     }
 
-    private void give() {
+    private void release() {
         lock.unlock();
         traffic.resume();
     }

@@ -27,11 +27,11 @@ public final class SendMeter {
     private static final double MICROS_PER_MILLI = 1_000;
 
     private final Recorder micros = new Recorder(SIGNIFICANT_DIGITS);
-    private final AtomicLong failedSinceLook = new AtomicLong();
+    private final AtomicLong failedSinceSample = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private final AtomicLong unknown = new AtomicLong();
     /// The acknowledgement times by broker name. This map's monitor also guards all the fields below.
-    private final Map<String, Rhythm> rhythms = new HashMap<>();
+    private final Map<String, AckTimes> rhythms = new HashMap<>();
 
     private List<Outage> outages = new ArrayList<>();
     private int senders;
@@ -46,7 +46,7 @@ public final class SendMeter {
 
     /// The statistics of one sampling interval. `failed` counts all unacknowledged sends, and `outages` lists the
     /// outages that ended in the interval.
-    public record Look(
+    public record IntervalStats(
             long acknowledged,
             long failed,
             Optional<Double> p50Millis,
@@ -61,7 +61,7 @@ public final class SendMeter {
     private record Pause(long sendingSinceMillis, long endMillis) {}
 
     /// The times of one shard's acknowledgements, and the pauses between them.
-    private static final class Rhythm {
+    private static final class AckTimes {
         long lastMillis;
         final Deque<Pause> pauses = new ArrayDeque<>();
 
@@ -93,7 +93,7 @@ public final class SendMeter {
     void acknowledged(String brokerName, long nanos, long atMillis) {
         micros.recordValue(TimeUnit.NANOSECONDS.toMicros(nanos));
         synchronized (rhythms) {
-            rhythms.computeIfAbsent(brokerName, _ -> new Rhythm()).acknowledged(atMillis, sendingSinceMillis);
+            rhythms.computeIfAbsent(brokerName, _ -> new AckTimes()).acknowledged(atMillis, sendingSinceMillis);
             long without = atMillis - lastMillis;
             if (without >= outageMillis) outages.add(new Outage(atMillis, without));
             lastMillis = Math.max(lastMillis, atMillis);
@@ -103,15 +103,15 @@ public final class SendMeter {
     /// Records a send that got no response, was rejected, or was stored but not committed.
     void notAcknowledged(AckStatus outcome) {
         (outcome == AckStatus.UNKNOWN ? unknown : failed).incrementAndGet();
-        failedSinceLook.incrementAndGet();
+        failedSinceSample.incrementAndGet();
     }
 
     /// Returns the statistics since the previous call. There must be only one caller.
-    public Look look() {
+    public IntervalStats sample() {
         var taken = micros.getIntervalHistogram();
-        return new Look(
+        return new IntervalStats(
                 taken.getTotalCount(),
-                failedSinceLook.getAndSet(0),
+                failedSinceSample.getAndSet(0),
                 millis(taken, 50),
                 millis(taken, 99),
                 takeOutages());

@@ -40,7 +40,7 @@ public final class Sender implements AutoCloseable {
     private static final int QUEUES = 8;
     private static final int WAITING_FOR_LEDGER = 4_096;
     /// How often a sending thread checks whether it should stop while it waits for its next message to become due.
-    private static final long LOOKS_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long STOP_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Ledger ledger;
     private final SendMeter meter;
@@ -131,7 +131,7 @@ public final class Sender implements AutoCloseable {
             if (isOver() || taken.getAndIncrement() >= order.count()) return false;
             long due = dueNanos.updateAndGet(last -> order.nextNanos(last, System.nanoTime()));
             while (due - System.nanoTime() > 0 && !isOver()) {
-                long wait = Math.min(due - System.nanoTime(), LOOKS_UP_NANOS);
+                long wait = Math.min(due - System.nanoTime(), STOP_CHECK_NANOS);
                 if (wait > 0) TimeUnit.NANOSECONDS.sleep(wait);
             }
             return !isOver();

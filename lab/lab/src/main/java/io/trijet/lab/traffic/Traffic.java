@@ -16,13 +16,13 @@ public final class Traffic implements AutoCloseable {
     public static final int MAXIMUM_PER_SECOND = 5_000;
 
     private static final Duration AS_LONG_AS_IT_TAKES = Duration.ofDays(365);
-    private static final long RESTS_AFTER_FAILURE_MILLIS = 1_000;
+    private static final long FAILURE_BACKOFF_MILLIS = 1_000;
 
     private final Sending sending;
     private final Consumer<String> trouble;
     private final Thread thread;
     private Options options = Options.NONE;
-    private Optional<Sender> atWork = Optional.empty();
+    private Optional<Sender> activeSender = Optional.empty();
     private boolean isSending;
     private int pauses;
     private boolean isClosed;
@@ -77,7 +77,7 @@ public final class Traffic implements AutoCloseable {
     }
 
     private void stopRun() {
-        atWork.ifPresent(Sender::stop);
+        activeSender.ifPresent(Sender::stop);
         notifyAll();
     }
 
@@ -104,7 +104,7 @@ public final class Traffic implements AutoCloseable {
             set(Options.NONE);
             trouble.accept("The traffic stopped: " + e.detail() + ".");
         } catch (IOException e) {
-            rest();
+            backOff();
         } finally {
             ended();
         }
@@ -113,18 +113,18 @@ public final class Traffic implements AutoCloseable {
     /// Registers the run's sender. Stops it at once if the traffic was paused, changed or closed while the run was
     /// starting.
     private synchronized void begun(Sender sender, Options wanted) {
-        atWork = Optional.of(sender);
+        activeSender = Optional.of(sender);
         if (isClosed || pauses > 0 || !options.equals(wanted)) sender.stop();
     }
 
     private synchronized void ended() {
-        atWork = Optional.empty();
+        activeSender = Optional.empty();
         isSending = false;
     }
 
     /// Backs off after a failure, because an immediate retry would fail again.
-    private synchronized void rest() throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RESTS_AFTER_FAILURE_MILLIS);
+    private synchronized void backOff() throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FAILURE_BACKOFF_MILLIS);
         while (!isClosed && deadline - System.nanoTime() > 0)
             TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
     }

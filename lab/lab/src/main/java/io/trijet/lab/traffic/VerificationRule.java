@@ -11,26 +11,26 @@ import java.util.Optional;
 final class VerificationRule {
     private VerificationRule() {}
 
-    static Verification judge(
+    static Verification evaluate(
             long acknowledged, List<ReplicaCounts> replicas, Optional<String> leader, boolean replicasIdentical) {
-        var speaker = replicas.stream()
+        var candidate = replicas.stream()
                 .filter(replica -> leader.isPresent() && leader.get().equals(replica.node()))
                 .findFirst()
                 .or(() -> replicas.stream().max(Comparator.comparingLong(VerificationRule::held)));
-        if (speaker.isEmpty()) throw new IllegalArgumentException("no live replica to verify against");
-        var spoken = speaker.get();
+        if (candidate.isEmpty()) throw new IllegalArgumentException("no live replica to verify against");
+        var reference = candidate.get();
         boolean areClean = replicas.stream().allMatch(ReplicaCounts::isClean);
         return new Verification(
                 acknowledged,
-                spoken.found(),
-                spoken.lost(),
-                spoken.duplicated(),
-                spoken.outOfOrder(),
-                spoken.notYetServed(),
+                reference.found(),
+                reference.lost(),
+                reference.duplicated(),
+                reference.outOfOrder(),
+                reference.notYetServed(),
                 replicasIdentical,
                 areClean && replicasIdentical,
-                whatToDo(spoken),
-                spoken.node(),
+                whatToDo(reference),
+                reference.node(),
                 List.copyOf(replicas));
     }
 
@@ -38,10 +38,10 @@ final class VerificationRule {
         return replica.found() + replica.notYetServed();
     }
 
-    private static String whatToDo(ReplicaCounts spoken) {
-        if (spoken.notYetServed() == 0) return "";
-        return spoken.notYetServed() + " acknowledged messages are in the log of " + spoken.node()
-                + ", which serves them once there is a leader: promote?node=" + spoken.node()
+    private static String whatToDo(ReplicaCounts reference) {
+        if (reference.notYetServed() == 0) return "";
+        return reference.notYetServed() + " acknowledged messages are in the log of " + reference.node()
+                + ", which serves them once there is a leader: promote?node=" + reference.node()
                 + ", or restart the master, then verify again";
     }
 }

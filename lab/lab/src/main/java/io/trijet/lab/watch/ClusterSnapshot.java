@@ -83,13 +83,13 @@ public record ClusterSnapshot(
     /// Returns this snapshot updated with the result of another poll.
     public ClusterSnapshot next(ClusterView view) {
         var now = view.nodes().stream().map(node -> next(view.atMillis(), node)).toList();
-        var heard = new HashMap<>(terms);
+        var highestTerms = new HashMap<>(terms);
         for (var node : now)
             for (var shard : node.account().map(ReplicationReport::shards).orElse(List.of()))
-                heard.merge(shard.brokerName(), shard.term(), Math::max);
+                highestTerms.merge(shard.brokerName(), shard.term(), Math::max);
         boolean ran = nodes.stream().anyMatch(node -> node.seen().isRunning());
-        var next = new ClusterSnapshot(view.atMillis(), Optional.of(view.plan()), now, heard, isStarting || !ran);
-        return next.isLed() ? new ClusterSnapshot(next.atMillis, next.plan, now, heard, false) : next;
+        var next = new ClusterSnapshot(view.atMillis(), Optional.of(view.plan()), now, highestTerms, isStarting || !ran);
+        return next.isLed() ? new ClusterSnapshot(next.atMillis, next.plan, now, highestTerms, false) : next;
     }
 
     private boolean isLed() {

@@ -40,7 +40,7 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
     /// Returns all broker names, sorted, even if no node responds.
     public List<String> brokerNames() {
         var reported = reported().values().stream()
-                .flatMap(account -> account.shards().stream())
+                .flatMap(report -> report.shards().stream())
                 .map(ShardReport::brokerName);
         return Stream.concat(plan.brokerNames().stream(), reported)
                 .distinct()
@@ -65,11 +65,11 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
 
     /// Returns the most reliable report on the shard: the leader's or, without a leader, the one with the highest
     /// committed position.
-    public Optional<ShardReport> account(String brokerName) {
+    public Optional<ShardReport> bestReport(String brokerName) {
         return leader(brokerName)
                 .flatMap(node -> node.shard(brokerName))
-                .or(() -> accounts(brokerName).stream()
-                        .map(SwitchTimes.Account::shard)
+                .or(() -> reports(brokerName).stream()
+                        .map(SwitchTimes.NodeShardReport::shard)
                         .max(Comparator.comparingLong(ShardReport::safeEnd)));
     }
 
@@ -77,9 +77,9 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
     /// own row.
     public List<ReplicaReport> replicas(String brokerName) {
         if (leader(brokerName).isPresent())
-            return account(brokerName).orElseThrow().replicas();
-        return accounts(brokerName).stream()
-                .flatMap(account -> account.shard().replica(account.node()).stream())
+            return bestReport(brokerName).orElseThrow().replicas();
+        return reports(brokerName).stream()
+                .flatMap(report -> report.shard().replica(report.node()).stream())
                 .toList();
     }
 
@@ -95,7 +95,7 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                 && nodes.stream()
                         .filter(NodeView::isRunning)
                         .allMatch(node -> node.shard(brokerName)
-                                .filter(account -> account.leader().equals(leader.map(NodeView::name)))
+                                .filter(report -> report.leader().equals(leader.map(NodeView::name)))
                                 .isPresent());
     }
 
@@ -107,7 +107,7 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
 
     public boolean isPreparing() {
         return reported().values().stream()
-                .anyMatch(account -> account.unready().contains(ReplicationReport.PREPARING));
+                .anyMatch(report -> report.unready().contains(ReplicationReport.PREPARING));
     }
 
     /// Returns whether every shard has a leader.
@@ -140,10 +140,10 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
     }
 
     /// Returns the responding nodes' reports on the shard.
-    public List<SwitchTimes.Account> accounts(String brokerName) {
+    public List<SwitchTimes.NodeShardReport> reports(String brokerName) {
         return nodes.stream()
                 .flatMap(node ->
-                        node.shard(brokerName).stream().map(reported -> new SwitchTimes.Account(node.name(), reported)))
+                        node.shard(brokerName).stream().map(reported -> new SwitchTimes.NodeShardReport(node.name(), reported)))
                 .toList();
     }
 

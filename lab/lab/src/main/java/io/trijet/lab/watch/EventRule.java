@@ -22,13 +22,13 @@ public final class EventRule {
         var drafts = new ArrayList<Draft>();
         boolean elects = now.plan().filter(plan -> plan.mode().electsLeaders()).isPresent();
         for (var node : now.nodes()) {
-            before.node(node.name()).ifPresent(known -> drafts.addAll(voice(before, known, now, node)));
+            before.node(node.name()).ifPresent(known -> drafts.addAll(responsiveness(before, known, now, node)));
             for (var brokerName : now.brokerNames()) {
                 var was = before.node(node.name()).flatMap(known -> known.shard(brokerName));
-                node.shard(brokerName).ifPresent(account -> {
+                node.shard(brokerName).ifPresent(report -> {
                     var earlier = was.map(ShardReport::changes).orElse(List.of());
-                    drafts.addAll(ChangeRule.drafts(node.name(), brokerName, earlier, account.changes(), elects));
-                    was.ifPresent(known -> drafts.addAll(cut(now.atMillis(), node.name(), known, account)));
+                    drafts.addAll(ChangeRule.drafts(node.name(), brokerName, earlier, report.changes(), elects));
+                    was.ifPresent(known -> drafts.addAll(truncation(now.atMillis(), node.name(), known, report)));
                 });
             }
         }
@@ -38,7 +38,7 @@ public final class EventRule {
     }
 
     /// Returns an event if a running node stopped or resumed responding between two polls.
-    private static List<Draft> voice(
+    private static List<Draft> responsiveness(
             ClusterSnapshot before, ClusterSnapshot.Node known, ClusterSnapshot now, ClusterSnapshot.Node node) {
         boolean isSameProcess =
                 known.sinceMillis() == node.sinceMillis() && node.seen().isRunning();
@@ -59,7 +59,7 @@ public final class EventRule {
         return List.of(Draft.ofNode(now.atMillis(), Kind.ANSWERS, node.name(), text));
     }
 
-    private static List<Draft> cut(long atMillis, String node, ShardReport before, ShardReport now) {
+    private static List<Draft> truncation(long atMillis, String node, ShardReport before, ShardReport now) {
         long bytes = now.cutBytes() - before.cutBytes();
         if (bytes <= 0) return List.of();
         var part = new Part(now.brokerName(), node, now.term());

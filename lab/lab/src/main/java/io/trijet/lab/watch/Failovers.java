@@ -86,16 +86,16 @@ public final class Failovers {
     }
 
     /// Updates the history from the responding nodes' current reports on a shard.
-    public synchronized void observe(String brokerName, List<SwitchTimes.Account> accounts) {
+    public synchronized void observe(String brokerName, List<SwitchTimes.NodeShardReport> reports) {
         Optional<Led> leader = Optional.empty();
-        for (var account : accounts) {
-            long term = account.shard().term();
+        for (var report : reports) {
+            long term = report.shard().term();
             boolean isNewer = leader.isEmpty() || leader.get().term() < term;
-            if (account.shard().leads() && isNewer)
-                leader = Optional.of(new Led(account.node(), term, since(account, term)));
+            if (report.shard().leads() && isNewer)
+                leader = Optional.of(new Led(report.node(), term, since(report, term)));
         }
         if (!areStill) leader.ifPresent(led -> changed(brokerName, led));
-        for (var entry : entries) if (entry.brokerName.equals(brokerName)) fill(entry, accounts);
+        for (var entry : entries) if (entry.brokerName.equals(brokerName)) fill(entry, reports);
     }
 
     private void changed(String brokerName, Led now) {
@@ -118,25 +118,25 @@ public final class Failovers {
                 .filter(fault -> fault.atMillis() >= before.sinceMillis());
     }
 
-    private static long since(SwitchTimes.Account account, long term) {
-        for (var change : account.shard().changes()) if (change.is("leads", term)) return change.atMillis();
+    private static long since(SwitchTimes.NodeShardReport report, long term) {
+        for (var change : report.shard().changes()) if (change.is("leads", term)) return change.atMillis();
         return 0;
     }
 
     /// Fills in the entry's reason and phase times from the nodes' reports. Without a known fault the change has no
     /// known start, so events before the election are ignored.
-    private static void fill(Entry entry, List<SwitchTimes.Account> accounts) {
-        for (var account : accounts) if (entry.why.isEmpty()) entry.why = why(entry, account);
+    private static void fill(Entry entry, List<SwitchTimes.NodeShardReport> reports) {
+        for (var report : reports) if (entry.why.isEmpty()) entry.why = why(entry, report);
         var wanted = new SwitchTimes.Switch(
                 entry.before.leader(), entry.after.term(), entry.faultMillis().orElse(entry.after.sinceMillis()));
-        entry.times = entry.times.and(wanted, accounts);
+        entry.times = entry.times.and(wanted, reports);
     }
 
     /// Returns the former leader's reason for transferring leadership; empty unless the report is that node's and
     /// shows a transfer.
-    private static Optional<String> why(Entry entry, SwitchTimes.Account account) {
-        if (!account.node().equals(entry.before.leader())) return Optional.empty();
-        for (var change : account.shard().changes())
+    private static Optional<String> why(Entry entry, SwitchTimes.NodeShardReport report) {
+        if (!report.node().equals(entry.before.leader())) return Optional.empty();
+        for (var change : report.shard().changes())
             if (change.is("handed-over", entry.after.term())) return Optional.of(change.why());
         return Optional.empty();
     }

@@ -9,12 +9,12 @@ import io.trijet.lab.watch.ClusterEvent.Kind;
 public record LabHistory(Failovers failovers, EventLog eventLog) {
     /// Logs an event whose text is the node's name followed by `what`. Call this before or at the time of the
     /// action, so that its effects are listed after it.
-    public void happened(Kind kind, NodePlan node, String what) {
+    public void logEvent(Kind kind, NodePlan node, String what) {
         eventLog.add(Draft.ofNode(System.currentTimeMillis(), kind, node.name(), node.name() + " " + what));
     }
 
     /// Logs an injected fault. A partition is also recorded as the possible cause of the next leader change.
-    public void broken(State.Fault fault) {
+    public void injected(State.Fault fault) {
         if (fault.kind().equals("isolate") || fault.kind().equals("cut"))
             failovers.fault(fault.node(), fault.text(), fault.sinceMillis());
         eventLog.add(Draft.ofFault(fault.sinceMillis(), Kind.FAULT, fault, "Fault: " + fault.text() + "."));

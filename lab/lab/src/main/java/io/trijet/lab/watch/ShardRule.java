@@ -25,7 +25,7 @@ public final class ShardRule {
 
     private static State.Shard shard(ClusterSnapshot snapshot, ClusterPlan plan, String brokerName) {
         var leader = leader(snapshot, brokerName);
-        var account = leader.or(() -> longest(snapshot, brokerName)).flatMap(node -> node.shard(brokerName));
+        var report = leader.or(() -> longest(snapshot, brokerName)).flatMap(node -> node.shard(brokerName));
         var replicas = new ArrayList<State.Replica>();
         for (var node : snapshot.nodes()) replicas.add(replica(snapshot, node, brokerName, leader));
         return new State.Shard(
@@ -33,8 +33,8 @@ public final class ShardRule {
                 plan.mode().word(),
                 leader.map(ClusterSnapshot.Node::name).orElse(null),
                 snapshot.terms().getOrDefault(brokerName, 0L),
-                account.map(ShardReport::end).orElse(0L),
-                account.map(ShardReport::safeEnd).orElse(0L),
+                report.map(ShardReport::end).orElse(0L),
+                report.map(ShardReport::safeEnd).orElse(0L),
                 plan.preferred(brokerName).orElse(null),
                 plan.mode().electsLeaders(),
                 replicas);
@@ -56,18 +56,18 @@ public final class ShardRule {
         boolean answers = snapshot.answers(node);
         var own = node.shard(brokerName);
         var leading = leader.flatMap(at -> at.shard(brokerName));
-        var ownRow = own.flatMap(account -> account.replica(node.name()));
-        var reported = leading.flatMap(account -> account.replica(node.name()));
+        var ownRow = own.flatMap(report -> report.replica(node.name()));
+        var reported = leading.flatMap(report -> report.replica(node.name()));
         // A node's own report is more recent than the leader's view of it. For an unresponsive node both are
         // stale, and the longer log is the more recent.
         var best = answers && ownRow.isPresent() ? ownRow : longer(ownRow, reported);
         long end = leading.map(ShardReport::end).orElse(0L);
-        boolean isCrowned = leader.filter(node::equals).isPresent();
+        boolean isLeader = leader.filter(node::equals).isPresent();
         return new State.Replica(
                 node.name(),
                 // A node that claims leadership but is not the recognized leader has not learned of the
                 // new leader yet.
-                own.filter(account -> answers && (isCrowned || !account.leads()))
+                own.filter(report -> answers && (isLeader || !report.leads()))
                         .map(ShardReport::role)
                         .orElse(""),
                 own.map(ShardReport::term).orElse(null),

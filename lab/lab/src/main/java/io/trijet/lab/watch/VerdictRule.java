@@ -20,34 +20,34 @@ public final class VerdictRule {
 
     /// The inputs to the health verdict that come from the lab rather than the nodes. `standStill` is the reason
     /// why the nodes were deliberately stopped, if they were.
-    public record Besides(
+    public record LabFacts(
             List<State.Fault> faults,
             Optional<LastSwitch> lastSwitch,
             Optional<String> standStill,
             Optional<Sample> sample) {
         /// Returns whether the last sample has failed sends and no acknowledged ones.
-        boolean areSendsInVain() {
+        boolean areAllSendsFailing() {
             return sample.filter(last -> last.failedPerSecond() > 0 && last.acknowledgedPerSecond() == 0)
                     .isPresent();
         }
     }
 
-    public static Verdict verdict(ClusterSnapshot snapshot, List<Shard> shards, Besides besides) {
+    public static Verdict verdict(ClusterSnapshot snapshot, List<Shard> shards, LabFacts facts) {
         if (snapshot.plan().isEmpty()) {
             return new Verdict(Level.IDLE, "There is no cluster yet: start one with ./trijet up, or with startMaster.");
         }
         boolean isStopped =
                 snapshot.nodes().stream().allMatch(node -> node.seen().process().equals("stopped"));
-        if (isStopped && besides.standStill().isPresent())
+        if (isStopped && facts.standStill().isPresent())
             return new Verdict(
                     Level.IDLE,
-                    "The nodes are stopped because " + besides.standStill().get() + "; they restart afterwards.");
+                    "The nodes are stopped because " + facts.standStill().get() + "; they restart afterwards.");
         if (isStopped) return new Verdict(Level.IDLE, "No node is running: start them.");
         var leaderless = shards.stream().filter(shard -> !shard.isLed()).toList();
-        if (!leaderless.isEmpty() && isStarting(snapshot, besides.faults()))
+        if (!leaderless.isEmpty() && isStarting(snapshot, facts.faults()))
             return new Verdict(Level.STARTING, "Starting: " + whoAnswers(snapshot) + ".");
-        if (!leaderless.isEmpty()) return leaderless(snapshot, shards, leaderless, besides.faults());
-        var troubles = troubles(snapshot, shards, besides);
+        if (!leaderless.isEmpty()) return leaderless(snapshot, shards, leaderless, facts.faults());
+        var troubles = troubles(snapshot, shards, facts);
         if (!troubles.isEmpty()) {
             return new Verdict(
                     Level.DEGRADED,
@@ -57,7 +57,7 @@ public final class VerdictRule {
         return new Verdict(
                 Level.HEALTHY,
                 "Healthy: " + inSync(snapshot, shards)
-                        + besides.lastSwitch().map(VerdictRule::words).orElse("") + ".");
+                        + facts.lastSwitch().map(VerdictRule::words).orElse("") + ".");
     }
 
     /// Returns whether the cluster is still starting. Without elections, startup is over once every node responds:
@@ -110,10 +110,10 @@ public final class VerdictRule {
         return Character.toUpperCase(words.charAt(0)) + words.substring(1) + ".";
     }
 
-    private static List<String> troubles(ClusterSnapshot snapshot, List<Shard> shards, Besides besides) {
+    private static List<String> troubles(ClusterSnapshot snapshot, List<Shard> shards, LabFacts facts) {
         var troubles = new ArrayList<String>();
-        for (var fault : besides.faults()) troubles.add(fault.text());
-        if (besides.areSendsInVain()) troubles.add("none of the lab's sends are acknowledged");
+        for (var fault : facts.faults()) troubles.add(fault.text());
+        if (facts.areAllSendsFailing()) troubles.add("none of the lab's sends are acknowledged");
         for (var node : snapshot.nodes()) {
             if (!node.seen().isRunning()) {
                 troubles.add(node.name() + " is " + node.seen().process());

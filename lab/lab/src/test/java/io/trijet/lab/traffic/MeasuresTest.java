@@ -16,11 +16,11 @@ final class MeasuresTest {
         meter.acknowledged("broker-a", TimeUnit.MILLISECONDS.toNanos(2), 1_000);
         meter.notAcknowledged(AckStatus.FAILED);
         meter.notAcknowledged(AckStatus.UNKNOWN);
-        var look = meter.look();
+        var look = meter.sample();
         assertThat(look.acknowledged()).isEqualTo(1);
         assertThat(look.failed()).isEqualTo(2);
         assertThat(look.p50Millis().orElseThrow()).isBetween(2.0, 2.2);
-        assertThat(meter.look()).isEqualTo(new SendMeter().look());
+        assertThat(meter.sample()).isEqualTo(new SendMeter().sample());
         assertThat(meter.failedCount()).isEqualTo(1);
         assertThat(meter.unknownCount()).isEqualTo(1);
     }
@@ -50,16 +50,16 @@ final class MeasuresTest {
     @Test
     void a_time_without_any_acknowledgement_is_an_outage_while_somebody_sends() {
         meter.acknowledged("broker-a", 1, 1_000);
-        meter.look();
+        meter.sample();
         meter.begun(Duration.ofMillis(10), 90_000);
         meter.acknowledged("broker-a", 1, 90_000 + SendMeter.OUTAGE_MILLIS - 1);
-        assertThat(meter.look().outages()).isEmpty();
+        assertThat(meter.sample().outages()).isEmpty();
         meter.acknowledged("broker-b", 1, 91_200);
-        assertThat(meter.look().outages()).containsExactly(new SendMeter.Outage(91_200, 701));
-        assertThat(meter.look().outages()).isEmpty();
+        assertThat(meter.sample().outages()).containsExactly(new SendMeter.Outage(91_200, 701));
+        assertThat(meter.sample().outages()).isEmpty();
         meter.begun(Duration.ofSeconds(1), 100_000);
         meter.acknowledged("broker-a", 1, 101_010);
-        assertThat(meter.look().outages()).isEmpty();
+        assertThat(meter.sample().outages()).isEmpty();
     }
 
     @Test

@@ -111,7 +111,7 @@ final class VerificationRuleTest {
     void the_leader_speaks_for_the_cluster_but_every_replica_must_be_clean() {
         var whole = tally(0, 1, 2).result();
         var behind = new ReplicaTally("n1", expectation).result();
-        var verdict = VerificationRule.judge(3, List.of(behind, whole), Optional.of("n0"), true);
+        var verdict = VerificationRule.evaluate(3, List.of(behind, whole), Optional.of("n0"), true);
         assertThat(verdict.judgedBy()).isEqualTo("n0");
         assertThat(verdict.lost()).isZero();
         assertThat(verdict.ok()).isFalse();
@@ -121,7 +121,7 @@ final class VerificationRuleTest {
     void while_nobody_leads_the_replica_that_holds_most_speaks() {
         var whole = tally(0, 1, 2).result();
         var behind = new ReplicaTally("n1", expectation).result();
-        assertThat(VerificationRule.judge(3, List.of(behind, whole), Optional.empty(), true)
+        assertThat(VerificationRule.evaluate(3, List.of(behind, whole), Optional.empty(), true)
                         .judgedBy())
                 .isEqualTo("n0");
     }
@@ -130,7 +130,7 @@ final class VerificationRuleTest {
     void what_a_leaderless_replica_has_and_cannot_serve_is_neither_lost_nor_ok() {
         var tally = tally(0, 1);
         tally.unserved(QUEUE, 2, Optional.of(id(2)));
-        var verdict = VerificationRule.judge(3, List.of(tally.result()), Optional.empty(), true);
+        var verdict = VerificationRule.evaluate(3, List.of(tally.result()), Optional.empty(), true);
         assertThat(verdict.found()).isEqualTo(2);
         assertThat(verdict.notYetServed()).isEqualTo(1);
         assertThat(verdict.lost()).isZero();
@@ -155,7 +155,7 @@ final class VerificationRuleTest {
         longer.message(QUEUE, 0, Optional.of(id(0)));
         longer.unserved(QUEUE, 1, Optional.of(id(1)));
         longer.unserved(QUEUE, 2, Optional.of(id(2)));
-        var verdict = VerificationRule.judge(3, List.of(served, longer.result()), Optional.empty(), true);
+        var verdict = VerificationRule.evaluate(3, List.of(served, longer.result()), Optional.empty(), true);
         assertThat(verdict.judgedBy()).isEqualTo("n1");
         assertThat(verdict.lost()).isZero();
     }
@@ -163,17 +163,17 @@ final class VerificationRuleTest {
     @Test
     void replicas_that_differ_are_not_ok_however_clean() {
         var whole = tally(0, 1, 2).result();
-        assertThat(VerificationRule.judge(3, List.of(whole), Optional.of("n0"), false)
+        assertThat(VerificationRule.evaluate(3, List.of(whole), Optional.of("n0"), false)
                         .ok())
                 .isFalse();
-        assertThat(VerificationRule.judge(3, List.of(whole), Optional.of("n0"), true)
+        assertThat(VerificationRule.evaluate(3, List.of(whole), Optional.of("n0"), true)
                         .ok())
                 .isTrue();
     }
 
     @Test
     void no_replica_gives_no_verdict() {
-        assertThatThrownBy(() -> VerificationRule.judge(0, List.of(), Optional.empty(), true))
+        assertThatThrownBy(() -> VerificationRule.evaluate(0, List.of(), Optional.empty(), true))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -4,7 +4,7 @@ package io.trijet.lab.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.answer.ReplicationReport;
-import io.trijet.harness.cluster.SwitchTimes.Account;
+import io.trijet.harness.cluster.SwitchTimes.NodeShardReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ final class FailoversTest {
     private final Failovers failovers = new Failovers();
 
     /// `changes` are `atMillis change term why`.
-    private static Account account(String node, String role, long term, String... changes) {
+    private static NodeShardReport account(String node, String role, long term, String... changes) {
         var rows = new ArrayList<Map<String, Object>>();
         for (var change : changes) {
             var parts = change.split(" ", 4);
@@ -33,7 +33,7 @@ final class FailoversTest {
                     parts.length > 3 ? parts[3] : ""));
         }
         var shard = Map.of("role", role, "term", term, "changes", rows);
-        return new Account(
+        return new NodeShardReport(
                 node,
                 ReplicationReport.of(JSON.valueToTree(Map.of("groups", List.of(shard))))
                         .shards()

@@ -19,8 +19,8 @@ final class LabHistoryTest {
     @Test
     void of_two_faults_of_a_node_the_healed_one_is_reported() {
         var slow = fault("1", "n0 is heard late");
-        history.broken(slow);
-        history.broken(fault("2", "n0 has a slow disk"));
+        history.injected(slow);
+        history.injected(fault("2", "n0 has a slow disk"));
         history.healed(slow);
         assertThat(eventLog.after(0).happenings())
                 .extracting(ClusterEvent::kind, ClusterEvent::fault)

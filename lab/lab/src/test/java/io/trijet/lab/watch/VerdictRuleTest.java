@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.lab.watch.Samples.Sample;
 import io.trijet.lab.watch.State.Level;
-import io.trijet.lab.watch.VerdictRule.Besides;
+import io.trijet.lab.watch.VerdictRule.LabFacts;
 import io.trijet.lab.watch.VerdictRule.LastSwitch;
 import java.time.Duration;
 import java.util.List;
@@ -22,22 +22,22 @@ final class VerdictRuleTest {
     }
 
     private static State.Verdict verdict(ClusterSnapshot snapshot, Optional<LastSwitch> last) {
-        return verdict(snapshot, new Besides(List.of(), last, Optional.empty(), Optional.empty()));
+        return verdict(snapshot, new LabFacts(List.of(), last, Optional.empty(), Optional.empty()));
     }
 
-    private static State.Verdict verdict(ClusterSnapshot snapshot, Besides besides) {
+    private static State.Verdict verdict(ClusterSnapshot snapshot, LabFacts besides) {
         return VerdictRule.verdict(snapshot, ShardRule.shards(snapshot), besides);
     }
 
-    private static Besides withFault(State.Fault fault) {
-        return new Besides(List.of(fault), Optional.empty(), Optional.empty(), Optional.empty());
+    private static LabFacts withFault(State.Fault fault) {
+        return new LabFacts(List.of(fault), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     @Test
     void nodes_that_are_stopped_on_purpose_need_nobody_to_start_them() {
         var looks = Looks.healthy();
         for (var node : List.of("n0", "n1", "n2")) looks.process(node, "stopped", 1);
-        var besides = new Besides(List.of(), Optional.empty(), Optional.of("modes are compared"), Optional.empty());
+        var besides = new LabFacts(List.of(), Optional.empty(), Optional.of("modes are compared"), Optional.empty());
         assertThat(verdict(ClusterSnapshot.nothing(0).next(looks.at(1_000)), besides))
                 .isEqualTo(new State.Verdict(
                         Level.IDLE, "The nodes are stopped because modes are compared; they restart afterwards."));
@@ -73,7 +73,7 @@ final class VerdictRuleTest {
         var snapshot = ClusterSnapshot.nothing(0).next(Looks.healthy().at(1_000));
         for (long acknowledged : new long[] {0, 1}) {
             var sample = new Sample(1_000, acknowledged, 398, null, null, Map.of());
-            var besides = new Besides(List.of(), Optional.empty(), Optional.empty(), Optional.of(sample));
+            var besides = new LabFacts(List.of(), Optional.empty(), Optional.empty(), Optional.of(sample));
             assertThat(verdict(snapshot, besides).level())
                     .isEqualTo(acknowledged == 0 ? Level.DEGRADED : Level.HEALTHY);
         }

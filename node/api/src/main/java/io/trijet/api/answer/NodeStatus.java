@@ -36,7 +36,7 @@ public record NodeStatus(
     }
 
     /// Returns whether the node has started and accepts clients.
-    public boolean letsClientsIn() {
+    public boolean acceptsClients() {
         return serving && doors.equals(OPEN);
     }
 }

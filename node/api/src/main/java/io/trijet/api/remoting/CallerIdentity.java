@@ -29,7 +29,7 @@ public final class CallerIdentity {
     }
 
     /// Returns a hint to append to the error when the server closes the connection; empty if there is none.
-    String suspicion() {
+    String disconnectHint() {
         return tls.isPresent() || tlsHint.isEmpty() ? "" : "; if it requires TLS, " + tlsHint;
     }
 

@@ -52,7 +52,7 @@ public final class PipelinedClient implements Closeable {
 
     /// Sends a request. The future fails with an `IOException` if the connection closes before the response
     /// arrives.
-    public synchronized CompletableFuture<Frame> ask(int code, Fields fields, MemorySegment body) {
+    public synchronized CompletableFuture<Frame> call(int code, Fields fields, MemorySegment body) {
         if (ended.isPresent()) return CompletableFuture.failedFuture(ended.get());
         var answer = new CompletableFuture<Frame>();
         waiting.put(++opaque, answer);
@@ -70,7 +70,7 @@ public final class PipelinedClient implements Closeable {
             var writer = Thread.ofVirtual().name("write-" + address).start(() -> write(out));
             try {
                 var in = new DataInputStream(new BufferedInputStream(secured.getInputStream()));
-                while (true) answered(RemotingClient.read(in, address, caller));
+                while (true) onFrame(RemotingClient.read(in, address, caller));
             } finally {
                 writer.interrupt();
             }
@@ -89,7 +89,7 @@ public final class PipelinedClient implements Closeable {
         }
     }
 
-    private synchronized void answered(Frame frame) {
+    private synchronized void onFrame(Frame frame) {
         var answer = frame.isResponse() ? waiting.remove(frame.opaque()) : null;
         if (answer == null) return;
         isRetired |= frame.code() == ResponseCode.GO_AWAY;

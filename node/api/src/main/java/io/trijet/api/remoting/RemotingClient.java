@@ -45,12 +45,12 @@ public final class RemotingClient implements Closeable {
     }
 
     /// Opens a connection. The timeout applies to connecting, and then to each response.
-    public static RemotingClient connect(Address address, Duration patience, CallerIdentity caller) throws IOException {
+    public static RemotingClient connect(Address address, Duration timeout, CallerIdentity caller) throws IOException {
         var socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout((int) patience.toMillis());
-            socket.connect(new InetSocketAddress(host(address), address.port()), (int) patience.toMillis());
+            socket.setSoTimeout((int) timeout.toMillis());
+            socket.connect(new InetSocketAddress(host(address), address.port()), (int) timeout.toMillis());
             return new RemotingClient(address, caller, caller.secure(socket, host(address), address.port()));
         } catch (IOException e) {
             socket.close();
@@ -69,7 +69,7 @@ public final class RemotingClient implements Closeable {
     }
 
     /// Sends a request and waits for its response. Requests that the server sends in the meantime are ignored.
-    public Frame ask(int code, Fields fields, MemorySegment body) throws IOException {
+    public Frame call(int code, Fields fields, MemorySegment body) throws IOException {
         int id = opaque++;
         out.write(request(code, id, fields, body, caller));
         out.flush();
@@ -79,8 +79,8 @@ public final class RemotingClient implements Closeable {
         }
     }
 
-    public Frame ask(int code, Fields fields) throws IOException {
-        return ask(code, fields, Response.NO_BODY);
+    public Frame call(int code, Fields fields) throws IOException {
+        return call(code, fields, Response.NO_BODY);
     }
 
     /// Signs a request and encodes it in the wire format.
@@ -99,7 +99,7 @@ public final class RemotingClient implements Closeable {
             in.readFully(bytes, 4, bytes.length - 4);
             return FrameCodec.decode(frame, Limits.DEFAULT);
         } catch (EOFException e) {
-            throw new IOException("it closed the connection" + caller.suspicion(), e);
+            throw new IOException("it closed the connection" + caller.disconnectHint(), e);
         } catch (MalformedFrameException e) {
             throw new IOException(address + " sent an invalid frame: " + e.getMessage(), e);
         }

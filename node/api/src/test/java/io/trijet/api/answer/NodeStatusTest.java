@@ -18,7 +18,7 @@ class NodeStatusTest {
     void it_is_written_as_it_was_read() {
         var mapper = JsonMapper.builder().build();
         var status = NodeStatus.of(mapper.readTree(ANSWER)).orElseThrow();
-        assertThat(status.letsClientsIn()).isTrue();
+        assertThat(status.acceptsClients()).isTrue();
         assertThat(status.members()).containsEntry("n1", "10.0.0.2");
         assertThat(mapper.writeValueAsString(status)).isEqualTo(ANSWER);
     }
@@ -30,7 +30,7 @@ class NodeStatusTest {
                 NodeStatus.of(mapper.readTree("{\"node\":\"n0\",\"more\":1}")).orElseThrow();
         assertThat(status.members()).isEmpty();
         assertThat(status.shutBecause()).isEqualTo(Optional.empty());
-        assertThat(status.letsClientsIn()).isFalse();
+        assertThat(status.acceptsClients()).isFalse();
         assertThat(NodeStatus.of(mapper.readTree("{\"nodes\":[]}"))).isEmpty();
         assertThat(NodeStatus.of(mapper.readTree("[]"))).isEmpty();
     }

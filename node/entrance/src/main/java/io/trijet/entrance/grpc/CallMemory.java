@@ -105,15 +105,15 @@ final class CallMemory {
     /// Returns whether an event loop's budget, which currently holds no memory, may admit a large request. One such
     /// request can exceed the per-loop limit, so the loops take turns. If this returns false, the budget stays
     /// queued until a later call succeeds or it calls `leave`.
-    synchronized boolean admitsFirst(MessageBudget asking, long bytes) {
-        turns.add(asking);
+    synchronized boolean admitsFirst(MessageBudget requester, long bytes) {
+        turns.add(requester);
         long large = largeBytes.get();
         boolean fits = large == 0 || large + bytes <= messageBytesPerLoop() * loopCount;
-        return fits && turns.getFirst().equals(asking) && turns.remove(asking);
+        return fits && turns.getFirst().equals(requester) && turns.remove(requester);
     }
 
-    synchronized void leave(MessageBudget asking) {
-        turns.remove(asking);
+    synchronized void leave(MessageBudget requester) {
+        turns.remove(requester);
     }
 
     synchronized boolean hasWaiters() {

@@ -25,7 +25,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     /// size, such as pings, do not count as progress.
     private static final int SMALL_BYTES = 1 << 10;
     /// How long a client that makes no progress may hold memory that other clients need.
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long STALL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /// The number of unsent responses at which further calls are rejected with a stream reset instead of an error
     /// response. The limit is needed because Netty is slow to close a stream with a queued response, and closes all
@@ -47,7 +47,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     private long heldBytes;
     /// The heap held by this connection's calls, excluding requests whose memory was reserved through `claim`.
     private long callBytes;
-    private boolean isGreeted;
+    private boolean isHandshakeDone;
     private boolean isPinged;
 
     // The bytes written since the last periodic check.
@@ -83,8 +83,8 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     }
 
     /// Called when the client's HTTP/2 settings arrive, which completes the handshake.
-    void greeted() {
-        isGreeted = true;
+    void onHandshake() {
+        isHandshakeDone = true;
     }
 
     /// Claims memory for one request. `whenGranted` runs as a separate task.
@@ -160,7 +160,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         loop.queued(bytes);
         connection.memory().addBuffers(bytes);
         // Resume one receive per response written; resuming all at once would fill the queue again.
-        if (bytes < 0 && !mustRead() && !paused.isEmpty())
+        if (bytes < 0 && !isBackpressured() && !paused.isEmpty())
             connection.context().executor().execute(paused.removeFirst());
     }
 
@@ -177,7 +177,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
 
     /// Runs `receive` immediately, or once the client has read enough of its queued responses.
     void whenRead(Runnable receive) {
-        if (!mustRead()) {
+        if (!isBackpressured()) {
             receive.run();
             return;
         }
@@ -190,7 +190,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         paused.remove(receive);
     }
 
-    private boolean mustRead() {
+    private boolean isBackpressured() {
         return queuedBytes > limits.pauseBytes() || isCrowded();
     }
 
@@ -201,26 +201,26 @@ final class ConnectionLimits extends ChannelDuplexHandler {
 
     // ---- once a second
 
-    void look() {
-        lookAtAnswers();
-        lookAtRequests();
-        lookAtSilence();
-        while (!mustRead() && !paused.isEmpty()) paused.removeFirst().run();
+    void checkTimeouts() {
+        checkResponses();
+        checkRequests();
+        checkIdle();
+        while (!isBackpressured() && !paused.isEmpty()) paused.removeFirst().run();
     }
 
-    private void lookAtAnswers() {
+    private void checkResponses() {
         if (queuedBytes <= FAIR_BYTES || writtenBytes > SMALL_BYTES) lastDrainedNanos = loop.nanos();
         writtenBytes = 0;
         long stalledNanos = loop.nanos() - lastDrainedNanos;
         if (queuedBytes > limits.outboundBytes())
             close(ServerMetric.CLIENT_STALLED_CLOSED, queuedBytes + " bytes of responses are unread");
-        else if (stalledNanos > PATIENCE_NANOS && loop.isOutboundFull())
+        else if (stalledNanos > STALL_TIMEOUT_NANOS && loop.isOutboundFull())
             close(ServerMetric.CLIENT_STALLED_CLOSED, "not reading responses while outbound-total is reached");
         else if (stalledNanos > limits.stalled().toNanos())
             close(ServerMetric.CLIENT_STALLED_CLOSED, "has read nothing for " + limits.stalled());
     }
 
-    private void lookAtRequests() {
+    private void checkRequests() {
         long incompleteNanos = connection.calls().stream()
                 .mapToLong(call -> call.reader().incompleteNanos())
                 .max()
@@ -230,7 +230,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         long silentNanos = Math.min(incompleteNanos, loop.nanos() - lastAdvancedNanos);
         if (incompleteNanos > limits.frameDeadline().toNanos())
             close(ServerMetric.CLIENT_FRAMES_SLOW, "a request did not complete within " + limits.frameDeadline());
-        else if (silentNanos > PATIENCE_NANOS && loop.hasWaitingRequests())
+        else if (silentNanos > STALL_TIMEOUT_NANOS && loop.hasWaitingRequests())
             close(
                     ServerMetric.CLIENT_INBOUND_FULL,
                     "an incomplete request holds memory that other requests are waiting for");
@@ -238,7 +238,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
 
     /// Closes an idle connection that has no calls. Pings a connection that has calls, and closes it if it stays
     /// silent.
-    private void lookAtSilence() {
+    private void checkIdle() {
         long now = loop.nanos();
         long idleNanos = limits.idle().toNanos();
         if (hasRead) lastReadNanos = now;
@@ -246,14 +246,14 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         isPinged &= !hasRead;
         hasRead = false;
         hasCalled = false;
-        if (!isGreeted && now - openedNanos > limits.frameDeadline().toNanos())
+        if (!isHandshakeDone && now - openedNanos > limits.frameDeadline().toNanos())
             close(ServerMetric.CLIENT_FRAMES_SLOW, "the handshake did not complete within " + limits.frameDeadline());
         else if (isPinged && now - lastReadNanos > idleNanos)
             close(ServerMetric.CLIENT_IDLE_CLOSED, "did not respond to a ping");
         else if (!isPinged && now - lastReadNanos > idleNanos / 2) {
             isPinged = true;
             connection.ping(0);
-        } else if (now - lastCallNanos > idleNanos) connection.sendAway();
+        } else if (now - lastCallNanos > idleNanos) connection.closeGracefully();
     }
 
     private void close(Metric metric, String why) {

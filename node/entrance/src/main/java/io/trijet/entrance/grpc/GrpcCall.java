@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// cancelled and releases the messages that it popped for it.
 final class GrpcCall implements Responder {
     /// Netty's estimated overhead for each queued response.
-    private static final int ANSWER_BYTES = 256;
+    private static final int RESPONSE_OVERHEAD_BYTES = 256;
     /// The estimated heap size of a call, excluding its headers and request. Charged a second time while its
     /// response is queued.
     private static final int CALL_BYTES = 640;
@@ -137,7 +137,7 @@ final class GrpcCall implements Responder {
 
     /// Resets the stream with an error that clients report as `RESOURCE_EXHAUSTED`.
     private void reset() {
-        connection.smallAnswers().reset(stream, Http2Error.ENHANCE_YOUR_CALM);
+        connection.smallResponses().reset(stream, Http2Error.ENHANCE_YOUR_CALM);
     }
 
     private void hold(long bytes) {
@@ -217,7 +217,7 @@ final class GrpcCall implements Responder {
     public void send(MessageLite message) {
         unlessEnded(() -> {
             var parts = List.of(message);
-            long bytes = (long) size(parts) + ANSWER_BYTES;
+            long bytes = (long) size(parts) + RESPONSE_OVERHEAD_BYTES;
             connection.limits().queued(bytes);
             var written = write(parts).addListener(_ -> connection.limits().queued(-bytes));
             connection.limits().countUntil(written);
@@ -232,10 +232,10 @@ final class GrpcCall implements Responder {
             if (!connection.limits().hasRoom(bytes))
                 rejectAsBusy("too many responses are waiting to be read (outbound-total); try again");
             else if (method != Method.RECEIVE_MESSAGE
-                    && connection.smallAnswers().fits(stream, bytes)) {
+                    && connection.smallResponses().fits(stream, bytes)) {
                 // Receives are excluded, because they need to know whether their messages were written.
                 markEnded();
-                connection.smallAnswers().add(stream, parts, bytes);
+                connection.smallResponses().add(stream, parts, bytes);
             } else {
                 var _ = write(parts);
                 end(GrpcHeaders.SUCCESS, bytes);
@@ -247,7 +247,7 @@ final class GrpcCall implements Responder {
     public void abort(Abort code, String why) {
         unlessEnded(() -> {
             cancel();
-            beginAnswer();
+            writeHeaders();
             end(GrpcHeaders.failure(code, why), 0);
         });
     }
@@ -266,7 +266,7 @@ final class GrpcCall implements Responder {
         return bytes;
     }
 
-    private void beginAnswer() {
+    private void writeHeaders() {
         var ctx = connection.context();
         if (stream.isHeadersSent()) return;
         var _ = connection.encoder().writeHeaders(ctx, stream.id(), GrpcHeaders.BEGIN, 0, false, ctx.newPromise());
@@ -274,7 +274,7 @@ final class GrpcCall implements Responder {
 
     private ChannelFuture write(List<? extends MessageLite> parts) {
         var ctx = connection.context();
-        beginAnswer();
+        writeHeaders();
         var bytes = ctx.alloc().ioBuffer(size(parts));
         try {
             encode(parts, bytes);
@@ -304,7 +304,7 @@ final class GrpcCall implements Responder {
     /// Writes the trailers that end the call. If the client is still sending, resets the stream afterwards.
     private void end(Http2Headers trailers, int answerBytes) {
         var ctx = connection.context();
-        long bytes = (long) answerBytes + ANSWER_BYTES;
+        long bytes = (long) answerBytes + RESPONSE_OVERHEAD_BYTES;
         // A failed write may have closed the stream already.
         if (!isEnded) hold((long) baseBytes + CALL_BYTES);
         markEnded();

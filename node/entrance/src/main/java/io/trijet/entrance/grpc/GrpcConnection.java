@@ -52,7 +52,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
     private final Http2Connection.PropertyKey callKey;
     private final SequencedSet<GrpcCall> calls = new LinkedHashSet<>();
     private final ConnectionLimits limits;
-    private final SmallAnswers smallAnswers = new SmallAnswers(this);
+    private final SmallResponses smallResponses = new SmallResponses(this);
     private final Runnable flush = this::flushNow;
     private final BufferGauge unread = new BufferGauge(bytes -> memory().addBuffers(bytes));
     private @Nullable ChannelHandlerContext context;
@@ -129,7 +129,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
     public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
         context = ctx;
         super.handlerAdded(ctx);
-        ctx.pipeline().addFirst(limits).addBefore(ctx.name(), null, smallAnswers);
+        ctx.pipeline().addFirst(limits).addBefore(ctx.name(), null, smallResponses);
         widen(connection().connectionStream(), CONNECTION_WINDOW_BYTES);
         loop.opened(this);
         ctx.channel().closeFuture().addListener(_ -> {
@@ -195,8 +195,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
         return limits;
     }
 
-    SmallAnswers smallAnswers() {
-        return smallAnswers;
+    SmallResponses smallResponses() {
+        return smallResponses;
     }
 
     /// Returns the calls in flight, oldest first.
@@ -246,7 +246,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
 
     /// Shuts down gracefully: sends GOAWAY, and closes the connection once its calls have ended. Calls still in
     /// transit are served too; the acknowledgement of a ping shows that the last one has arrived.
-    void sendAway() {
+    void closeGracefully() {
         if (connection().goAwaySent()) return;
         goAway(Integer.MAX_VALUE);
         ping(LEAVING_PING);
@@ -270,8 +270,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
     private final class Frames extends Http2FrameAdapter {
         @Override
         public void onSettingsRead(ChannelHandlerContext ctx, Http2Settings settings) {
-            limits.greeted();
-            smallAnswers.settingsRead(settings);
+            limits.onHandshake();
+            smallResponses.settingsRead(settings);
             countAcknowledgement(ctx);
         }
 

@@ -74,8 +74,8 @@ final class GrpcConnections {
     }
 
     /// Closes the connections that are too slow. Called once per second.
-    void look() {
-        forEach(connection -> connection.limits().look());
+    void checkTimeouts() {
+        forEach(connection -> connection.limits().checkTimeouts());
     }
 
     /// Adds `count`, which may be negative, to the number of calls in flight, and returns the new number.

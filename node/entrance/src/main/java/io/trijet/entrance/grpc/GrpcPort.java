@@ -53,7 +53,7 @@ public final class GrpcPort {
         loadClasses(address);
         var bound = listener.listenWith(address, this::accept);
         connections.forEach((loop, ofLoop) -> {
-            var _ = loop.scheduleWithFixedDelay(ofLoop::look, 1, 1, TimeUnit.SECONDS);
+            var _ = loop.scheduleWithFixedDelay(ofLoop::checkTimeouts, 1, 1, TimeUnit.SECONDS);
         });
         prepareTls();
         return bound;
@@ -91,7 +91,7 @@ public final class GrpcPort {
 
     /// Asks all clients to finish their calls and connect to another node. Called before the node stops.
     public void sendAway() {
-        forEach(GrpcConnection::sendAway);
+        forEach(GrpcConnection::closeGracefully);
     }
 
     void forEach(Consumer<GrpcConnection> action) {

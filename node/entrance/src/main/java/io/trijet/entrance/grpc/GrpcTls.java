@@ -82,7 +82,7 @@ public final class GrpcTls {
     CompletableFuture<?> prepare() {
         return context()
                 .thenAcceptAsync(
-                        GrpcTls::rehearse,
+                        GrpcTls::warmUp,
                         Thread.ofPlatform().name("tls-rehearsal").daemon()::start);
     }
 
@@ -109,7 +109,7 @@ public final class GrpcTls {
                 .build();
     }
 
-    private static void rehearse(SslContext context) {
+    private static void warmUp(SslContext context) {
         try {
             var client = forHttp2(SslContextBuilder.forClient()
                             .sslProvider(SslProvider.JDK)

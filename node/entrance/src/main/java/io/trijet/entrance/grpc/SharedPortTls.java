@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// some clients support only one or the other. The first byte determines the protocol. Owned by the connection's loop.
 final class SharedPortTls extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(SharedPortTls.class);
-    private static final byte GREETING = 0x16;
+    private static final byte TLS_HANDSHAKE = 0x16;
 
     private final GrpcTls tls;
     private final GrpcConnections loop;
@@ -64,7 +64,7 @@ final class SharedPortTls extends ByteToMessageDecoder {
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
         if (isDecided) return;
         isDecided = true;
-        if (in.getByte(in.readerIndex()) == GREETING) secure(ctx);
+        if (in.getByte(in.readerIndex()) == TLS_HANDSHAKE) secure(ctx);
         else plain(ctx);
     }
 
@@ -74,7 +74,7 @@ final class SharedPortTls extends ByteToMessageDecoder {
             return;
         }
         if (tls.mode() == TlsMode.PERMISSIVE) loop.meter().add(ServerMetric.CLIENT_PLAIN_ACCEPTED, 1);
-        makeWay(ctx, false);
+        switchToHttp2(ctx, false);
     }
 
     private void reject(Channel channel, ServerMetric metric, String why) {
@@ -96,7 +96,7 @@ final class SharedPortTls extends ByteToMessageDecoder {
                                 return;
                             }
                             ctx.pipeline().addLast(handler(context, ctx.channel()));
-                            makeWay(ctx, true);
+                            switchToHttp2(ctx, true);
                             ctx.channel().config().setAutoRead(true);
                         },
                         ctx.executor());
@@ -112,7 +112,7 @@ final class SharedPortTls extends ByteToMessageDecoder {
     }
 
     /// Replaces this handler with the HTTP/2 handler. Bytes already read are passed on.
-    private void makeWay(ChannelHandlerContext ctx, boolean isTls) {
+    private void switchToHttp2(ChannelHandlerContext ctx, boolean isTls) {
         var remote = ProxyHeader.clientOf(ctx.channel());
         ctx.pipeline()
                 .addLast(GrpcConnection.of(loop, new GrpcClientConnection(remote, isTls, backlog)))

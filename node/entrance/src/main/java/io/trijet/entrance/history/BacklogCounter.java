@@ -33,17 +33,17 @@ public final class BacklogCounter {
     public static final int QUEUE_BYTES = 120;
 
     private final Predicate<String> isPaused;
-    private final BiPredicate<String, String> wants;
+    private final BiPredicate<String, String> isSubscribed;
     private Map<String, Map<QueueKey, Standstill>> before = Map.of();
     private long beforeNanos;
     /// The rotation cursor, used when there are too many lagging queues to watch at once: the number of queues that
     /// have already had their turn. Queues known to be stalled are not counted.
     private int passedCount;
 
-    /// Creates a counter. `wants` returns whether a group still subscribes to a topic.
-    public BacklogCounter(Predicate<String> isPaused, BiPredicate<String, String> wants) {
+    /// Creates a counter. `isSubscribed` returns whether a group still subscribes to a topic.
+    public BacklogCounter(Predicate<String> isPaused, BiPredicate<String, String> isSubscribed) {
         this.isPaused = isPaused;
-        this.wants = wants;
+        this.isSubscribed = isSubscribed;
     }
 
     /// Returns the shard's current lag and stall times, watching at most `maxQueues` queues.
@@ -77,14 +77,14 @@ public final class BacklogCounter {
         }
 
         void add(NodeView.Lag lag) {
-            if (lag.messages() == 0 || !wants.test(lag.group(), lag.queue().topic())) return;
+            if (lag.messages() == 0 || !isSubscribed.test(lag.group(), lag.queue().topic())) return;
             sum += lag.messages();
             if (isPaused.test(lag.group())) return;
             var earlier = before.getOrDefault(lag.group(), Map.of()).get(lag.queue());
-            if (earlier != null && room > 0 && (stands(lag, earlier) || holds(lag, earlier)))
+            if (earlier != null && room > 0 && (isStalled(lag, earlier) || holds(lag, earlier)))
                 watch(
                         lag,
-                        stands(lag, earlier) ? earlier.millis() + passedMillis : 0,
+                        isStalled(lag, earlier) ? earlier.millis() + passedMillis : 0,
                         holds(lag, earlier) ? earlier.heldMillis() + passedMillis : 0);
             else if (otherCount++ >= passedCount && candidates.size() < room) candidates.add(lag);
         }
@@ -95,7 +95,7 @@ public final class BacklogCounter {
             passedCount = passedCount + count < otherCount ? passedCount + count : 0;
         }
 
-        private boolean stands(NodeView.Lag lag, Standstill earlier) {
+        private boolean isStalled(NodeView.Lag lag, Standstill earlier) {
             return lag.messages() > lag.inFlight() && earlier.queueOffset() == offset(lag);
         }
 

@@ -30,24 +30,24 @@ public final class ClusterHistory {
 
     /// An event with its origin: the node, the start time of the node's process, and the event's sequence number in
     /// that process.
-    record Noted(String node, long startedMillis, long number, long atMillis, String kind, String text, String who) {}
+    record RecordedEvent(String node, long startedMillis, long number, long atMillis, String kind, String text, String who) {}
 
     /// Identifies the latest event received from a node.
     public record Cursor(long startedMillis, long number) {}
 
     private final HistoryFile<ClusterSample> samples;
-    private final HistoryFile<Noted> events;
+    private final HistoryFile<RecordedEvent> events;
     private final Map<String, Cursor> cursors = new HashMap<>();
 
     /// Loads the history from the node's data directory.
     public ClusterHistory(Path data) {
         samples = new HistoryFile<>(
                 data.resolve("history-samples.jsonl"), ClusterSample.class, (int) LONGEST.dividedBy(STEP));
-        events = new HistoryFile<>(data.resolve("history-events.jsonl"), Noted.class, MAX_EVENTS);
+        events = new HistoryFile<>(data.resolve("history-events.jsonl"), RecordedEvent.class, MAX_EVENTS);
         events.entries().forEach(this::advance);
     }
 
-    private void advance(Noted event) {
+    private void advance(RecordedEvent event) {
         cursors.put(event.node, new Cursor(event.startedMillis, event.number));
     }
 
@@ -70,7 +70,7 @@ public final class ClusterHistory {
     /// Adds a node's new events, which must follow its cursor, and advances the cursor.
     public void add(String node, NodeActivity activity) {
         var added = activity.events().stream()
-                .map(event -> new Noted(
+                .map(event -> new RecordedEvent(
                         node,
                         activity.startedMillis(),
                         event.number(),
@@ -113,7 +113,7 @@ public final class ClusterHistory {
         var lastBySubject = new HashMap<String, Integer>();
         var found = events.entries().stream()
                 .filter(event -> event.atMillis >= fromMillis)
-                .sorted(Comparator.comparingLong(Noted::atMillis))
+                .sorted(Comparator.comparingLong(RecordedEvent::atMillis))
                 .toList();
         for (var event : found) {
             var subject = event.kind + " " + MemberWatch.subject(event.kind, event.text);
@@ -131,10 +131,10 @@ public final class ClusterHistory {
         return merged;
     }
 
-    private static int indexOfSame(Noted event, List<ClusterEvent> merged) {
+    private static int indexOfSame(RecordedEvent event, List<ClusterEvent> merged) {
         for (int i = merged.size() - 1; i >= 0; i--) {
             var other = merged.get(i);
-            if (event.atMillis - other.atMillis() > NodeEvents.SAME_WITHIN_MILLIS) break;
+            if (event.atMillis - other.atMillis() > NodeEvents.DUPLICATE_WINDOW_MILLIS) break;
             if (other.text().equals(event.text) && other.who().equals(event.who)) return i;
             if (other.kind().equals(event.kind)
                     && other.seenBy().contains(event.node)

@@ -29,7 +29,7 @@ final class HistoryFile<T> {
     /// The number of lines in the file. The file is rewritten when this would exceed twice `maxEntries`.
     private int lineCount;
     /// Whether the file must be rewritten, because it may end with a partial line or lack entries.
-    private boolean isInDoubt = true;
+    private boolean needsRewrite = true;
     private boolean hasFailed;
 
     HistoryFile(Path file, Class<T> type, int maxEntries) {
@@ -61,7 +61,7 @@ final class HistoryFile<T> {
         if (added.isEmpty()) return;
         keep(Stream.concat(entries.stream(), added.stream()).toList());
         try {
-            if (isInDoubt || lineCount + added.size() > 2 * maxEntries) rewrite();
+            if (needsRewrite || lineCount + added.size() > 2 * maxEntries) rewrite();
             else append(added);
             hasFailed = false;
         } catch (IOException e) {
@@ -87,7 +87,7 @@ final class HistoryFile<T> {
             Files.deleteIfExists(next);
         }
         lineCount = entries.size();
-        isInDoubt = false;
+        needsRewrite = false;
     }
 
     private byte[] lines(List<T> some) {
@@ -100,6 +100,6 @@ final class HistoryFile<T> {
     private void failed(IOException e) {
         if (!hasFailed) LOG.warn("history is kept in memory only file={} reason=\"{}\"", file, e.toString());
         hasFailed = true;
-        isInDoubt = true;
+        needsRewrite = true;
     }
 }

@@ -64,11 +64,11 @@ final class AccessLists {
                 throttled.merge(
                         one.who() + " " + one.quota(),
                         new ThrottledRow(one.who(), one.quota(), one.limit(), one.groups()),
-                        AccessLists::both);
+                        AccessLists::merge);
         return new QuotaList(quotas, List.copyOf(throttled.values()), MemberSurvey.missing(nodes));
     }
 
-    private static ThrottledRow both(ThrottledRow one, ThrottledRow other) {
+    private static ThrottledRow merge(ThrottledRow one, ThrottledRow other) {
         return new ThrottledRow(
                 one.who(),
                 one.quota(),

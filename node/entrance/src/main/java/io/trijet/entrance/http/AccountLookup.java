@@ -38,7 +38,7 @@ record AccountLookup(ClusterQueries cluster, NodeView view, boolean isUpgraded) 
         if (!isUpgraded) return nearest(group);
         return sum(shard -> shard.replication()
                 .leader()
-                .map(leader -> cluster.askMember(leader, shard.name(), accountsOf(group)))
+                .map(leader -> cluster.queryMember(leader, shard.name(), accountsOf(group)))
                 .orElse(Optional::empty));
     }
 
@@ -86,18 +86,18 @@ record AccountLookup(ClusterQueries cluster, NodeView view, boolean isUpgraded) 
     }
 
     private <T> Pending<T> ask(String shard, OperatorCall<T> call) {
-        return mayAsk(shard) ? cluster.ask(shard, call) : Optional::empty;
+        return mayAsk(shard) ? cluster.query(shard, call) : Optional::empty;
     }
 
     private boolean mayAsk(String shard) {
-        return isUpgraded || cluster.isKept(shard);
+        return isUpgraded || cluster.hasLocalReplica(shard);
     }
 
     /// Infers a message's progress from the consumer offsets, which every version reports. Offsets do not show
     /// which timers and popped messages are pending.
     private Optional<MessageProgress> byOffsets(String group, MessageQueue queue, long queueOffset) {
         var request = new AdminRequest.DescribeConsumeStats(group, List.of(queue.topic()));
-        return cluster.ask(queue.brokerName(), request).await().map(stats -> {
+        return cluster.query(queue.brokerName(), request).await().map(stats -> {
             var read = stats.queues().get(queue);
             if (read == null) return MessageProgress.of(Stage.UNKNOWN);
             if (queueOffset >= read.pullOffset())

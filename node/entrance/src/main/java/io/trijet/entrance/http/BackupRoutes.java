@@ -50,12 +50,12 @@ record BackupRoutes(NodeQueries queries, Consumer<ServerRequest> guard) {
     }
 
     private BackupSource cluster() {
-        var node = queries.known().config();
-        if (node.added().areMissed())
+        var node = queries.requiredNode().config();
+        if (node.added().lacksAdvertisedShard())
             throw new Problem(
                     409,
                     "Broker names are missing",
-                    "this node has not opened " + String.join(", ", node.added().lacking()) + " yet",
+                    "this node has not opened " + String.join(", ", node.added().unopened()) + " yet",
                     "restart it, or use another node");
         return new BackupSource(
                 node.cluster(),
@@ -177,7 +177,7 @@ record BackupRoutes(NodeQueries queries, Consumer<ServerRequest> guard) {
         var shard = request.query()
                 .first("group")
                 .orElseThrow(() -> Problem.wrongParameter("group is missing", "GET /v1/backup lists the broker names"));
-        queries.requireKept(shard);
+        queries.requireLocalReplica(shard);
         return shard;
     }
 }

@@ -47,7 +47,7 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
     private Verdict forClients() {
         var rejection = queries.rejectsClients();
         if (rejection.isPresent()) return new Verdict(503, rejection.get());
-        var node = queries.known().parts();
+        var node = queries.requiredNode().parts();
         return node.requests().moves().isAvoided()
                 ? new Verdict(
                         AVOIDED,
@@ -59,7 +59,7 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
     private Verdict forLeader(String name) {
         var rejection = queries.rejectsClients();
         if (rejection.isPresent()) return new Verdict(503, rejection.get());
-        var node = queries.known().parts();
+        var node = queries.requiredNode().parts();
         int number = node.config().shardNumber(name);
         if (number < 0)
             return new Verdict(404, "the broker names are " + node.config().shards());
@@ -69,14 +69,14 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
     }
 
     private BalancerTargets targets() {
-        var node = queries.known().config();
+        var node = queries.requiredNode().config();
         var config = facts.get().config();
         var ports = new ArrayList<BalancerTargets.Port>();
         for (var name : List.of("namesrv", "grpc"))
             Optional.ofNullable(facts.get().addresses().get(name))
                     .map(Address::parse)
                     .ifPresent(listen ->
-                            ports.add(new BalancerTargets.Port(name, "", listen.port(), reached(listen, node))));
+                            ports.add(new BalancerTargets.Port(name, "", listen.port(), reachableAddress(listen, node))));
         for (int number = 0; number < Math.max(1, node.addresses().size()); number++) addBroker(number, node, ports);
         removeConflictingVipPorts(ports);
         return new BalancerTargets(
@@ -85,7 +85,7 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
                 node.publicAddress().map(PublicAddress::host).orElse(""),
                 !config.remoting().proxies().isEmpty(),
                 URI.create(node.settings().nameServer().httpUrl()).getScheme() + "://"
-                        + reached(config.listening().http(), node),
+                        + reachableAddress(config.listening().http(), node),
                 ports);
     }
 
@@ -96,11 +96,11 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
         int publicPort = node.publicAddress().map(one -> one.of(number).port()).orElse(own.port());
         var brokerName = number < node.shards().size() ? node.shards().get(number) : "";
         var name = "broker-" + (number + 1);
-        ports.add(new BalancerTargets.Port(name, brokerName, publicPort, reached(own, node)));
+        ports.add(new BalancerTargets.Port(name, brokerName, publicPort, reachableAddress(own, node)));
         for (var vip : listening.more())
             if (vip.isOptional() && vip.shard() == number)
                 ports.add(new BalancerTargets.Port(
-                        name + VIP_SUFFIX, brokerName, publicPort - VIP_STEP, reached(vip.listen(), node)));
+                        name + VIP_SUFFIX, brokerName, publicPort - VIP_STEP, reachableAddress(vip.listen(), node)));
     }
 
     /// Removes each VIP port whose public port is already in use, as happens when public ports are 2 apart. A
@@ -113,7 +113,7 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
         ports.removeIf(port -> port.name().endsWith(VIP_SUFFIX) && taken.contains(port.publicPort()));
     }
 
-    private static String reached(Address listen, NodeConfig node) {
+    private static String reachableAddress(Address listen, NodeConfig node) {
         return (WILDCARDS.contains(listen.host())
                         ? new Address(node.own().broker().host(), listen.port())
                         : listen)

@@ -32,7 +32,7 @@ record BrokerNameRoutes(NodeQueries queries, HttpAccess access, Supplier<NodeLis
     }
 
     private BrokerNames names() {
-        var node = queries.known();
+        var node = queries.requiredNode();
         var added = node.nodeList().added();
         var closed = node.view().shards().getFirst().state().keyValues(BrokerState.CLOSED_BROKERS);
         var names = new ArrayList<BrokerName>();
@@ -56,7 +56,7 @@ record BrokerNameRoutes(NodeQueries queries, HttpAccess access, Supplier<NodeLis
     /// Adds a broker name. Adding an existing one changes nothing, so the request may be retried.
     private void add(ServerRequest request, ServerResponse response) {
         var name = ControlChanges.body(access, request).path("name").asString("");
-        NodeConfig.faultOfName(name).ifPresent(fault -> {
+        NodeConfig.shardNameError(name).ifPresent(fault -> {
             throw Problem.wrongParameter(fault, "send for example {\"name\":\"broker-d\"}");
         });
         if (names().brokerNames().stream().noneMatch(known -> known.name().equals(name))) {

@@ -27,7 +27,7 @@ record ChangeLog(NodeQueries node, HttpAccess access) {
     }
 
     /// Called after the response was sent. Records the change if it succeeded or if its outcome is unknown.
-    void answered(ServerRequest request, ServerResponse response) {
+    void recordIfApplied(ServerRequest request, ServerResponse response) {
         int status = response.status().code();
         if (status / 100 != 2 && status != 504) return;
         request.context()

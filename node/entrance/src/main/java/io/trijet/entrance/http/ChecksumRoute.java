@@ -50,13 +50,13 @@ final class ChecksumRoute {
             var soon = caller.within(interval);
             response.header(HeaderNames.CONTENT_TYPE, "application/json");
             if (soon.isPresent()) response.send(json.apply(page(shard, soon.get())));
-            else answerLate(response, shard, caller);
+            else respondWithKeepAlive(response, shard, caller);
         }
     }
 
     /// Sends empty lines until the checksum is ready, and then the result. The stream is closed only after a
     /// complete response, so an exception aborts the connection.
-    private void answerLate(ServerResponse response, String shard, Caller caller) {
+    private void respondWithKeepAlive(ServerResponse response, String shard, Caller caller) {
         try {
             var body = response.outputStream();
             var found = Optional.<LogChecksum>empty();
@@ -89,7 +89,7 @@ final class ChecksumRoute {
                 return Optional.empty();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw Problem.notYet();
+                throw Problem.notReady();
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof Problem rejected) throw rejected;
                 throw new IllegalStateException("only a Problem can complete this future exceptionally", e);

@@ -55,16 +55,16 @@ record ClusterQueries(NodeQueries node) {
     }
 
     private OperatorRequests requests() {
-        return node.known().requests();
+        return node.requiredNode().requests();
     }
 
     /// Queries this node's replica of a shard, or the leader if that is necessary.
-    <T> PendingCall<T> ask(String shard, OperatorCall<T> call) {
+    <T> PendingCall<T> query(String shard, OperatorCall<T> call) {
         return pending(call, QUERY_TIMEOUT, reply -> requests().submit(shard, call, OPERATOR, reply));
     }
 
     /// Queries a member's own replica of a shard.
-    <T> Pending<T> askMember(NodeId member, String shard, OperatorCall<T> call) {
+    <T> Pending<T> queryMember(NodeId member, String shard, OperatorCall<T> call) {
         return pending(call, QUERY_TIMEOUT, reply -> requests().submitTo(member, shard, call, reply));
     }
 
@@ -85,14 +85,14 @@ record ClusterQueries(NodeQueries node) {
 
     /// Submits a call to the first shard, which stores the cluster's metadata.
     <T> PendingCall<T> submitToController(OperatorCall<T> call) {
-        return submit(node.known().config().shards().getFirst(), call);
+        return submit(node.requiredNode().config().shards().getFirst(), call);
     }
 
     /// Returns the stored messages that a shard finds. If the lookup fails, the list is empty and `whenUnknown` gets
     /// the reason.
     List<StoredMessage> messages(
             String shard, OperatorCall<List<StoredMessage>> lookup, Consumer<Problem> whenUnknown) {
-        var outcome = ask(shard, lookup).awaitOutcome();
+        var outcome = query(shard, lookup).awaitOutcome();
         var hint = "try again, or use another node";
         if (outcome instanceof CallOutcome.Rejected<?> rejected)
             whenUnknown.accept(new Problem(503, "Lookup failed", shard + ": " + rejected.message(), hint));
@@ -103,24 +103,24 @@ record ClusterQueries(NodeQueries node) {
 
     /// Reads a page of a queue from this node's replica, even if it is a follower. Queries the leader if this node
     /// has no replica.
-    QueuePage page(String shard, QueuePage.Wanted wanted) {
-        if (!isKept(shard))
-            return ask(shard, QueuePageHandler.request(wanted))
+    QueuePage page(String shard, QueuePage.Range wanted) {
+        if (!hasLocalReplica(shard))
+            return query(shard, QueuePageHandler.request(wanted))
                     .await()
                     .map(page -> new QueuePage(page.messages(), page.next(), page.isAtEnd()))
-                    .orElseThrow(() -> unanswered(shard));
+                    .orElseThrow(() -> noResponse(shard));
         var page = new PendingQuery<QueuePage>();
-        node.known().queuePage(shard, wanted, page);
+        node.requiredNode().queuePage(shard, wanted, page);
         return page.await(QUERY_TIMEOUT)
                 .orElseThrow(() -> new Problem(
                         504, "No answer in time", "the node is too busy to read messages", "try again in a moment"));
     }
 
-    boolean isKept(String shard) {
-        return node.known().keptElsewhere(shard).isEmpty();
+    boolean hasLocalReplica(String shard) {
+        return node.requiredNode().keptElsewhere(shard).isEmpty();
     }
 
-    static Problem unanswered(String shard) {
+    static Problem noResponse(String shard) {
         return new Problem(
                 504,
                 "No answer in time",
@@ -131,13 +131,13 @@ record ClusterQueries(NodeQueries node) {
     /// Returns the offset ranges of the topic's queues in a shard, omitting queues that never had a message. Uses
     /// this node's replica, or else the leader; returns empty if the leader does not respond or returns an error.
     Optional<SortedMap<QueueKey, QueueRange>> queues(ShardView shard, String topic) {
-        return askQueues(shard, topic).await();
+        return queryQueues(shard, topic).await();
     }
 
     /// Starts the query of `queues` without waiting for the result, so that several can run in parallel.
-    Pending<SortedMap<QueueKey, QueueRange>> askQueues(ShardView shard, String topic) {
-        if (isKept(shard.name())) return () -> Optional.of(TopicPages.ranges(shard, topic));
-        var asked = ask(shard.name(), new AdminRequest.DescribeTopicStats(topic));
+    Pending<SortedMap<QueueKey, QueueRange>> queryQueues(ShardView shard, String topic) {
+        if (hasLocalReplica(shard.name())) return () -> Optional.of(TopicPages.ranges(shard, topic));
+        var asked = query(shard.name(), new AdminRequest.DescribeTopicStats(topic));
         return () -> asked.await().map(stats -> queuesOf(stats, topic));
     }
 

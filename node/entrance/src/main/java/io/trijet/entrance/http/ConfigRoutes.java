@@ -167,7 +167,7 @@ final class ConfigRoutes {
     /// Throws a `Problem` if the caller is a cluster user but not a super user. Callers that the node trusts
     /// without a user are its operators, and may change settings.
     private void checkSuper(ServerRequest request) {
-        var users = node.known().catalog().access();
+        var users = node.requiredNode().catalog().access();
         access.checkSuper(request, name -> {
             var user = users.user(name);
             return user == null || user.isSuper();

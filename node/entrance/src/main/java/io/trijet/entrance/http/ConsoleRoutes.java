@@ -33,7 +33,7 @@ final class ConsoleRoutes {
     private static final Pattern VIEW = Pattern.compile("#/[!-~]*");
     /// The default page size of lists. Also the maximum page size for consumer groups, because each group needs its
     /// own queries.
-    private static final int LISTED = 100;
+    private static final int DEFAULT_PAGE_SIZE = 100;
     /// The longest span of history that can be requested: one year.
     private static final int MAX_MINUTES = 365 * 24 * 60;
 
@@ -82,13 +82,13 @@ final class ConsoleRoutes {
                 routing,
                 "users",
                 _ -> AccessLists.users(
-                        node.known().catalog().access(),
-                        node.known().config().settings().access().mode()));
+                        node.requiredNode().catalog().access(),
+                        node.requiredNode().config().settings().access().mode()));
         answer(
                 routing,
                 "quotas",
                 _ -> AccessLists.quotas(
-                        node.known().catalog().settings(),
+                        node.requiredNode().catalog().settings(),
                         new MemberSurvey(cluster, node.requiredView())
                                 .ofThrottled()
                                 .get()));
@@ -104,7 +104,7 @@ final class ConsoleRoutes {
             var by = request.query().first("by").orElse("topic");
             return TrafficPages.list(cluster, node.requiredView(), by, part(request, MAX_LISTED));
         });
-        answer(routing, "consumers", request -> consumers.list(part(request, LISTED)));
+        answer(routing, "consumers", request -> consumers.list(part(request, DEFAULT_PAGE_SIZE)));
         answer(routing, "consumer", request -> {
             access.checkReading(request, required(request, "name"));
             return consumers.one(required(request, "name"));
@@ -123,7 +123,7 @@ final class ConsoleRoutes {
             return tracer.trace(required(request, "id"));
         });
         answer(routing, "body", this::body);
-        routing.post("/v1/console/send-again", this::sendAgain);
+        routing.post("/v1/console/send-again", this::redriveDeadLetter);
     }
 
     private ConsolePages.TopicPage topic(String name) {
@@ -169,7 +169,7 @@ final class ConsoleRoutes {
                 .first("view")
                 .filter(place -> VIEW.matcher(place).matches())
                 .orElse("");
-        if (logins.isPossible() && request.query().first("user").isEmpty()) {
+        if (logins.isConfigured() && request.query().first("user").isEmpty()) {
             logins.begin(request, response, view);
             return;
         }
@@ -207,7 +207,7 @@ final class ConsoleRoutes {
         }
     }
 
-    private void sendAgain(ServerRequest request, ServerResponse response) {
+    private void redriveDeadLetter(ServerRequest request, ServerResponse response) {
         var body = ControlChanges.uncheckedBody(access, request);
         var consumer = body.path("consumer").asString("");
         access.checkDeadLetters(request, consumer);
@@ -224,7 +224,7 @@ final class ConsoleRoutes {
                 id,
                 request.remotePeer().host());
         ChangeLog.describe(request, NodeEvents.Kind.GROUP, "dead letters of group " + consumer + " redriven");
-        send(response, deadLetters.sendAgain(consumer, id, times.intValue()));
+        send(response, deadLetters.redriveById(consumer, id, times.intValue()));
     }
 
     private static ListPart part(ServerRequest request, int maxRows) {
@@ -233,11 +233,11 @@ final class ConsoleRoutes {
                 query.first("search").orElse("").strip(),
                 query.first("sort").orElse(""),
                 number(request, "from", 0, 0, Integer.MAX_VALUE),
-                number(request, "limit", LISTED, 1, maxRows));
+                number(request, "limit", DEFAULT_PAGE_SIZE, 1, maxRows));
     }
 
-    private static int number(ServerRequest request, String name, int usual, int min, int max) {
-        if (request.query().first(name).isEmpty()) return usual;
+    private static int number(ServerRequest request, String name, int defaultValue, int min, int max) {
+        if (request.query().first(name).isEmpty()) return defaultValue;
         return Math.clamp(ControlApi.position(request, name), min, max);
     }
 

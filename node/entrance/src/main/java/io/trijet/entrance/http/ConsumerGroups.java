@@ -91,7 +91,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                 .sum();
         var left = new AtomicInteger(MAX_QUERIES / Math.max(1, replicas));
         var answers = asked.stream()
-                .map(each -> new Answers(view, each, isLate -> isLate && left.getAndDecrement() > 0))
+                .map(each -> new Responses(view, each, isLate -> isLate && left.getAndDecrement() > 0))
                 .toList();
         var quotas = throttled.get();
         return new ConsumerList(
@@ -112,7 +112,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
         require(view, group);
         var throttled = new MemberSurvey(cluster, view).ofThrottled();
         var account = new AccountLookup(cluster, view).ofLeaders(group);
-        return new Answers(view, queries(view, group, account), _ -> true).page(throttled.get());
+        return new Responses(view, queries(view, group, account), _ -> true).page(throttled.get());
     }
 
     static void require(NodeView view, String group) {
@@ -125,16 +125,16 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
     }
 
     private Queries queries(NodeView view, String group, Pending<GroupAccount> account) {
-        var members = cluster.askMember(
+        var members = cluster.queryMember(
                 view.self(), view.shards().getFirst().name(), new ConsoleRequest.MembersOfGroup(group));
         var progress = new LinkedHashMap<String, Pending<ConsumeStats>>();
         for (var each : view.shards())
             progress.put(
-                    each.name(), cluster.ask(each.name(), new AdminRequest.DescribeConsumeStats(group, List.of())));
+                    each.name(), cluster.query(each.name(), new AdminRequest.DescribeConsumeStats(group, List.of())));
         var topic = Names.deadLetterTopic(group);
         boolean hasDeadLetters = view.shards().getFirst().state().catalog().topic(topic) != null;
         var deadLetters = new LinkedHashMap<String, Pending<SortedMap<QueueKey, QueueRange>>>();
-        if (hasDeadLetters) for (var each : view.shards()) deadLetters.put(each.name(), cluster.askQueues(each, topic));
+        if (hasDeadLetters) for (var each : view.shards()) deadLetters.put(each.name(), cluster.queryQueues(each, topic));
         return new Queries(group, members, account, progress, deadLetters);
     }
 
@@ -160,7 +160,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
     }
 
     private Optional<Oldest> oldest(MessageQueue queue, long offset) {
-        var wanted = new QueuePage.Wanted(
+        var wanted = new QueuePage.Range(
                 new QueueKey(queue.topic(), queue.queueId()), new QueuePage.Start.Offset(offset), false, 1);
         return cluster.page(queue.brokerName(), wanted).messages().stream()
                 .findFirst()
@@ -170,7 +170,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
 
     /// The cluster's responses about one group. `asksReplicas` receives whether the group's oldest message is
     /// overdue, and returns whether to query the replicas for the group's activity too.
-    private final class Answers {
+    private final class Responses {
         private final NodeView view;
         private final String group;
         private final Optional<GroupClients> clients;
@@ -182,7 +182,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
         private final boolean isLate;
         private final Supplier<List<Reply<GroupActivity>>> activity;
 
-        Answers(NodeView view, Queries asked, Predicate<Boolean> asksReplicas) {
+        Responses(NodeView view, Queries asked, Predicate<Boolean> asksReplicas) {
             this.view = view;
             group = asked.group;
             clients = asked.members.await().map(GroupClients::new);
@@ -200,7 +200,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                     .flatMap(queue -> queue.oldest.stream())
                     .map(Oldest::storedMillis)
                     .min(Comparator.naturalOrder());
-            long lateMillis = node.known().parts().clock().wallMillis() - BacklogCounter.STUCK_AFTER.toMillis();
+            long lateMillis = node.requiredNode().parts().clock().wallMillis() - BacklogCounter.STUCK_AFTER.toMillis();
             isLate = oldestMillis.filter(millis -> millis <= lateMillis).isPresent();
             activity = asksReplicas.test(isLate)
                     ? new MemberSurvey(cluster, view).ofReplicas(new ConsoleRequest.DescribeGroupActivity(group))

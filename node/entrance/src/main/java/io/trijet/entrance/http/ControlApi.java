@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 /// Every response is JSON that ends with a newline, or a table for `?format=table`; every error is a problem with a
 /// hint. `HEAD` works wherever `GET` does. `ControlChanges` has the routes that change state.
 public final class ControlApi implements AutoCloseable {
-    private static final int LONGEST_BODY = 64 * 1024;
+    private static final int MAX_BODY_BYTES = 64 * 1024;
     /// The maximum number of open connections. At the limit, a new connection replaces one that is waiting for its
     /// peer.
     public static final int MAX_CONNECTIONS = 128;
@@ -63,7 +63,7 @@ public final class ControlApi implements AutoCloseable {
     private final HttpAccess access;
     private final HttpConnections connections;
     private final ChecksumRoute checksums;
-    private final LargeAnswers largeAnswers = new LargeAnswers(LargeAnswers.PATIENCE);
+    private final LargeAnswers largeAnswers = new LargeAnswers(LargeAnswers.ACQUIRE_TIMEOUT);
     private final HistoryRecorder history;
     private final WebServer server;
     private final Supplier<ProcessFacts> facts;
@@ -84,7 +84,7 @@ public final class ControlApi implements AutoCloseable {
         this.metrics = metrics;
         history = new HistoryRecorder(queries, data);
         checksums =
-                new ChecksumRoute(queries::checksum, queries::isAlive, HttpAnswers::written, ChecksumRoute.INTERVAL);
+                new ChecksumRoute(queries::checksum, queries::isAlive, HttpAnswers::encode, ChecksumRoute.INTERVAL);
         var listen = facts.get().config().listening().http();
         var address = resolved(listen, "http-listen");
         boolean isReachable = !address.isLoopbackAddress();
@@ -103,13 +103,13 @@ public final class ControlApi implements AutoCloseable {
                 .address(address)
                 .port(listen.port())
                 .shutdownHook(false)
-                .maxPayloadSize(LONGEST_BODY)
+                .maxPayloadSize(MAX_BODY_BYTES)
                 .routing(this::routes);
         connections = HttpConnections.of(
                 builder,
                 HttpConnections.Limits.standard(MAX_CONNECTIONS),
                 () -> meter.add(ServerMetric.HTTP_CONNECTIONS_SLOW, 1));
-        tls.http(this::secure).ifPresent(builder::tls);
+        tls.http(this::reloadCertificate).ifPresent(builder::tls);
         server = builder.build().start();
         // If Helidon cannot bind the port, it logs the error and stops without throwing.
         if (!server.isRunning()) {
@@ -120,7 +120,7 @@ public final class ControlApi implements AutoCloseable {
     }
 
     /// Switches to a new TLS certificate for subsequent connections.
-    private void secure(Tls changed) {
+    private void reloadCertificate(Tls changed) {
         server.reloadTls(changed);
     }
 
@@ -150,7 +150,7 @@ public final class ControlApi implements AutoCloseable {
                 response.status(303).header(HeaderNames.LOCATION, Logins.PAGE).send();
             else serve(request, response, chain::proceed);
         });
-        get(routing, "/", ControlApi::front);
+        get(routing, "/", ControlApi::serveRoot);
         get(routing, "/health/live", (_, response) -> live(response));
         get(routing, "/health/ready", (_, response) -> ready(response));
         // HAProxy's health checks use OPTIONS by default.
@@ -186,7 +186,7 @@ public final class ControlApi implements AutoCloseable {
 
     private void serve(ServerRequest request, ServerResponse response, Runnable route) {
         largeAnswers.serve(request.path().path(), route);
-        if (request.prologue().method().equals(Method.POST)) new ChangeLog(queries, access).answered(request, response);
+        if (request.prologue().method().equals(Method.POST)) new ChangeLog(queries, access).recordIfApplied(request, response);
     }
 
     private void failed(ServerRequest request, ServerResponse response, Throwable fault) {
@@ -202,7 +202,7 @@ public final class ControlApi implements AutoCloseable {
             return false;
         } catch (Problem problem) {
             boolean isPage = request.path().path().equals("/console");
-            if (problem.status() == 401 && isPage && logins.isPossible()) return true;
+            if (problem.status() == 401 && isPage && logins.isConfigured()) return true;
             throw problem;
         }
     }
@@ -244,7 +244,7 @@ public final class ControlApi implements AutoCloseable {
     }
 
     /// Serves the root path: redirects a browser to the console, and sends other clients a list of links.
-    private static void front(ServerRequest request, ServerResponse response) {
+    private static void serveRoot(ServerRequest request, ServerResponse response) {
         boolean isBrowser = request.headers()
                 .first(HeaderNames.ACCEPT)
                 .filter(accepted -> accepted.contains("text/html"))

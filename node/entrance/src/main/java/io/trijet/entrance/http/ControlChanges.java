@@ -193,8 +193,8 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
     /// Authenticates the caller and returns the JSON body. The route must check permissions itself, once it knows
     /// which resources the request affects.
     static JsonNode uncheckedBody(HttpAccess access, ServerRequest request) {
-        access.checkForm(request);
-        access.checkKnown(request);
+        access.rejectCrossSite(request);
+        access.checkAuthenticated(request);
         return requireNoDryRun(read(request));
     }
 

@@ -25,8 +25,8 @@ import java.util.concurrent.locks.LockSupport;
 /// records every redrive, even across a crash. The caller passes the number of earlier redrives and is rejected if that
 /// number has changed. The leader rejects a copy that is stored meanwhile (`RedriveGuard`).
 final class DeadLetters {
-    private static final Duration LOOK_PAUSE = Duration.ofMillis(100);
-    private static final int MAX_LOOKS = 10;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final int MAX_POLLS = 10;
 
     private final ClusterQueries cluster;
     private final TopicReader reader;
@@ -61,13 +61,13 @@ final class DeadLetters {
     }
 
     /// Redrives the dead letter with this id, provided that it has been redriven exactly `times` times before.
-    RedriveResult sendAgain(String consumer, String id, int times) {
+    RedriveResult redriveById(String consumer, String id, int times) {
         var letter = find(consumer, id);
         var uniqueKey = letter.properties().get(PropertyNames.UNIQUE_KEY);
         var known = history(consumer, id, uniqueKey);
         // A redrive is acknowledged before its copy is indexed here.
-        for (int looks = 1; known.timesMillis().size() < times && looks < MAX_LOOKS; looks++) {
-            LockSupport.parkNanos(LOOK_PAUSE.toNanos());
+        for (int polls = 1; known.timesMillis().size() < times && polls < MAX_POLLS; polls++) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             known = history(consumer, id, uniqueKey);
         }
         int before = known.timesMillis().size();

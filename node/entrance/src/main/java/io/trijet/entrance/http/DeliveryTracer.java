@@ -84,6 +84,6 @@ final class DeliveryTracer {
     }
 
     private static <T> T required(Optional<T> answer, FoundMessage about) {
-        return answer.orElseThrow(() -> ClusterQueries.unanswered(about.brokerName()));
+        return answer.orElseThrow(() -> ClusterQueries.noResponse(about.brokerName()));
     }
 }

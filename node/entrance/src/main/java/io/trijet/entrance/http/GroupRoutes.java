@@ -106,7 +106,7 @@ final class GroupRoutes {
 
     /// Rejects the reset of a broadcasting group, because only the first client to pull would apply the reset.
     private void rejectBroadcasting(String group) {
-        var members = node.known().parts().clients().memberships().of(group);
+        var members = node.requiredNode().parts().clients().memberships().of(group);
         if (members != null && members.first().model() == MessageModel.BROADCASTING)
             throw new Problem(
                     409,
@@ -154,7 +154,7 @@ final class GroupRoutes {
 
     private Move move(JsonNode queue) {
         var shard = text(queue, "group").orElse("");
-        if (node.known().config().shardNumber(shard) < 0)
+        if (node.requiredNode().config().shardNumber(shard) < 0)
             throw Problem.wrongParameter("broker name '" + shard + "' does not exist", "trijet broker list shows them");
         return new Move(new MessageQueue(text(queue, "topic").orElse(""), shard, queueId(queue)), number(queue, "to"));
     }
@@ -181,7 +181,7 @@ final class GroupRoutes {
     }
 
     private void setPausedOnEachShard(String group, boolean isPaused) {
-        var configs = node.known().catalog().groupOnEach(node.known().config().shards(), group);
+        var configs = node.requiredNode().catalog().groupOnEach(node.requiredNode().config().shards(), group);
         var asked = new LinkedHashMap<String, ClusterQueries.PendingCall<?>>();
         configs.forEach((shard, config) ->
                 asked.put(shard, cluster.submitToController(new PauseGroupCall(shard, config, isPaused))));

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 /// including that of nodes that have since died.
 final class HistoryRecorder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryRecorder.class);
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final NodeQueries node;
     private final ClusterQueries cluster;
@@ -60,8 +60,8 @@ final class HistoryRecorder implements AutoCloseable {
     }
 
     HistoryPage page(Duration span) {
-        var known = node.known();
-        return history.orElseThrow(Problem::notYet)
+        var known = node.requiredNode();
+        return history.orElseThrow(Problem::notReady)
                 .page(known.config().self().name(), span, known.parts().clock().wallMillis());
     }
 
@@ -78,16 +78,16 @@ final class HistoryRecorder implements AutoCloseable {
     private void run() {
         try {
             boolean isClosed = false;
-            while (!isClosed && node.served().isEmpty()) isClosed = isClosedSoon();
+            while (!isClosed && node.served().isEmpty()) isClosed = awaitClosed();
             // Record even if already closed: the node may have started serving since the last poll.
-            if (node.served().isPresent()) record(node.known(), new ClusterHistory(data));
+            if (node.served().isPresent()) record(node.requiredNode(), new ClusterHistory(data));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private boolean isClosedSoon() throws InterruptedException {
-        return closed.await(LOOK.toMillis(), TimeUnit.MILLISECONDS);
+    private boolean awaitClosed() throws InterruptedException {
+        return closed.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void record(BrokerNode broker, ClusterHistory kept) throws InterruptedException {
@@ -101,11 +101,11 @@ final class HistoryRecorder implements AutoCloseable {
         var watch = new MemberWatch(events);
         var memory = broker.parts().environment().memory().open(MemoryShare.STATISTICS);
         long dueNanos = System.nanoTime();
-        for (boolean isClosed = closed.getCount() == 0; !isClosed; isClosed = isClosedSoon()) {
+        for (boolean isClosed = closed.getCount() == 0; !isClosed; isClosed = awaitClosed()) {
             boolean isDue = System.nanoTime() - dueNanos >= 0;
             if (isDue) dueNanos = Math.max(dueNanos + ClusterHistory.STEP.toNanos(), System.nanoTime());
             try {
-                look(broker, watch, kept, isDue);
+                poll(broker, watch, kept, isDue);
                 if (isDue)
                     memory.set(kept.heapBytes()
                             + counters.values().stream()
@@ -118,7 +118,7 @@ final class HistoryRecorder implements AutoCloseable {
         keepOwnEvents(broker, kept);
     }
 
-    private void look(BrokerNode broker, MemberWatch watch, ClusterHistory kept, boolean isDue) {
+    private void poll(BrokerNode broker, MemberWatch watch, ClusterHistory kept, boolean isDue) {
         var view = broker.view();
         if (view.shards().isEmpty()) return;
         watch.members(
@@ -206,7 +206,7 @@ final class HistoryRecorder implements AutoCloseable {
     public void close() {
         closed.countDown();
         try {
-            if (thread.isAlive()) thread.join(LOOK);
+            if (thread.isAlive()) thread.join(POLL_INTERVAL);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

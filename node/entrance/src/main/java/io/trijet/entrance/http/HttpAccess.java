@@ -39,7 +39,7 @@ final class HttpAccess {
 
     /// The paths that are open to every authenticated user. A route that concerns a consumer group checks the
     /// permissions on that group itself.
-    private static final Set<String> FOR_TEAMS = Set.of(
+    private static final Set<String> AUTHENTICATED_PATHS = Set.of(
             "/console",
             "/login",
             "/v1/console/access",
@@ -73,8 +73,8 @@ final class HttpAccess {
         reject(rule.rejectHost(RequestSource.of(request)));
         var path = request.path().path();
         if (policy.isOpen(path) || logins.isOpen(path)) return;
-        boolean isForTeams = FOR_TEAMS.contains(path) || path.startsWith("/console/assets/");
-        checkTrusted(request, isForTeams ? OperatorAccess.KNOWN : OperatorAccess.toCluster(Action.GET));
+        boolean isForTeams = AUTHENTICATED_PATHS.contains(path) || path.startsWith("/console/assets/");
+        checkTrusted(request, isForTeams ? OperatorAccess.AUTHENTICATED : OperatorAccess.toCluster(Action.GET));
     }
 
     /// Throws a `Problem` if the caller may not view the consumer group.
@@ -84,8 +84,8 @@ final class HttpAccess {
     }
 
     /// Throws a `Problem` unless the caller is trusted or authenticated, regardless of the authentication mode.
-    void checkKnown(ServerRequest request) {
-        checkTrusted(request, OperatorAccess.KNOWN);
+    void checkAuthenticated(ServerRequest request) {
+        checkTrusted(request, OperatorAccess.AUTHENTICATED);
     }
 
     /// Throws a `Problem` for a caller who may not read messages.
@@ -108,13 +108,13 @@ final class HttpAccess {
 
     /// Throws a `Problem` if the caller may not make changes, or if the request may be a cross-site request.
     void checkChange(ServerRequest request) {
-        checkForm(request);
+        rejectCrossSite(request);
         checkMessages(request);
     }
 
     /// Guards against cross-site requests: throws a `Problem` unless the request has an accepted host and origin,
     /// and a JSON content type.
-    void checkForm(ServerRequest request) {
+    void rejectCrossSite(ServerRequest request) {
         var source = RequestSource.of(request);
         reject(rule.rejectHost(source));
         if (!isJson(request.headers().first(HeaderNames.CONTENT_TYPE).orElse("")))
@@ -138,7 +138,7 @@ final class HttpAccess {
         var host = request.remotePeer().host();
         return Credentials.ofBasic(authorization)
                 .filter(given -> node.rejection(
-                                given, OperatorAccess.KNOWN, request.path().path(), host)
+                                given, OperatorAccess.AUTHENTICATED, request.path().path(), host)
                         .isEmpty())
                 .map(Credentials::user)
                 .or(() -> personOf(request).map(person -> "person:" + person.name()))
@@ -157,7 +157,7 @@ final class HttpAccess {
 
     private boolean isTrusted(ServerRequest request) {
         boolean isTrustedByPlace =
-                policy.trustsLocalCallers && rule.trustsPlace(RequestSource.of(request), callers.isLocal(request));
+                policy.trustsLocalCallers && rule.trustsAddress(RequestSource.of(request), callers.isLocal(request));
         return isTrustedByPlace || rule.hasToken(authorization(request));
     }
 
@@ -178,7 +178,7 @@ final class HttpAccess {
         var why = given.isPresent()
                 ? node.rejection(given.get(), needed, what, host)
                 : node.rejection(
-                        logins.person(request).orElseThrow(() -> Problem.wantsToken(tokenFile)), needed, what, host);
+                        logins.person(request).orElseThrow(() -> Problem.tokenRequired(tokenFile)), needed, what, host);
         if (why.isPresent()) throw Problem.denied(why.get());
     }
 

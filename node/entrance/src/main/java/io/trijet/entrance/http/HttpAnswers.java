@@ -44,7 +44,7 @@ final class HttpAnswers {
     }
 
     /// Encodes a response body as JSON with a trailing newline.
-    static byte[] written(Object page) {
+    static byte[] encode(Object page) {
         return (AnswerJson.text(page) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 

@@ -69,17 +69,17 @@ final class LagCauses {
                 .distinct()
                 .limit(MAX_NAMED)
                 .forEach(causes::add);
-        var standing = group.queues.stream().filter(LagCauses::stands).toList();
+        var stalled = group.queues.stream().filter(LagCauses::isStalled).toList();
         var blocked = group.queues.stream()
                 .filter(queue -> isBlocked(queue, group.isOrdered))
                 .toList();
         blocked.stream().limit(MAX_NAMED).map(LagCauses::blocked).forEach(causes::add);
-        standing.stream()
+        stalled.stream()
                 .filter(queue -> queue.held() && !blocked.contains(queue))
                 .max(Comparator.comparingLong(ConsumedQueue::standsMillis))
                 .ifPresent(queue -> causes.add(hung(queue, group.clients)));
         causes.addAll(stuck(
-                standing.stream()
+                stalled.stream()
                         .filter(queue -> !queue.held() && !blocked.contains(queue))
                         .toList(),
                 group.throttled.isEmpty()));
@@ -118,12 +118,12 @@ final class LagCauses {
                         + throttled.limit() + ".");
     }
 
-    private static boolean stands(ConsumedQueue queue) {
+    private static boolean isStalled(ConsumedQueue queue) {
         return queue.standsMillis() >= BacklogCounter.STUCK_AFTER.toMillis();
     }
 
     private static boolean isBlocked(ConsumedQueue queue, boolean isOrdered) {
-        boolean stands = stands(queue);
+        boolean stands = isStalled(queue);
         return (stands && queue.locked()) || (isOrdered && queue.inFlight() > 0 && (stands || queue.retried() > 0));
     }
 
@@ -141,9 +141,9 @@ final class LagCauses {
 
     /// Returns one cause per owner of the stalled queues. Returns none if `mayPull` is false, because a quota can
     /// keep a healthy client from pulling for a long time.
-    private static List<LagCause> stuck(List<ConsumedQueue> standing, boolean mayPull) {
+    private static List<LagCause> stuck(List<ConsumedQueue> stalled, boolean mayPull) {
         if (!mayPull) return List.of();
-        var byOwner = standing.stream()
+        var byOwner = stalled.stream()
                 .collect(Collectors.groupingBy(queue -> queue.owner().orElse(""), TreeMap::new, Collectors.toList()));
         return byOwner.entrySet().stream()
                 .limit(MAX_NAMED)

@@ -11,14 +11,14 @@ import java.util.concurrent.TimeUnit;
 ///
 /// Each kind of route has its own limit, so a slow backup delays neither the console nor the metrics.
 final class LargeAnswers {
-    static final Duration PATIENCE = Duration.ofSeconds(5);
+    static final Duration ACQUIRE_TIMEOUT = Duration.ofSeconds(5);
 
     private final Map<String, Semaphore> byPath = new HashMap<>();
-    private final Duration patience;
+    private final Duration acquireTimeout;
 
-    /// Creates the limits. `patience` is the longest time that a request waits for a permit.
-    LargeAnswers(Duration patience) {
-        this.patience = patience;
+    /// Creates the limits. `acquireTimeout` is the longest time that a request waits for a permit.
+    LargeAnswers(Duration acquireTimeout) {
+        this.acquireTimeout = acquireTimeout;
         limit(
                 2,
                 "/v1/console/messages",
@@ -46,29 +46,29 @@ final class LargeAnswers {
     }
 
     private void limit(int requestCount, String... paths) {
-        var turns = new Semaphore(requestCount, true);
-        for (var path : paths) byPath.put(path, turns);
+        var permits = new Semaphore(requestCount, true);
+        for (var path : paths) byPath.put(path, permits);
     }
 
     /// Acquires a permit if the path is limited, and runs `answer`, which builds and sends the response.
     void serve(String path, Runnable answer) {
-        var turns = byPath.get(path);
-        if (turns == null) {
+        var permits = byPath.get(path);
+        if (permits == null) {
             answer.run();
             return;
         }
-        if (!acquire(turns))
+        if (!acquire(permits))
             throw new Problem(429, "Busy", "too many requests like " + path + " are running", "try again in a moment");
         try {
             answer.run();
         } finally {
-            turns.release();
+            permits.release();
         }
     }
 
-    private boolean acquire(Semaphore turns) {
+    private boolean acquire(Semaphore permits) {
         try {
-            return turns.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return permits.tryAcquire(acquireTimeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

@@ -28,7 +28,7 @@ final class Logins {
 
     /// The paths that need no login. They include the logout, so that a person without any role can log out.
     private static final Set<String> OPEN = Set.of(PAGE, LoginFlow.CALLBACK, "/logout");
-    private static final String BEGUN = "trijet-login";
+    private static final String PENDING_LOGIN = "trijet-login";
     private static final String SESSION = "trijet-session";
     /// The value of the session cookie after a logout. Without this marker, the console would redirect the browser
     /// to the provider, whose own session would log the same person in again.
@@ -51,13 +51,13 @@ final class Logins {
         routing.post("/logout", this::logOut);
     }
 
-    boolean isPossible() {
+    boolean isConfigured() {
         return flow.isPresent();
     }
 
     /// Returns whether the path belongs to the login flow, and therefore needs no authentication.
     boolean isOpen(String path) {
-        return isPossible() && OPEN.contains(path);
+        return isConfigured() && OPEN.contains(path);
     }
 
     /// Returns the person identified by the request's bearer token or, without one, by its session cookie. Throws a
@@ -96,7 +96,7 @@ final class Logins {
         boolean hasLoggedOut = cookie(request, SESSION).equals(Optional.of(LOGGED_OUT));
         try {
             var step = requiredFlow().begin(origin(request), view, hasLoggedOut);
-            response.headers().addCookie(cookie(request, BEGUN, step.cookie(), LoginFlow.PATIENCE));
+            response.headers().addCookie(cookie(request, PENDING_LOGIN, step.cookie(), LoginFlow.LOGIN_TIMEOUT));
             redirect(response, step.location());
         } catch (LoginException e) {
             throw failed(request, e);
@@ -114,7 +114,7 @@ final class Logins {
                         error.get(), query.first("error_description").orElse(""));
             var finished = known.finish(
                     origin(request),
-                    cookie(request, BEGUN).orElse(""),
+                    cookie(request, PENDING_LOGIN).orElse(""),
                     query.first("state").orElse(""),
                     query.first("code").orElse(""));
             log.loggedIn(finished.person(), remote(request));

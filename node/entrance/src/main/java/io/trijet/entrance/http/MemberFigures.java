@@ -58,7 +58,7 @@ final class MemberFigures {
                     .leader()
                     .ifPresent(leader -> replicas.put(
                             shard.name(),
-                            cluster.askMember(leader, shard.name(), new AdminRequest.DescribeHaStatus())));
+                            cluster.queryMember(leader, shard.name(), new AdminRequest.DescribeHaStatus())));
         askMembers();
         var shards = view.shards().stream()
                 .map(shard -> shard(
@@ -83,7 +83,7 @@ final class MemberFigures {
                 queries.add(new Query(
                         member.node(),
                         shard.name(),
-                        cluster.askMember(member.node(), shard.name(), new AdminRequest.BrokerRuntimeInfo())));
+                        cluster.queryMember(member.node(), shard.name(), new AdminRequest.BrokerRuntimeInfo())));
         for (var query : queries)
             query.answer()
                     .await()

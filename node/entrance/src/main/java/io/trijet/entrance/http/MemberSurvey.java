@@ -51,7 +51,7 @@ record MemberSurvey(ClusterQueries cluster, NodeView view) {
         var node = member.node();
         boolean isAsked = node.equals(view.self())
                 || (view.featureLevel() >= FeatureLevel.ACTIVITY && member.state() != MemberHealth.State.DOWN);
-        ClusterQueries.Pending<T> pending = isAsked ? cluster.askMember(node, shard.shard(), call) : Optional::empty;
+        ClusterQueries.Pending<T> pending = isAsked ? cluster.queryMember(node, shard.shard(), call) : Optional::empty;
         return () -> new Reply<>(node.name(), shard.shard(), shard.leader().equals(Optional.of(node)), pending.await());
     }
 

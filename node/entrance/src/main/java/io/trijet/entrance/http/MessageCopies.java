@@ -138,6 +138,6 @@ record MessageCopies(ClusterQueries cluster, NodeView view) {
                 found.stream()
                         .map(each -> MessageRow.of(each, shard, name, 0).message())
                         .toList(),
-                found.size() == MessageSearch.MAX_HITS || 2 * bytes >= MessageSearch.MAX_ANSWER_BYTES));
+                found.size() == MessageSearch.MAX_HITS || 2 * bytes >= MessageSearch.MAX_RESPONSE_BYTES));
     }
 }

@@ -26,7 +26,7 @@ record MessageRow(Position position, FoundMessage message) implements Comparable
         }
 
         /// Returns -1, 0 or 1 as the given queue sorts before, equal to or after this message's queue.
-        int side(int otherShard, int otherQueue) {
+        int compareQueue(int otherShard, int otherQueue) {
             int byGroup = Integer.compare(otherShard, shard);
             return byGroup != 0 ? byGroup : Integer.compare(otherQueue, queueId);
         }

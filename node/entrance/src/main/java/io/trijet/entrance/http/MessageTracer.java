@@ -32,7 +32,7 @@ record MessageTracer(NodeQueries node, ClusterQueries cluster) {
                         .get(number)
                         .replicas()
                         .stream()
-                        .filter(replica -> cluster.isKept(message.brokerName())
+                        .filter(replica -> cluster.hasLocalReplica(message.brokerName())
                                 || !replica.node().equals(view.self().name()))
                         .collect(Collectors.partitioningBy(
                                 replica -> replica.end().orElse(0L) > position,

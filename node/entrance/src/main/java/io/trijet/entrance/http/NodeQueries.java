@@ -44,15 +44,15 @@ import java.util.stream.Stream;
 
 /// Sends queries to the node and waits for the results, each with a deadline. For virtual threads only.
 public final class NodeQueries implements MessageLocator {
-    private static final Duration QUICK = Duration.ofSeconds(1);
-    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
 
     private final Supplier<Optional<BrokerNode>> node;
     private final Supplier<Optional<String>> portTrouble;
     private final Supplier<Optional<String>> preparing;
     private final BlockedLoopDetector loops;
     private final HeldResponses held =
-            new HeldResponses(() -> known().parts().environment().memory());
+            new HeldResponses(() -> requiredNode().parts().environment().memory());
     private final Supplier<List<String>> warnings;
 
     /// Creates the queries for a node. `node` is empty until the log is recovered. `portTrouble` supplies the
@@ -74,13 +74,13 @@ public final class NodeQueries implements MessageLocator {
     /// Returns true if all event loops are running their tasks, or if one is blocked on a disk. Killing a node that
     /// is blocked on a disk would take effect only when the disk responds.
     public boolean isAlive() {
-        return loops.isInKernel() || loops.areAllRunning(QUICK);
+        return loops.isInKernel() || loops.areAllRunning(SHORT_TIMEOUT);
     }
 
     /// Returns a current snapshot of the node's state, or the previous one if the event loop is too busy. Returns
     /// empty during startup.
     Optional<NodeView> view() {
-        return node.get().map(known -> ask(QUICK, known::look).orElseGet(known::view));
+        return node.get().map(known -> ask(SHORT_TIMEOUT, known::refreshView).orElseGet(known::view));
     }
 
     /// Returns whether the node is ready, as `/health/ready` reports it.
@@ -101,11 +101,11 @@ public final class NodeQueries implements MessageLocator {
     /// Returns the reason why this node currently rejects all client requests, or empty if it accepts them. A shard
     /// without a leader is not a reason, because the other shards still work.
     Optional<String> rejectsClients() {
-        return loops.hang().or(() -> Readiness.rejection(node.get().map(BrokerNode::view), portTrouble.get()));
+        return loops.hangReason().or(() -> Readiness.rejection(node.get().map(BrokerNode::view), portTrouble.get()));
     }
 
     private List<String> unready() {
-        var blocked = loops.trouble();
+        var blocked = loops.stallReason();
         if (blocked.isPresent()) return List.of(blocked.get());
         var known = node.get();
         var reasons = Readiness.reasons(
@@ -118,38 +118,38 @@ public final class NodeQueries implements MessageLocator {
     /// Confirms that the node's clock is correct. Returns the reason if the confirmation is rejected, and otherwise
     /// empty.
     Optional<String> confirmClock() {
-        return required(QUICK, answer -> known().confirmClock(answer));
+        return required(SHORT_TIMEOUT, answer -> requiredNode().confirmClock(answer));
     }
 
     ReplicationReport.ZoneReport zones() {
-        var site = known().parts().site();
+        var site = requiredNode().parts().site();
         var ofNodes = new TreeMap<String, String>();
         for (var member : members())
             if (!site.zoneOf(member).isEmpty()) ofNodes.put(member.name(), site.zoneOf(member));
         return new ReplicationReport.ZoneReport(
-                ofNodes, known().config().settings().site().needsTwoZones() ? 2 : 1, site.isRelaxed());
+                ofNodes, requiredNode().config().settings().site().needsTwoZones() ? 2 : 1, site.isRelaxed());
     }
 
     /// Relaxes or enforces two-zone acknowledgement. Returns the reason for a failure, or empty on success.
     Optional<String> relaxZones(boolean isRelaxed) {
-        if (isRelaxed && !known().config().settings().site().needsTwoZones())
+        if (isRelaxed && !requiredNode().config().settings().site().needsTwoZones())
             return Optional.of("this node has ack-zones = 1: there is nothing to relax");
-        return required(LONG, answer -> known().parts().site().relax(isRelaxed, answer));
+        return required(LONG_TIMEOUT, answer -> requiredNode().parts().site().relax(isRelaxed, answer));
     }
 
     NodeView requiredView() {
-        return view().orElseThrow(Problem::notYet);
+        return view().orElseThrow(Problem::notReady);
     }
 
     PromoteOutcome promote(String shard, boolean acceptDataLoss) {
-        return required(LONG, answer -> known().promote(shard, acceptDataLoss, answer));
+        return required(LONG_TIMEOUT, answer -> requiredNode().promote(shard, acceptDataLoss, answer));
     }
 
     /// Queries the given shards in parallel, and returns the results in the order of `shards`.
     <T> List<T> ofEach(List<String> shards, BiConsumer<String, Consumer<T>> query) {
         var answers = new ConcurrentHashMap<String, T>();
         NodeQueries.<Boolean>required(
-                LONG,
+                LONG_TIMEOUT,
                 whenDone -> shards.forEach(shard -> query.accept(shard, answer -> {
                     answers.put(shard, answer);
                     if (answers.size() == shards.size()) whenDone.accept(true);
@@ -158,71 +158,71 @@ public final class NodeQueries implements MessageLocator {
     }
 
     TransferOutcome transfer(String shard, NodeId to) {
-        return required(LONG, answer -> known().transfer(shard, to, answer));
+        return required(LONG_TIMEOUT, answer -> requiredNode().transfer(shard, to, answer));
     }
 
     /// Returns the number of a shard's messages that the retention settings `after` would delete, or empty if
     /// counting timed out.
     Optional<Long> deletedBy(DeletionForecasts.Forecast forecast, RetentionAgreement after) {
-        return NodeQueries.<Long>ask(LONG, answer -> forecast.count(after, answer));
+        return NodeQueries.<Long>ask(LONG_TIMEOUT, answer -> forecast.count(after, answer));
     }
 
     UpgradeOutcome finishUpgrade() {
-        return required(LONG, answer -> known().finishUpgrade(answer));
+        return required(LONG_TIMEOUT, answer -> requiredNode().finishUpgrade(answer));
     }
 
     CallOutcome<Applied> proposeNodes(NodeList next) {
-        return required(LONG, answer -> known().proposeNodes(next, answer));
+        return required(LONG_TIMEOUT, answer -> requiredNode().proposeNodes(next, answer));
     }
 
     /// Validates a membership change without applying it. Returns the reason why it would be rejected, or empty if
     /// it would be accepted.
-    Optional<String> judgeNodes(NodeList next) {
-        return required(LONG, answer -> known().judgeNodes(next, answer));
+    Optional<String> validateNodes(NodeList next) {
+        return required(LONG_TIMEOUT, answer -> requiredNode().validateNodes(next, answer));
     }
 
     /// Returns all nodes of the cluster.
     Set<NodeId> members() {
-        return known().members();
+        return requiredNode().members();
     }
 
     /// Drains the node, after waiting `linger` for clients to move to other nodes. Returns false, and changes
     /// nothing, if no other node could take over this node's shards within that time.
     boolean drain(Duration linger) {
         boolean mayLeave = linger.isZero()
-                || NodeQueries.<Boolean>required(LONG.plus(linger), answer -> known().stepDown(linger, answer));
-        if (mayLeave) required(LONG, answer -> known().drain(() -> answer.accept(true)));
+                || NodeQueries.<Boolean>required(LONG_TIMEOUT.plus(linger), answer -> requiredNode().stepDown(linger, answer));
+        if (mayLeave) required(LONG_TIMEOUT, answer -> requiredNode().drain(() -> answer.accept(true)));
         return mayLeave;
     }
 
     /// Computes the checksum of a log range and passes the result to `caller`, without a timeout.
     void checksum(String shard, long from, long to, ChecksumCaller caller) {
-        known().checksum(shard, from, to, caller);
+        requiredNode().checksum(shard, from, to, caller);
     }
 
     UnservedMessages unserved(String shard, long from) {
-        return required(LONG, answer -> known().unserved(shard, from, answer));
+        return required(LONG_TIMEOUT, answer -> requiredNode().unserved(shard, from, answer));
     }
 
     ConfirmedEnd confirmedEnd(String shard) {
-        return required(LONG, answer -> ConfirmedEnd.ask(known(), shard, answer));
+        return required(LONG_TIMEOUT, answer -> ConfirmedEnd.request(requiredNode(), shard, answer));
     }
 
     BackupPiece backupPiece(String shard, long from) {
-        return required(LONG, answer -> known().backupPiece(shard, from, answer));
+        return required(LONG_TIMEOUT, answer -> requiredNode().backupPiece(shard, from, answer));
     }
 
     KeptFetchResponse kept(String shard, KeptFetchRequest ask) {
-        return required(LONG, answer -> known().kept(shard, ask, answer));
+        return required(LONG_TIMEOUT, answer -> requiredNode().kept(shard, ask, answer));
     }
 
     Optional<Checkpoints.Checkpoint> checkpoint(String shard) {
-        return required(LONG, answer -> known().checkpoint(shard, answer));
+        return required(LONG_TIMEOUT, answer -> requiredNode().checkpoint(shard, answer));
     }
 
     /// Rejects queries about a shard of which this node has no replica.
-    void requireKept(String shard) {
-        var others = known().keptElsewhere(shard);
+    void requireLocalReplica(String shard) {
+        var others = requiredNode().keptElsewhere(shard);
         if (others.isEmpty()) return;
         throw new Problem(
                 409,
@@ -234,20 +234,20 @@ public final class NodeQueries implements MessageLocator {
     /// Returns the reason why a user is denied the needed access, or empty if it is granted. `what` and `host` are
     /// used for logging.
     Optional<String> rejection(Credentials given, OperatorAccess needed, String what, String host) {
-        return known().access().rejection(given, needed, what, host);
+        return requiredNode().access().rejection(given, needed, what, host);
     }
 
     /// Returns the reason why a logged-in person is denied the needed access, or empty if the person's roles grant
     /// it.
     Optional<String> rejection(Person person, OperatorAccess needed, String what, String host) {
-        return known().access()
+        return requiredNode().access()
                 .rejection(person.name(), person.roles(), needed, what, host)
                 .map(why -> why + " " + person.explanation());
     }
 
     /// Returns the names of the cluster's roles.
     Collection<String> roles() {
-        return known().catalog().access().allRoles();
+        return requiredNode().catalog().access().allRoles();
     }
 
     /// Returns the node, or empty until it accepts clients.
@@ -259,20 +259,20 @@ public final class NodeQueries implements MessageLocator {
         return held;
     }
 
-    BrokerNode known() {
-        return node.get().orElseThrow(Problem::notYet);
+    BrokerNode requiredNode() {
+        return node.get().orElseThrow(Problem::notReady);
     }
 
     @Override
     public List<Long> positions(String shard, List<QueuePlace> places) {
-        return NodeQueries.<List<Long>>ask(QUICK, answer -> known().positions(shard, places, answer::accept))
+        return NodeQueries.<List<Long>>ask(SHORT_TIMEOUT, answer -> requiredNode().positions(shard, places, answer::accept))
                 .orElse(List.of());
     }
 
     @Override
     public Optional<Long> storedMillis(String shard, QueuePlace place) {
-        var wanted = new QueuePage.Wanted(place.queue(), new QueuePage.Start.Offset(place.queueOffset()), false, 1);
-        return NodeQueries.<QueuePage>ask(QUICK, answer -> known().queuePage(shard, wanted, answer::accept))
+        var wanted = new QueuePage.Range(place.queue(), new QueuePage.Start.Offset(place.queueOffset()), false, 1);
+        return NodeQueries.<QueuePage>ask(SHORT_TIMEOUT, answer -> requiredNode().queuePage(shard, wanted, answer::accept))
                 .flatMap(page -> page.messages().stream().findFirst())
                 .map(message -> MessageCodec.storeTimestamp(message, 0));
     }

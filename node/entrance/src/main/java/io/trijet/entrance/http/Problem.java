@@ -58,12 +58,12 @@ final class Problem extends RuntimeException {
                     "retry the request: it is idempotent");
     }
 
-    static Problem notYet() {
+    static Problem notReady() {
         return new Problem(503, "Not ready", "the node is still recovering its log", "try again in a moment");
     }
 
     /// Returns the 401 error for a caller that must authenticate. `file` contains the node's token.
-    static Problem wantsToken(Path file) {
+    static Problem tokenRequired(Path file) {
         return new Problem(
                 401,
                 "Token needed",

@@ -47,13 +47,13 @@ record RecoveryRoute(NodeQueries queries, HttpAccess access) {
     private void answer(ServerResponse response, List<String> shards, RecoveryRequest request) {
         var rows = queries.ofEach(
                 shards,
-                (String shard, Consumer<RecoveryAnswer.RecoveryRow> answer) -> queries.known()
+                (String shard, Consumer<RecoveryAnswer.RecoveryRow> answer) -> queries.requiredNode()
                         .recover(
                                 shard,
                                 request,
                                 (outcome, newestMillis) -> answer.accept(row(shard, outcome, newestMillis))));
         HttpAnswers.send(
-                response, new RecoveryAnswer(queries.known().config().self().name(), rows));
+                response, new RecoveryAnswer(queries.requiredNode().config().self().name(), rows));
     }
 
     private static boolean flag(JsonNode body, String field) {
@@ -64,7 +64,7 @@ record RecoveryRoute(NodeQueries queries, HttpAccess access) {
     }
 
     private List<String> known() {
-        var config = queries.known().config();
+        var config = queries.requiredNode().config();
         return config.shards().stream()
                 .filter(shard -> !config.added().isComing(config.shardNumber(shard)))
                 .toList();
@@ -84,7 +84,7 @@ record RecoveryRoute(NodeQueries queries, HttpAccess access) {
                 .map(one -> new RecoveryAnswer.SurvivorRow(
                         one.node().name(), one.answers(), one.votes(), one.isWhole(), one.term(), one.end()))
                 .toList();
-        boolean isRecovering = queries.known()
+        boolean isRecovering = queries.requiredNode()
                 .view(shard)
                 .filter(view -> !view.replication().recovery().isRestored())
                 .isPresent();

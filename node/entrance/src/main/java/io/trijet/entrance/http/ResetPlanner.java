@@ -56,7 +56,7 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
             if (!wanted.brokerName.orElse(shard.name()).equals(shard.name())) continue;
             // Query the leader, because a follower may not have the group's latest offset commits.
             var leader = shard.replication().leader().orElseThrow(() -> unanswered(shard.name()));
-            var stats = cluster.askMember(leader, shard.name(), request)
+            var stats = cluster.queryMember(leader, shard.name(), request)
                     .await()
                     .orElseThrow(() -> unanswered(shard.name()));
             var asked = stats.queues().entrySet().stream()
@@ -130,15 +130,15 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
         long unacknowledged = Math.min(now.inFlight(), Math.max(0, next - oldest));
         // A query is needed only if the target lies among the unacknowledged messages. If it fails, assume the
         // upper bound.
-        long most = Math.clamp(to - oldest, 0, unacknowledged);
-        long abandoned = most == 0 || to >= next
-                ? most
+        long upperBound = Math.clamp(to - oldest, 0, unacknowledged);
+        long abandoned = upperBound == 0 || to >= next
+                ? upperBound
                 : Math.min(
-                        most,
+                        upperBound,
                         progressAt
                                 .apply(to)
                                 .map(MessageProgress::unacknowledgedAhead)
-                                .orElse(most));
+                                .orElse(upperBound));
         return new QueueReset(
                 queue.topic(),
                 queue.brokerName(),

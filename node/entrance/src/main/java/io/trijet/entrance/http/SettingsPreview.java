@@ -18,7 +18,7 @@ final class SettingsPreview {
     private SettingsPreview() {}
 
     static DeletionPreview of(ClusterQueries cluster, String scopeText, SettingsChange change) {
-        var node = cluster.node().known();
+        var node = cluster.node().requiredNode();
         var scope = SettingScope.parse(scopeText)
                 .orElseThrow(() -> Problem.wrongParameter(
                         "invalid scope '" + scopeText + "'", "a scope has the form " + SettingScope.FORMS));
@@ -44,7 +44,7 @@ final class SettingsPreview {
     /// since the preview. Returns empty if the leader's version may not support this check.
     private static Optional<String> digest(ClusterQueries cluster, Edit.AlterSettings edit) {
         if (!cluster.supportsEdits()) return Optional.empty();
-        var values = cluster.node().known().catalog().settings().of(edit.scope());
+        var values = cluster.node().requiredNode().catalog().settings().of(edit.scope());
         var state = ExpectedState.of(List.of(new Difference.OfValues(edit.resource(), values, values)));
         return Optional.ofNullable(state.digests().get(edit.resource()));
     }

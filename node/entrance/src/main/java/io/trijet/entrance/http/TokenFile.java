@@ -54,7 +54,7 @@ record TokenFile(Path path, AccessToken token) {
         var fresh = of(data).resolveSibling(NAME + ".new");
         Files.deleteIfExists(fresh);
         Files.createFile(fresh, owner);
-        NewFiles.in(data).give(fresh);
+        NewFiles.in(data).assignOwner(fresh);
         Files.writeString(fresh, text + "\n");
         Files.move(fresh, of(data), StandardCopyOption.ATOMIC_MOVE);
     }

@@ -58,22 +58,22 @@ record TopicGroups(NodeQueries node, ClusterQueries cluster) {
     private Map<String, Pending<List<String>>> askRemoteShards(NodeView view, String topic) {
         var asked = new TreeMap<String, Pending<List<String>>>();
         for (var shard : view.shards())
-            if (!cluster.isKept(shard.name()))
-                asked.put(shard.name(), cluster.ask(shard.name(), new AdminRequest.GroupsOfTopic(topic)));
+            if (!cluster.hasLocalReplica(shard.name()))
+                asked.put(shard.name(), cluster.query(shard.name(), new AdminRequest.GroupsOfTopic(topic)));
         return asked;
     }
 
     /// Returns whether a group is in broadcast mode. Its clients then store the offsets, so the broker knows no
     /// lag.
     boolean broadcasts(String group) {
-        var members = node.known().parts().clients().memberships().of(group);
+        var members = node.requiredNode().parts().clients().memberships().of(group);
         return members != null && members.first().model() == MessageModel.BROADCASTING;
     }
 
     private void addLags(String shard, String topic, List<String> groups, Map<String, Long> lags, Set<String> missing) {
         var asked = new TreeMap<String, Pending<ConsumeStats>>();
         for (var group : groups)
-            asked.put(group, cluster.ask(shard, new AdminRequest.DescribeConsumeStats(group, List.of(topic))));
+            asked.put(group, cluster.query(shard, new AdminRequest.DescribeConsumeStats(group, List.of(topic))));
         asked.forEach((group, pending) -> pending.await()
                 .ifPresentOrElse(stats -> lags.merge(group, lag(stats), Long::sum), () -> missing.add(shard)));
     }

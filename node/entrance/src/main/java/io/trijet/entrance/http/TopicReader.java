@@ -45,7 +45,7 @@ record TopicReader(NodeQueries node, ClusterQueries cluster) {
         boolean isMore = false;
         for (int number = 0; number < shards.size(); number++) {
             var shard = shards.get(number).name();
-            var queues = cluster.queues(shards.get(number), topic).orElseThrow(() -> ClusterQueries.unanswered(shard));
+            var queues = cluster.queues(shards.get(number), topic).orElseThrow(() -> ClusterQueries.noResponse(shard));
             for (var queue : queues.keySet()) {
                 rows.addAll(rows(shard, number, queue, last, isBackwards));
                 rows.sort(order);
@@ -64,7 +64,7 @@ record TopicReader(NodeQueries node, ClusterQueries cluster) {
         var start = start(number, queue.queueId(), last, isBackwards);
         while (found.size() <= PAGE) {
             int count = PAGE + 1 - found.size();
-            var page = cluster.page(shard, new QueuePage.Wanted(queue, start, isBackwards, count));
+            var page = cluster.page(shard, new QueuePage.Range(queue, start, isBackwards, count));
             for (var bytes : page.messages())
                 found.add(MessageRow.of(MessageCodec.decode(bytes, 0), number, shard, MAX_TEXT));
             if (page.isAtEnd()) break;
@@ -76,7 +76,7 @@ record TopicReader(NodeQueries node, ClusterQueries cluster) {
     /// Returns where to resume reading a queue after `last`, which may be in another queue. Messages stored in the
     /// same millisecond are ordered by queue, so those in lower queues precede `last`.
     private static Start start(int shard, int queueId, Position last, boolean isBackwards) {
-        int side = last.side(shard, queueId);
+        int side = last.compareQueue(shard, queueId);
         if (side == 0) return new Start.Offset(isBackwards ? last.queueOffset() : last.queueOffset() + 1);
         return new Start.Time(side < 0 ? last.millis() + 1 : last.millis());
     }

@@ -63,7 +63,7 @@ final class TrafficPages {
                 if (!member.role().equals("none"))
                     queries.add(new Query(
                             member.node().name(),
-                            cluster.askMember(member.node(), shard.name(), new AdminRequest.DescribeDayTraffic())));
+                            cluster.queryMember(member.node(), shard.name(), new AdminRequest.DescribeDayTraffic())));
         return queries;
     }
 }

@@ -41,7 +41,7 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
     }
 
     private ClusterVoters voters() {
-        var list = queries.known().nodeList();
+        var list = queries.requiredNode().nodeList();
         var shards = new ArrayList<ClusterVoters.Shard>();
         for (var shard : queries.requiredView().shards()) {
             var voters = shard.replication().voters();
@@ -67,7 +67,7 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
                 .flatMap(shard ->
                         shard.wanted().stream().filter(node -> !shard.voters().contains(node)))
                 .distinct()
-                .flatMap(node -> queries.known().disks().lackOfRoom(new NodeId(node)).stream())
+                .flatMap(node -> queries.requiredNode().disks().lackOfRoom(new NodeId(node)).stream())
                 .toList();
     }
 
@@ -93,7 +93,7 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
                     why,
                     "set voter-changes = true in this node's configuration and restart it, or use another node");
         });
-        var coming = coming(JsonFields.text(body, "coming", ""), before);
+        var coming = joiningNodes(JsonFields.text(body, "coming", ""), before);
         requireKnown(voters, before, coming.keySet());
         var racks = racks(body);
         requireKnown(racks.keySet(), before, coming.keySet());
@@ -103,12 +103,12 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
                 .withLeaving(nodes(body, "leaving"))
                 .withRacks(racks)
                 .withReplicationFactor(
-                        replicationFactor, queries.known().config().added().count(before));
+                        replicationFactor, queries.requiredNode().config().added().count(before));
         boolean isNew =
                 !next.nodes().equals(before.nodes()) || !next.placement().equals(before.placement());
         if (isNew) {
-            reject(NodeListRule.needsDown(before, next, queries.known().config().shards(), down()));
-            if (ControlChanges.isDryRun(body)) reject(queries.judgeNodes(next));
+            reject(NodeListRule.needsDown(before, next, queries.requiredNode().config().shards(), down()));
+            if (ControlChanges.isDryRun(body)) reject(queries.validateNodes(next));
             else change(next, request);
         }
         send(response, voters());
@@ -149,12 +149,12 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
     }
 
     private ListedNodes nodes() {
-        return new ListedNodes(config.get(), queries.known());
+        return new ListedNodes(config.get(), queries.requiredNode());
     }
 
     /// Parses the joining nodes, in the format of the key `members`. Existing members are omitted, so they keep
     /// their addresses.
-    private SortedMap<NodeId, Address> coming(String text, NodeList before) {
+    private SortedMap<NodeId, Address> joiningNodes(String text, NodeList before) {
         var coming = new TreeMap<NodeId, Address>();
         try {
             coming.putAll(Keys.MEMBERS.read(text));
@@ -184,7 +184,7 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
         var racks = new TreeMap<NodeId, String>();
         for (var each : JsonFields.table(body, "racks").entrySet()) {
             var rack = each.getValue();
-            NodeList.Listed.faultOfRack(rack).ifPresent(fault -> {
+            NodeList.Listed.rackNameError(rack).ifPresent(fault -> {
                 throw Problem.wrongParameter(
                         "field 'racks' is invalid: " + fault, "send for example {\"n0\":\"eu-1a\"}");
             });

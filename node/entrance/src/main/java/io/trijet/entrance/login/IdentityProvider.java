@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// Its discovery document is fetched on first use and cached; its keys are fetched again when a token uses an unknown
 /// key. The Nimbus SDK builds the requests and parses the responses, and `ProviderClient` sends them.
 final class IdentityProvider {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RETRY_BACKOFF = Duration.ofSeconds(5);
     private static final List<String> USED_FIELDS = List.of(
             "issuer", "authorization_endpoint", "token_endpoint", "jwks_uri", "token_endpoint_auth_methods_supported");
 
@@ -52,7 +52,7 @@ final class IdentityProvider {
     IdentityProvider(LoginSettings settings, InstantSource clock) {
         this.settings = settings;
         this.clock = clock;
-        client = new ProviderClient(settings.tls(), PATIENCE);
+        client = new ProviderClient(settings.tls(), REQUEST_TIMEOUT);
     }
 
     /// Returns the authorization endpoint, where people log in.
@@ -100,7 +100,7 @@ final class IdentityProvider {
             discovered = found;
             return found;
         } catch (IOException | ParseException | IllegalArgumentException e) {
-            nextTry = clock.instant().plus(PAUSE);
+            nextTry = clock.instant().plus(RETRY_BACKOFF);
             throw new LoginException(
                     "cannot get the discovery document of the provider " + settings.issuer() + ": " + e.getMessage(),
                     e);

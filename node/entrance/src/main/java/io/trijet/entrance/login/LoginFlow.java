@@ -38,7 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class LoginFlow {
     /// The path to which the provider redirects the browser after a login.
     public static final String CALLBACK = "/login/callback";
-    public static final Duration PATIENCE = Duration.ofMinutes(10);
+    public static final Duration LOGIN_TIMEOUT = Duration.ofMinutes(10);
     /// The lifetime of a session. Afterwards the browser is redirected to the provider again, which need not prompt
     /// for credentials.
     public static final Duration SESSION = Duration.ofHours(1);
@@ -47,7 +47,7 @@ public final class LoginFlow {
     private static final int MAX_COOKIE_CHARS = 3_800;
 
     /// The state of a login in progress. `view` is the console view to return to afterwards.
-    private record Begun(String state, String nonce, String verifier, String view) {}
+    private record PendingLogin(String state, String nonce, String verifier, String view) {}
 
     /// The content of a session cookie. `claim` is null if it did not fit, or if a node of an earlier version wrote
     /// the cookie.
@@ -92,10 +92,10 @@ public final class LoginFlow {
                 .nonce(nonce)
                 .codeChallenge(verifier, CodeChallengeMethod.S256);
         if (reauthenticates) request.prompt(new Prompt(Prompt.Type.LOGIN));
-        var next = new Begun(state.getValue(), nonce.getValue(), verifier.getValue(), view);
+        var next = new PendingLogin(state.getValue(), nonce.getValue(), verifier.getValue(), view);
         return new Step(
                 request.build().toURI().toString(),
-                begun.seal(json(next), clock.instant().plus(PATIENCE)));
+                begun.seal(json(next), clock.instant().plus(LOGIN_TIMEOUT)));
     }
 
     private static URI callback(String origin) throws LoginException {
@@ -109,11 +109,11 @@ public final class LoginFlow {
     /// Completes a login with the authorization code that the provider passed to the callback.
     public Finished finish(String origin, String cookie, String state, String code) throws LoginException {
         var known = begun.open(cookie, clock.instant())
-                .map(text -> JsonMapper.shared().readValue(text, Begun.class))
+                .map(text -> JsonMapper.shared().readValue(text, PendingLogin.class))
                 .filter(each -> MessageDigest.isEqual(bytes(each.state), bytes(state)))
                 .orElseThrow(() ->
                         new LoginException("this login was not started here by this browser, or was started more than "
-                                + PATIENCE.toMinutes() + " minutes ago"));
+                                + LOGIN_TIMEOUT.toMinutes() + " minutes ago"));
         if (code.isBlank()) throw new LoginException("the provider sent no authorization code");
         var claims = provider.claims(provider.idToken(new AuthorizationCodeGrant(
                 new AuthorizationCode(code), callback(origin), new CodeVerifier(known.verifier))));

@@ -18,16 +18,16 @@ import javax.net.ssl.SSLContext;
 /// Sends the requests that the Nimbus SDK builds, over HTTPS, or over plain HTTP to this machine. Does not follow
 /// redirects.
 ///
-/// A call blocks for at most `patience`, including the response body; the JDK's own timeout covers only the headers
+/// A call blocks for at most `timeout`, including the response body; the JDK's own timeout covers only the headers
 /// (JDK-8208693). The SDK's own client limits neither that time nor the size of a response.
 final class ProviderClient {
-    static final int MAX_ANSWER_BYTES = 1 << 20;
+    static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     private final HttpClient client;
-    private final Duration patience;
+    private final Duration timeout;
 
-    ProviderClient(Optional<SSLContext> tls, Duration patience) {
-        this.patience = patience;
+    ProviderClient(Optional<SSLContext> tls, Duration timeout) {
+        this.timeout = timeout;
         var builder = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NEVER);
         tls.ifPresent(builder::sslContext);
         client = builder.build();
@@ -38,13 +38,13 @@ final class ProviderClient {
         var asked = translated(request);
         var awaited = client.sendAsync(
                 asked,
-                _ -> BodySubscribers.limiting(BodySubscribers.ofString(StandardCharsets.UTF_8), MAX_ANSWER_BYTES));
+                _ -> BodySubscribers.limiting(BodySubscribers.ofString(StandardCharsets.UTF_8), MAX_RESPONSE_BYTES));
         try {
-            var answer = awaited.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+            var answer = awaited.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             if (answer.statusCode() == 200) return answer.body();
             throw new IOException(asked.uri() + " answered " + answer.statusCode() + " " + Excerpt.of(answer.body()));
         } catch (TimeoutException e) {
-            throw new IOException(asked.uri() + " did not respond within " + patience.toMillis() + " ms", e);
+            throw new IOException(asked.uri() + " did not respond within " + timeout.toMillis() + " ms", e);
         } catch (ExecutionException e) {
             var cause = e.getCause() == null ? e : e.getCause();
             throw new IOException(asked.uri() + " is not responding: " + cause, cause);

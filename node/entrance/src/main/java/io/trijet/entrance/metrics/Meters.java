@@ -106,10 +106,10 @@ public final class Meters implements Meter {
 
     /// Returns the exported name, without the `_total` suffix of counters.
     static String name(Metric metric) {
-        var room = metric.getClass().getSimpleName().replaceFirst("Metrics?$", "");
-        if (room.isEmpty())
-            room = metric.getClass().getSuperclass().getSimpleName().replaceFirst("Metrics?$", "");
-        var name = "trijet_" + room.toLowerCase(Locale.ROOT) + "_"
+        var prefix = metric.getClass().getSimpleName().replaceFirst("Metrics?$", "");
+        if (prefix.isEmpty())
+            prefix = metric.getClass().getSuperclass().getSimpleName().replaceFirst("Metrics?$", "");
+        var name = "trijet_" + prefix.toLowerCase(Locale.ROOT) + "_"
                 + metric.name().toLowerCase(Locale.ROOT).replaceFirst("_(total|nanos|seconds)$", "");
         return switch (metric.unit()) {
             case COUNT -> name;

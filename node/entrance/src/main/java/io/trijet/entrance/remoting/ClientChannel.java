@@ -118,7 +118,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     /// Applies fair scheduling to reads of partial frames. Otherwise thousands of sockets could stretch one event
     /// loop iteration to seconds.
     private void readInTurns() {
-        isQueued = !clients.turns().mayGoOn(this);
+        isQueued = !clients.turns().mayContinue(this);
         if (isQueued) connection.reading(false);
     }
 
@@ -140,7 +140,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
             skipRejected(in);
             return;
         }
-        if (in.readableBytes() < LENGTH_BYTES || mustRead()) return;
+        if (in.readableBytes() < LENGTH_BYTES || isBackpressured()) return;
         int length = in.getInt(in.readerIndex());
         if (BadFrameLength.isGarbage(length, !receivedAny, limits.frameBytes())) {
             rejectLength(length);
@@ -149,12 +149,12 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         } else if (fitsWindow() && in.readableBytes() - LENGTH_BYTES >= length && isItsTurn()) {
             isInWindow = false;
             receivedAny = true;
-            hand(in.readSlice(LENGTH_BYTES + length));
+            dispatch(in.readSlice(LENGTH_BYTES + length));
         }
     }
 
     private boolean isItsTurn() {
-        if (!clients.turns().mayGoOn(this)) queue();
+        if (!clients.turns().mayContinue(this)) queue();
         return !isQueued;
     }
 
@@ -166,7 +166,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         if (isInWindow) return true;
         queue();
         meter.add(ServerMetric.CLIENT_READING_PAUSED, 1);
-        connection.window().whenOpen(() -> outbox.onLoop(this::goOn));
+        connection.window().whenOpen(() -> outbox.onLoop(this::resume));
         return false;
     }
 
@@ -177,7 +177,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     }
 
     @Override
-    public void goOn() {
+    public void resume() {
         isQueued = false;
         if (closing || connection.isLeaving()) return;
         if (unfinishedSinceNanos != COMPLETE) unfinishedSinceNanos = clients.now();
@@ -187,10 +187,10 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
 
     /// Returns true while too many responses are queued, so that the client must read them before more of its
     /// requests are handled. `channelWritabilityChanged` or the periodic check resumes them.
-    private boolean mustRead() {
+    private boolean isBackpressured() {
         long queued = noteQueued();
         boolean wasCrowded = isCrowded;
-        isCrowded = limits.isCrowded(queued, connection.memory().isShort() ? Long.MAX_VALUE : clients.queuedBytes());
+        isCrowded = limits.mustPause(queued, connection.memory().isShort() ? Long.MAX_VALUE : clients.queuedBytes());
         if (isCrowded && !wasCrowded) meter.add(ServerMetric.CLIENT_READING_PAUSED, 1);
         if (isCrowded != wasCrowded) connection.reading(!isCrowded && !isQueued);
         return isCrowded || queued > limits.pauseBytes();
@@ -222,7 +222,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         return queued;
     }
 
-    private void hand(ByteBuf frame) {
+    private void dispatch(ByteBuf frame) {
         meter.add(ServerMetric.CLIENT_FRAMES, 1);
         var bytes = MemorySegment.ofBuffer(frame.nioBuffer());
         try {
@@ -296,10 +296,10 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     }
 
     /// Closes the connection if it has been idle, slow or not reading for too long.
-    void look(long now) {
+    void checkTimeouts(long now) {
         if (connection.isLeaving()) return;
         long queued = noteQueued();
-        if (isCrowded && !mustRead()) readAgain();
+        if (isCrowded && !isBackpressured()) readAgain();
         boolean progress = outbox.sentBytes() != sentBytes;
         sentBytes = outbox.sentBytes();
         if (progress || queued == 0) lastDrainedNanos = now;
@@ -361,7 +361,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         if (closing) return;
         closing = true;
         meter.add(ServerMetric.CLIENTS_SHUT_OUT, 1);
-        connection.sendAway();
+        connection.closeGracefully();
     }
 
     @Override
@@ -369,7 +369,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         boolean hasRoom = clients.unfinishedBytes() <= limits.unfinishedBytes() / 2
                 && !connection.memory().isShort();
         if (isQueued && !closing && !connection.isLeaving()) {
-            if (hasRoom) new UnreadRequests(internalBuffer(), connection, clients, this::hand, outbox::onLoop).goOn();
+            if (hasRoom) new UnreadRequests(internalBuffer(), connection, clients, this::dispatch, outbox::onLoop).resume();
             else
                 reject(
                         ServerMetric.CLIENT_INBOUND_FULL,

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 /// Owned by the loop. Checks each connection once per second for being idle, slow or stalled, instead of a
 /// timer for each.
 final class ClientChannels {
-    private static final long LOOK_MILLIS = 1_000;
+    private static final long CHECK_INTERVAL_MILLIS = 1_000;
 
     private final EventLoop loop;
     private final FairScheduler turns;
@@ -23,7 +23,7 @@ final class ClientChannels {
     private long queuedBytes;
     /// An upper bound on the memory of all queued responses; recomputed exactly when it exceeds the limit.
     private long copiedBytes;
-    private boolean looking;
+    private boolean isCheckScheduled;
 
     ClientChannels(EventLoop loop, FairScheduler turns, Clock clock) {
         this.loop = loop;
@@ -37,9 +37,9 @@ final class ClientChannels {
 
     void opened(ClientChannel client) {
         open.add(client);
-        if (looking) return;
-        looking = true;
-        var _ = loop.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        if (isCheckScheduled) return;
+        isCheckScheduled = true;
+        var _ = loop.scheduleWithFixedDelay(this::checkTimeouts, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     void closed(ClientChannel client) {
@@ -90,8 +90,8 @@ final class ClientChannels {
         return clock.nanos();
     }
 
-    private void look() {
+    private void checkTimeouts() {
         long now = clock.nanos();
-        for (var client : new ArrayList<>(open)) client.look(now);
+        for (var client : new ArrayList<>(open)) client.checkTimeouts(now);
     }
 }

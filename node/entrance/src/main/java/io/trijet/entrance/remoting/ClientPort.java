@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 /// port is in use when it should reopen, the bind is retried until it succeeds. A node without the port still votes and
 /// holds data, so it keeps running and reports the problem.
 final class ClientPort {
-    static final Duration AGAIN = Duration.ofMillis(100);
-    private static final Duration CLOSES_WITHIN = Duration.ofSeconds(1);
+    static final Duration REBIND_INTERVAL = Duration.ofMillis(100);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(ClientPort.class);
 
     private final Address address;
@@ -36,7 +36,7 @@ final class ClientPort {
     private boolean isCutOff;
     private boolean hasEnded;
     private boolean isBinding;
-    private volatile Optional<String> trouble = Optional.empty();
+    private volatile Optional<String> bindError = Optional.empty();
 
     /// Wraps a socket that is already bound to `address`, which must contain the actual port number.
     ClientPort(Address address, Channel socket, ServerBootstrap bootstrap, EventLoop owner, Meter meter) {
@@ -48,15 +48,15 @@ final class ClientPort {
     }
 
     /// Returns the reason if the port should be open but could not be reopened. Thread-safe.
-    Optional<String> trouble() {
-        return trouble;
+    Optional<String> bindError() {
+        return bindError;
     }
 
     /// Closes the port until `open` is called. Thread-safe.
     void shut() {
         owner.execute(() -> {
             isWanted = false;
-            trouble = Optional.empty();
+            bindError = Optional.empty();
             closeSocket();
         });
     }
@@ -98,7 +98,7 @@ final class ClientPort {
             if (open == null) closed.setSuccess(true);
             else open.close().addListener(_ -> closed.setSuccess(true));
         });
-        closed.awaitUninterruptibly(CLOSES_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+        closed.awaitUninterruptibly(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void bind() {
@@ -114,7 +114,7 @@ final class ClientPort {
             notBound(failure.get());
             return;
         }
-        trouble = Optional.empty();
+        bindError = Optional.empty();
         socket = channel;
         if (isWanted && !isCutOff) LOG.info("client port reopened address={}", address);
         else closeSocket();
@@ -123,10 +123,10 @@ final class ClientPort {
     private void notBound(Throwable why) {
         if (!isWanted) return;
         meter.add(ServerMetric.CLIENT_PORTS_NOT_OPENED, 1);
-        if (trouble.isEmpty())
+        if (bindError.isEmpty())
             LOG.warn("client port cannot be reopened yet, retrying address={} reason=\"{}\"", address, why.toString());
-        trouble = Optional.of("the client port " + address + " cannot be reopened: " + why.getMessage());
-        var _ = owner.schedule(this::bind, AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+        bindError = Optional.of("the client port " + address + " cannot be reopened: " + why.getMessage());
+        var _ = owner.schedule(this::bind, REBIND_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void closeSocket() {

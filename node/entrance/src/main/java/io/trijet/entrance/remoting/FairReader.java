@@ -51,7 +51,7 @@ final class FairReader extends ChannelDuplexHandler implements FairScheduler.Cli
     }
 
     private void pass(ChannelHandlerContext ctx) {
-        while (!unread.isEmpty() && turns.mayGoOn(this)) {
+        while (!unread.isEmpty() && turns.mayContinue(this)) {
             var first = unread.getFirst();
             ctx.fireChannelRead(first.readableBytes() > PIECE_BYTES ? first.readRetainedSlice(PIECE_BYTES) : take());
         }
@@ -65,7 +65,7 @@ final class FairReader extends ChannelDuplexHandler implements FairScheduler.Cli
     }
 
     @Override
-    public void goOn() {
+    public void resume() {
         var ctx = Objects.requireNonNull(context);
         if (!ctx.channel().isActive()) return;
         pass(ctx);

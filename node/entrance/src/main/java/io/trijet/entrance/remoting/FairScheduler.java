@@ -29,8 +29,8 @@ final class FairScheduler {
 
     /// A client that waits for its turn.
     interface Client {
-        /// Resumes handling the client's requests, for as long as `mayGoOn` allows.
-        void goOn();
+        /// Resumes handling the client's requests, for as long as `mayContinue` allows.
+        void resume();
     }
 
     /// Executors tied to the event loop's iterations. `atEnd` runs a task at the end of the current iteration;
@@ -46,8 +46,8 @@ final class FairScheduler {
         this.passes = passes;
     }
 
-    /// Returns whether one more request of `client` may be handled now. If not, its `goOn` is called later.
-    boolean mayGoOn(Client client) {
+    /// Returns whether one more request of `client` may be handled now. If not, its `resume` is called later.
+    boolean mayContinue(Client client) {
         long now = clock.nanos();
         if (!isCounting) count(now);
         if (!client.equals(current)) {
@@ -77,7 +77,7 @@ final class FairScheduler {
         // Serve each waiting client at most once; one that is not done queues again for the next pass.
         for (int left = waiting.size(); left > 0 && clock.nanos() - passNanos <= PASS_NANOS; left--) {
             current = null;
-            waiting.remove().goOn();
+            waiting.remove().resume();
         }
     }
 }

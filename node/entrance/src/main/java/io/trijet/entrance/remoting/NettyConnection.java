@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /// it.
 final class NettyConnection implements Connection, SendBacklog.Source {
     private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
-    private static final Duration LINGERS = Duration.ofSeconds(1);
+    private static final Duration LINGER_TIME = Duration.ofSeconds(1);
     /// The size up to which a response from another thread is copied to the heap without being charged to the
     /// connection. This is safe because the request already used as much heap.
     private static final int SMALL_BYTES = 512;
@@ -134,7 +134,7 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     public void close(String why) {
         if (!channel.isActive() || isLeaving.get()) return;
         LOG.info("client connection closed remote={} reason=\"{}\"", remote, why);
-        sendAway();
+        closeGracefully();
     }
 
     /// Closes at once because of the client's behaviour. The caller has counted or logged the reason.
@@ -158,7 +158,7 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     /// Closes gracefully: shuts down the output, and closes the socket once the client has closed its end or a
     /// timeout expires. Closing a socket with unread bytes would cause a TCP reset, after which the official client
     /// lets pending sends time out instead of trying another broker at once.
-    void sendAway() {
+    void closeGracefully() {
         if (!isLeaving.compareAndSet(false, true)) return;
         outbox.onLoop(() -> {
             outbox.writeAll();
@@ -167,10 +167,10 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         });
     }
 
-    /// Disconnects like `sendAway`, but notifies the client immediately even if the socket's loop is blocked. The
+    /// Disconnects like `closeGracefully`, but notifies the client immediately even if the socket's loop is blocked. The
     /// loop closes the socket when it runs again, and drops what the client has sent meanwhile. Thread-safe.
     void cutOff() {
-        sendAway();
+        closeGracefully();
         SocketShutdown.ofOutput(channel);
     }
 
@@ -179,7 +179,7 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         if (tls == null) endOutput(duplex);
         else tls.closeOutbound().addListener(_ -> endOutput(duplex));
         channel.config().setAutoRead(true);
-        var _ = channel.eventLoop().schedule(this::closeSocket, LINGERS.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = channel.eventLoop().schedule(this::closeSocket, LINGER_TIME.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static void endOutput(DuplexChannel duplex) {

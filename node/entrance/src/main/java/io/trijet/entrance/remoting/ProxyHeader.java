@@ -65,7 +65,7 @@ public final class ProxyHeader extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         try {
-            if (!isOver && message instanceof HAProxyMessage header) makeWay(ctx, header);
+            if (!isOver && message instanceof HAProxyMessage header) onHeader(ctx, header);
         } finally {
             ReferenceCountUtil.release(message);
         }
@@ -73,7 +73,7 @@ public final class ProxyHeader extends ChannelInboundHandlerAdapter {
 
     /// Records the client's address, and replaces this handler with the protocol's handlers. A header without an IP
     /// address comes from the load balancer's own health check.
-    private void makeWay(ChannelHandlerContext ctx, HAProxyMessage header) {
+    private void onHeader(ChannelHandlerContext ctx, HAProxyMessage header) {
         var protocol = header.proxiedProtocol();
         boolean isTcp = protocol == HAProxyProxiedProtocol.TCP4 || protocol == HAProxyProxiedProtocol.TCP6;
         if (isTcp && header.command() == HAProxyCommand.PROXY)

@@ -39,13 +39,13 @@ final class UnreadRequests implements FairScheduler.Client {
     }
 
     @Override
-    public void goOn() {
+    public void resume() {
         while (hasFrame()) {
             if (!connection.window().isOpen()) {
-                connection.window().whenOpen(() -> loop.execute(this::goOn));
+                connection.window().whenOpen(() -> loop.execute(this::resume));
                 return;
             }
-            if (!clients.turns().mayGoOn(this)) return;
+            if (!clients.turns().mayContinue(this)) return;
             var frame = bytes.readSlice(Integer.BYTES + bytes.getInt(bytes.readerIndex()));
             if (FrameHead.read(MemorySegment.ofBuffer(frame.nioBuffer()))
                     .filter(Frame::isOneWay)

@@ -69,7 +69,7 @@ final class TransportRig implements Clock, AutoCloseable {
                         TlsMode.ENFORCING,
                         TlsMode.DISABLED,
                         false,
-                        TlsSettings.Asked.NOBODY,
+                        TlsSettings.ClientAuthPolicy.NOBODY,
                         Optional.of(TestCertificates.NODE));
         var nodeTls = NodeTls.open(settings, meter);
         closers.add(nodeTls::close);

@@ -123,7 +123,7 @@ final class RemoteShardPagesTest {
     void a_page_fails_if_the_leader_is_lost_after_it_has_listed_its_queues() throws Exception {
         node.get("/").is(200);
         replicas.forEach(ApiNode::kill);
-        var wanted = new QueuePage.Wanted(new QueueKey("T", 0), new QueuePage.Start.Offset(0), false, 1);
+        var wanted = new QueuePage.Range(new QueueKey("T", 0), new QueuePage.Start.Offset(0), false, 1);
 
         var page = CompletableFuture.supplyAsync(
                 () -> new ClusterQueries(node.queries()).page("b", wanted), Thread::startVirtualThread);

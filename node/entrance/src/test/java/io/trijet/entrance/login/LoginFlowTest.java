@@ -129,7 +129,7 @@ final class LoginFlowTest {
 
         var late = flow.begin(ORIGIN, "", false);
         var lateLocation = back(late);
-        now = now.plus(LoginFlow.PATIENCE).plusSeconds(1);
+        now = now.plus(LoginFlow.LOGIN_TIMEOUT).plusSeconds(1);
         assertThatThrownBy(() -> finish(late, lateLocation)).hasMessageContaining("10 minutes");
     }
 

@@ -39,8 +39,8 @@ final class ProviderClientTest {
 
     @Test
     void an_answer_has_a_size_limit() throws Exception {
-        assertThat(answered(200, ProviderClient.MAX_ANSWER_BYTES)).hasSize(ProviderClient.MAX_ANSWER_BYTES);
-        assertThatThrownBy(() -> answered(200, ProviderClient.MAX_ANSWER_BYTES + 1))
+        assertThat(answered(200, ProviderClient.MAX_RESPONSE_BYTES)).hasSize(ProviderClient.MAX_RESPONSE_BYTES);
+        assertThatThrownBy(() -> answered(200, ProviderClient.MAX_RESPONSE_BYTES + 1))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("exceeds");
     }

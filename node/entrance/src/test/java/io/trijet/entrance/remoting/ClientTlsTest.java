@@ -54,7 +54,7 @@ final class ClientTlsTest {
                 mode,
                 TlsMode.DISABLED,
                 false,
-                new TlsSettings.Asked(clientAuth, clientAuth, ClientAuth.NONE),
+                new TlsSettings.ClientAuthPolicy(clientAuth, clientAuth, ClientAuth.NONE),
                 Optional.of(TestCertificates.NODE));
         var tls = NodeTls.open(settings, meter);
         open.add(tls);

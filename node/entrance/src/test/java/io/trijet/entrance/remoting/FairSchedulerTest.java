@@ -42,8 +42,8 @@ class FairSchedulerTest {
         }
 
         @Override
-        public void goOn() {
-            while (requests > 0 && turns.mayGoOn(this)) {
+        public void resume() {
+            while (requests > 0 && turns.mayContinue(this)) {
                 requests--;
                 handled.add(name);
                 now += REQUEST_NANOS;
@@ -56,7 +56,7 @@ class FairSchedulerTest {
         handled.clear();
         var queued = List.copyOf(inNext);
         inNext.clear();
-        for (var client : ready) client.goOn();
+        for (var client : ready) client.resume();
         queued.forEach(Runnable::run);
         var ending = List.copyOf(atEnd);
         atEnd.clear();

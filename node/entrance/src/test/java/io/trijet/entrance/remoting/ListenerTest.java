@@ -385,9 +385,9 @@ class ListenerTest {
 
     @Test
     void who_does_not_read_waits_once_too_much_waits_for_all_and_others_do_not() {
-        assertThat(limits().isCrowded(16 * 1024 + 1, 64 * 1024 + 1)).isTrue();
-        assertThat(limits().isCrowded(16 * 1024, 64 * 1024 + 1)).isFalse();
-        assertThat(limits().isCrowded(16 * 1024 + 1, 64 * 1024)).isFalse();
+        assertThat(limits().mustPause(16 * 1024 + 1, 64 * 1024 + 1)).isTrue();
+        assertThat(limits().mustPause(16 * 1024, 64 * 1024 + 1)).isFalse();
+        assertThat(limits().mustPause(16 * 1024 + 1, 64 * 1024)).isFalse();
     }
 
     @Test
@@ -520,12 +520,12 @@ class ListenerTest {
             assertThat(isRejected()).isTrue();
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
-                    .until(() -> detector.trouble().isPresent());
+                    .until(() -> detector.stallReason().isPresent());
             assertThat(detector.isInKernel()).as("it waits for a latch").isFalse();
             idle.getOutputStream().write(frame("late"));
             goesOn.countDown();
             awaitServed();
-            assertThat(detector.trouble()).isEmpty();
+            assertThat(detector.stallReason()).isEmpty();
         }
         assertThat(received).contains("blocks").doesNotContain("late");
         assertThat(meter.count(ServerMetric.EVENT_LOOPS_BLOCKED)).isEqualTo(1);

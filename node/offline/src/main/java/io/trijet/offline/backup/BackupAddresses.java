@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// address in the environment is used or rejected, never ignored: a backup of another cluster would look like a
 /// success.
 final class BackupAddresses {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private final NodeHttp.Access access;
     private final List<String> localNodes;
@@ -67,7 +67,7 @@ final class BackupAddresses {
 
     /// Returns the URLs of the nodes of the lab at `url`; empty if no lab responds there.
     private Optional<List<String>> nodesOfLab(String url) {
-        try (var lab = new NodeHttp(url, PATIENCE, access)) {
+        try (var lab = new NodeHttp(url, TIMEOUT, access)) {
             var nodes = lab.get("/v1/cluster").read(LabCluster.class).nodes();
             return Optional.of(
                             nodes.stream().map(node -> "http://" + node.http()).toList())
@@ -79,7 +79,7 @@ final class BackupAddresses {
 
     /// Returns whether the local node at `url` is one of the given name servers.
     private boolean isAmong(String url, String nameServers) {
-        try (var node = new NodeHttp(url, PATIENCE, access)) {
+        try (var node = new NodeHttp(url, TIMEOUT, access)) {
             var ports = NodeStatus.of(node.get("/v1/node").json()).stream()
                     .flatMap(status -> Stream.of("namesrv", "broker")
                             .flatMap(

@@ -43,7 +43,7 @@ public final class BackupCommand implements Callable<Integer> {
     private static final int TRY_AGAIN = 75;
     /// The response timeout. It is long because a node that is recovering a long log responds late; a node that is
     /// down already fails when connecting.
-    private static final Duration ANSWER = Duration.ofSeconds(40);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(40);
 
     private static final List<String> OWN_NODES =
             List.of("http://127.0.0.1:8071", "http://127.0.0.1:8072", "http://127.0.0.1:8073");
@@ -100,9 +100,9 @@ public final class BackupCommand implements Callable<Integer> {
         var access = new NodeHttp.Access(tokenFiles, System.getenv());
         var longestWait = option("--patience", wait, time -> Units.duration(time, ChronoUnit.SECONDS));
         var nodes = urls(new BackupAddresses(access, OWN_NODES)).stream()
-                .map(url -> new NodeHttp(url, ANSWER, access))
+                .map(url -> new NodeHttp(url, RESPONSE_TIMEOUT, access))
                 .toList();
-        var patience = new FailoverSource.Patience(
+        var patience = new FailoverSource.WaitPolicy(
                 longestWait, new SystemClock(), BackupCommand::pause, BackupCommand::report);
         var source = new FailoverSource(nodes.stream().map(HttpNode::new).toList(), patience, !isLeaderless);
         try (var thread = LogThreads.start()) {

@@ -63,21 +63,21 @@ final class HttpNode implements SourceNode {
     public Optional<MemorySegment> records(String shard, long from) throws IOException {
         var answer = node.get("/v1/backup/records?group=" + encoded(shard) + "&from=" + from);
         if (answer.status() == GONE) return Optional.empty();
-        return Optional.of(MemorySegment.ofArray(answer.served().body()));
+        return Optional.of(MemorySegment.ofArray(answer.requireOk().body()));
     }
 
     @Override
-    public KeptFetchResponse kept(String shard, KeptFetchRequest ask) throws IOException {
-        var point = ask.point();
+    public KeptFetchResponse kept(String shard, KeptFetchRequest request) throws IOException {
+        var point = request.point();
         var answer = node.get(
                 "/v1/backup/kept?group=" + encoded(shard) + "&after=" + point.end() + "&record=" + point.record()
-                        + "&checksum=" + point.crc() + "&until=" + ask.until() + "&file=" + ask.file() + "&offset="
-                        + ask.offset());
+                        + "&checksum=" + point.crc() + "&until=" + request.until() + "&file=" + request.file() + "&offset="
+                        + request.offset());
         // Version 0.1.0 has no kept messages.
-        if (answer.status() == NOT_FOUND) return new KeptFetchResponse.Whole(ask.until());
+        if (answer.status() == NOT_FOUND) return new KeptFetchResponse.Whole(request.until());
         if (answer.status() == GONE) return new KeptFetchResponse.Unknown();
-        var body = answer.served().body();
-        if (body.length == 0) return new KeptFetchResponse.Whole(ask.until());
+        var body = answer.requireOk().body();
+        if (body.length == 0) return new KeptFetchResponse.Whole(request.until());
         var head = ByteBuffer.wrap(body);
         return new KeptFetchResponse.Piece(
                 head.getLong(),
@@ -89,7 +89,7 @@ final class HttpNode implements SourceNode {
     @Override
     public Optional<State> state(String shard) throws IOException {
         var body = node.get("/v1/backup/checkpoint?group=" + encoded(shard))
-                .served()
+                .requireOk()
                 .body();
         if (body.length == 0) return Optional.empty();
         return Optional.of(new State(

@@ -32,7 +32,7 @@ final class ProgressLine implements BackupProgress {
     }
 
     @Override
-    public void begins(String name, long from, long until) {
+    public void copyStarted(String name, long from, long until) {
         copiedBytes += position - start;
         endKeptLine();
         boolean isRepeated = name.equals(shard) && from >= until;

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 /// Finds the common cluster id for nodes that are formatted one by one, so that nobody has to type it.
 final class ClusterIds {
     private static final int ID_BYTES = 8;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private ClusterIds() {}
 
@@ -51,7 +51,7 @@ final class ClusterIds {
         for (var member : config.memberAddresses().members().entrySet()) {
             if (member.getKey().equals(config.node().self())) continue;
             var url = NodeUrl.of(config, member.getValue().host());
-            try (var node = new NodeHttp(url, PATIENCE, access)) {
+            try (var node = new NodeHttp(url, TIMEOUT, access)) {
                 var id = NodeStatus.of(node.get("/v1/node").json())
                         .filter(found -> found.node().equals(member.getKey().name())
                                 && found.cluster().equals(config.node().cluster()))
@@ -61,13 +61,13 @@ final class ClusterIds {
             } catch (ConnectException _) {
                 // The member is not running, or is unreachable from here.
             } catch (IOException e) {
-                reportHidden(e);
+                warnIdUnavailable(e);
             }
         }
         return Optional.empty();
     }
 
-    private static void reportHidden(IOException why) {
+    private static void warnIdUnavailable(IOException why) {
         System.err.println("trijet: cannot get the id of the running cluster: " + why.getMessage()
                 + ". If this node is rejected when it starts, format it again with"
                 + " --cluster-id and the clusterId from '/v1/node' of a running node");

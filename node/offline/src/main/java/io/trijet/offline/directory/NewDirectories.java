@@ -34,14 +34,14 @@ import java.util.TreeSet;
 /// them when they start (`ClusterForming`).
 final class NewDirectories {
     /// Source of the initial contents of a node's directory.
-    interface Filling {
+    interface ContentSource {
         NodeDirectory.Contents of(ServerConfig config, FileDisk disk) throws ConfigException, IOException;
     }
 
     private NewDirectories() {}
 
     /// Formats the directories, or none of them if any is already in use.
-    static void format(List<ServerConfig> configs, Filling filling) throws ConfigException, IOException {
+    static void format(List<ServerConfig> configs, ContentSource source) throws ConfigException, IOException {
         var disks = unused(configs);
         boolean isWhole = configs.stream()
                 .map(NewDirectories::self)
@@ -51,7 +51,7 @@ final class NewDirectories {
         for (var entry : disks.entrySet()) {
             // Write this marker first: without it, the directory would be mistaken for a replacement of a lost one.
             if (!isWhole) ClusterForming.postpone(entry.getValue());
-            var contents = filling.of(entry.getKey(), entry.getValue());
+            var contents = source.of(entry.getKey(), entry.getValue());
             directoryIds.put(self(entry.getKey()), format(entry.getKey(), entry.getValue(), contents));
         }
         for (var entry : disks.entrySet()) {

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 public final class BundleCommand implements Callable<Integer> {
     private static final List<String> PAGES = List.of(
             "/health/ready", "/v1/node", "/v1/replication", "/v1/topics", "/v1/groups", "/v1/clients", "/metrics");
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     @Parameters(paramLabel = "FILE", description = "The file to write, such as report.zip. It must not exist.")
     private Path target = Path.of("");
@@ -106,7 +106,7 @@ public final class BundleCommand implements Callable<Integer> {
     /// Adds one node's status pages and metrics. Other nodes on this machine use different ports, so each needs a
     /// bundle created with its own configuration.
     private static void addPages(Bundle bundle, String name, String url) throws IOException {
-        try (var node = new NodeHttp(url, PATIENCE, NodeHttp.Access.ofProcess())) {
+        try (var node = new NodeHttp(url, TIMEOUT, NodeHttp.Access.ofProcess())) {
             for (var page : PAGES) bundle.add("nodes/" + name + page.replace('/', '-') + ".txt", answer(node, page));
         }
     }

@@ -27,7 +27,7 @@ final class DiskCheck {
         var place = data.toAbsolutePath().normalize();
         while (!Files.isDirectory(place) && place.getParent() != null) place = place.getParent();
         try {
-            return List.of(latency(place), room(place));
+            return List.of(latency(place), freeSpace(place));
         } catch (IOException e) {
             return List.of(CheckResult.problem(
                     SUBJECT,
@@ -64,7 +64,7 @@ final class DiskCheck {
                 "every acknowledgement waits for this: use a faster disk, or a dedicated one for the data");
     }
 
-    private static CheckResult room(Path place) throws IOException {
+    private static CheckResult freeSpace(Path place) throws IOException {
         var store = Files.getFileStore(place);
         double used = 1 - (double) store.getUsableSpace() / Math.max(1, store.getTotalSpace());
         var found = String.format(Locale.ROOT, "%.0f %% full, %d MiB free", used * 100, store.getUsableSpace() >> 20);

@@ -16,7 +16,7 @@ import java.util.Map;
 /// All checks for the node that a configuration describes, on the machine where it will run.
 final class Examination {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private Examination() {}
 
@@ -47,7 +47,7 @@ final class Examination {
     /// node and works whatever authentication its ports require.
     private static boolean isRunning(ServerConfig config) {
         try {
-            return LivenessSocket.ask(config.data(), PATIENCE).isPresent();
+            return LivenessSocket.probe(config.data(), TIMEOUT).isPresent();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

@@ -30,7 +30,7 @@ import java.util.Optional;
 
 /// Checks that the other members are reachable, and that their clocks agree with this machine's.
 final class MemberCheck {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
     /// The clock skew that causes a warning. It allows for the one-second resolution of the HTTP `Date` header.
     private static final Duration SKEW = Duration.ofSeconds(3);
 
@@ -75,7 +75,7 @@ final class MemberCheck {
         var what = name + " at " + address;
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()), (int)
-                    PATIENCE.toMillis());
+                    TIMEOUT.toMillis());
             return CheckResult.ok("member", what + " is reachable");
         } catch (UnknownHostException _) {
             return CheckResult.problem("member", what + ": unknown host", "correct the key members, or the hosts file");
@@ -88,7 +88,7 @@ final class MemberCheck {
     }
 
     private static Optional<String> date(String url) {
-        try (var node = new NodeHttp(url, PATIENCE, NodeHttp.Access.ofProcess())) {
+        try (var node = new NodeHttp(url, TIMEOUT, NodeHttp.Access.ofProcess())) {
             return node.get("/health/live").date();
         } catch (IOException _) {
             return Optional.empty();

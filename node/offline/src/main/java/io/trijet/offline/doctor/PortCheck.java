@@ -27,9 +27,9 @@ final class PortCheck {
         var listening = config.listening();
         var addresses = new LinkedHashMap<String, Address>();
         addresses.put("clients", listening.broker());
-        for (var door : listening.more())
-            if (!door.isOptional())
-                addresses.put("clients of " + config.node().shards().get(door.shard()), door.listen());
+        for (var listener : listening.more())
+            if (!listener.isOptional())
+                addresses.put("clients of " + config.node().shards().get(listener.shard()), listener.listen());
         listening
                 .grpc()
                 .filter(grpc -> !grpc.isOptional())

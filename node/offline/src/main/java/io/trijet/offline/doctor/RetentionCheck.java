@@ -23,7 +23,7 @@ import java.util.function.Function;
 /// start.
 final class RetentionCheck {
     private static final String SUBJECT = "retention";
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final Set<Integer> DENIALS = Set.of(401, 403);
 
@@ -34,13 +34,13 @@ final class RetentionCheck {
         var self = config.node().self().name();
         NodeUrl.ofMembers(config).forEach((node, url) -> {
             if (!node.equals(self))
-                findings.addAll(ask(
+                findings.addAll(query(
                         url,
                         "/v1/config",
                         NodeSettings.class,
                         other -> compare(config.node().live(), other)));
             else if (isRunning)
-                findings.addAll(ask(url, "/v1/replication", ReplicationReport.class, RetentionCheck::reported));
+                findings.addAll(query(url, "/v1/replication", ReplicationReport.class, RetentionCheck::reported));
         });
         return findings;
     }
@@ -89,10 +89,10 @@ final class RetentionCheck {
 
     /// Fetches a response from a node and evaluates it. Returns no findings if the node does not respond, which
     /// `MemberCheck` reports.
-    static <T> List<CheckResult> ask(String url, String path, Class<T> type, Function<T, List<CheckResult>> judge) {
-        try (var node = new NodeHttp(url, PATIENCE, NodeHttp.Access.ofProcess())) {
+    static <T> List<CheckResult> query(String url, String path, Class<T> type, Function<T, List<CheckResult>> evaluator) {
+        try (var node = new NodeHttp(url, TIMEOUT, NodeHttp.Access.ofProcess())) {
             var answer = node.get(path);
-            if (!DENIALS.contains(answer.status())) return judge.apply(answer.read(type));
+            if (!DENIALS.contains(answer.status())) return evaluator.apply(answer.read(type));
             return List.of(CheckResult.warning(
                     SUBJECT,
                     "not compared: " + url + " does not show its settings to this caller",

@@ -61,7 +61,7 @@ public final class LogCommand {
     private record Place(FileDisk root, Identity identity, Disk shard) {}
 
     /// Options that select a log.
-    static final class Which {
+    static final class LogSelection {
         @Parameters(paramLabel = "DIR", description = "The node's data directory.")
         private Path directory = Path.of("");
 
@@ -86,7 +86,7 @@ public final class LogCommand {
     }
 
     @Command(name = "dump", description = "Prints every record, oldest first.", mixinStandardHelpOptions = true)
-    int dump(@Mixin Which which, @Mixin Format format) throws ConfigException, IOException {
+    int dump(@Mixin LogSelection which, @Mixin Format format) throws ConfigException, IOException {
         var place = which.place();
         if (format.output == Output.table) {
             System.out.printf(
@@ -127,7 +127,7 @@ public final class LogCommand {
             },
             mixinStandardHelpOptions = true)
     int messages(
-            @Mixin Which which,
+            @Mixin LogSelection which,
             @Option(
                             names = "--from",
                             paramLabel = "POSITION",
@@ -163,7 +163,7 @@ public final class LogCommand {
             description = "Checks every record and every file of kept messages; exit code 1 if"
                     + " one is corrupt. An incomplete last write is no corruption.",
             mixinStandardHelpOptions = true)
-    int verify(@Mixin Which which, @Mixin Format format) throws ConfigException, IOException {
+    int verify(@Mixin LogSelection which, @Mixin Format format) throws ConfigException, IOException {
         var place = which.place();
         var report = LogInspection.verify(place.shard(), place.identity().segmentBytes());
         var kept = KeptInspection.verify(place.shard(), keptFiles(place, which.shard));
@@ -210,8 +210,8 @@ public final class LogCommand {
                 .collect(Collectors.joining(", "));
     }
 
-    private static int conclude(Report report, boolean sayIt) {
-        if (sayIt) {
+    private static int conclude(Report report, boolean shouldPrint) {
+        if (shouldPrint) {
             System.out.println(report.damage()
                     .map(fault ->
                             "DAMAGED     file " + fault.file() + " position " + fault.position() + ": " + fault.why())
@@ -239,7 +239,7 @@ public final class LogCommand {
             name = "diverged",
             description = "Lists the truncated log tails that are saved in diverged/.",
             mixinStandardHelpOptions = true)
-    int diverged(@Mixin Which which, @Mixin Format format) throws ConfigException, IOException {
+    int diverged(@Mixin LogSelection which, @Mixin Format format) throws ConfigException, IOException {
         var rows = new ArrayList<JsonPage>();
         long bytes = 0;
         for (var kept : LogInspection.diverged(which.place().shard())) {
@@ -263,7 +263,7 @@ public final class LogCommand {
             name = "rebuild",
             description = "Discards the indexes; the node rebuilds them from its log at the next start.",
             mixinStandardHelpOptions = true)
-    int rebuild(@Mixin Which which) throws ConfigException, IOException {
+    int rebuild(@Mixin LogSelection which) throws ConfigException, IOException {
         var place = which.place();
         try (var root = place.root()) {
             DataDirectory.take(root, place.identity(), "trijet log rebuild");
@@ -301,7 +301,7 @@ public final class LogCommand {
                             description = "Required: acknowledged messages that this node lacks may be lost.")
                     boolean acceptsLoss)
             throws ConfigException, IOException {
-        var which = new Which();
+        var which = new LogSelection();
         which.directory = directory;
         var place = which.place();
         if (!acceptsLoss) {

@@ -21,7 +21,7 @@ public final class NodeHttp implements AutoCloseable {
 
     private final ApiClient client;
     private final String url;
-    private final Duration patience;
+    private final Duration timeout;
 
     /// This program's credentials: copies of tokens, and an environment that may name a user (`Credentials.of`).
     public record Access(List<Path> tokenFiles, Map<String, String> environment) {
@@ -44,9 +44,9 @@ public final class NodeHttp implements AutoCloseable {
     }
 
     /// Creates a client whose timeout applies to each response.
-    public NodeHttp(String url, Duration patience, Access access) {
+    public NodeHttp(String url, Duration timeout, Access access) {
         this.url = url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
-        this.patience = patience;
+        this.timeout = timeout;
         this.client = new ApiClient(ApiClient.isSecured(url), CONNECT, access.toApi());
     }
 
@@ -58,7 +58,7 @@ public final class NodeHttp implements AutoCloseable {
     /// other failures, such as a timeout or a TLS error.
     public ApiAnswer get(String path) throws IOException {
         try {
-            return client.get(URI.create(url + path), patience);
+            return client.get(URI.create(url + path), timeout);
         } catch (TlsFailure e) {
             throw new IOException(e.getMessage() + ". " + e.remedy(), e);
         } catch (InterruptedException e) {

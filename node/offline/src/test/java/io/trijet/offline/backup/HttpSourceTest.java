@@ -61,7 +61,7 @@ class HttpSourceTest {
                     new NodeHttp("http://127.0.0.1:" + server.getAddress().getPort(), Duration.ofSeconds(20), access));
         return new FailoverSource(
                 clients.stream().map(HttpNode::new).toList(),
-                new FailoverSource.Patience(patience, new SystemClock(), BackupCommand::pause, waits::add),
+                new FailoverSource.WaitPolicy(patience, new SystemClock(), BackupCommand::pause, waits::add),
                 true);
     }
 

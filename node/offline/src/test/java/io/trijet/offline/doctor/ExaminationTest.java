@@ -113,7 +113,7 @@ class ExaminationTest {
         server.start();
         try {
             var url = "http://127.0.0.1:" + server.getAddress().getPort();
-            var findings = RetentionCheck.ask(url, "/v1/config", NodeSettings.class, _ -> List.of());
+            var findings = RetentionCheck.query(url, "/v1/config", NodeSettings.class, _ -> List.of());
             assertThat(of(findings, Verdict.WARNING)).singleElement().asString().contains("not compared", url);
         } finally {
             server.stop(0);

@@ -34,7 +34,7 @@ public final class Archive implements ObjectStorage, AutoCloseable {
     private Archive(Store store, Meter meter) {
         this.store = store;
         this.meter = meter;
-        health = new ArchiveHealth(store.place());
+        health = new ArchiveHealth(store.location());
         readers = threads("archive-read", READERS);
         writers = threads("archive-write", WRITERS);
     }
@@ -54,7 +54,7 @@ public final class Archive implements ObjectStorage, AutoCloseable {
     }
 
     @Override
-    public void put(String name, Content content, Lane lane, Answer<Long> answer) {
+    public void put(String name, Content content, Lane lane, Callback<Long> answer) {
         call(Operation.UPLOAD, lane, answer, () -> {
             try (content) {
                 return store.put(name, content);
@@ -63,19 +63,19 @@ public final class Archive implements ObjectStorage, AutoCloseable {
     }
 
     @Override
-    public void get(String name, long position, int bytes, Lane lane, Answer<MemorySegment> answer) {
+    public void get(String name, long position, int bytes, Lane lane, Callback<MemorySegment> answer) {
         call(Operation.READ, lane, answer, () -> MemorySegment.ofArray(store.get(name, position, bytes)));
     }
 
     @Override
-    public void delete(String name, Lane lane, Answer<String> answer) {
+    public void delete(String name, Lane lane, Callback<String> answer) {
         call(Operation.DELETE, lane, answer, () -> {
             store.delete(name);
             return name;
         });
     }
 
-    private <T> void call(Operation operation, Lane lane, Answer<T> answer, Work<T> work) {
+    private <T> void call(Operation operation, Lane lane, Callback<T> answer, Work<T> work) {
         var threads = operation == Operation.READ ? readers : writers;
         try {
             threads.execute(() -> {
@@ -83,11 +83,11 @@ public final class Archive implements ObjectStorage, AutoCloseable {
                 try {
                     var result = work.get();
                     health.succeeded(operation);
-                    lane.post(() -> answer.came(result));
+                    lane.post(() -> answer.completed(result));
                 } catch (IOException e) {
                     failed(operation, lane, answer, e);
                 } catch (RuntimeException e) {
-                    failed(operation, lane, answer, new IOException(store.place() + " failed: " + e, e));
+                    failed(operation, lane, answer, new IOException(store.location() + " failed: " + e, e));
                 }
             });
         } catch (RejectedExecutionException _) {
@@ -95,7 +95,7 @@ public final class Archive implements ObjectStorage, AutoCloseable {
         }
     }
 
-    private void failed(Operation operation, Lane lane, Answer<?> answer, IOException why) {
+    private void failed(Operation operation, Lane lane, Callback<?> answer, IOException why) {
         meter.add(ServerMetric.ARCHIVE_CALLS_FAILED, 1);
         health.failed(operation, String.valueOf(why.getMessage()), Instant.now());
         lane.post(() -> answer.failed(why));

@@ -40,9 +40,9 @@ final class BucketStore implements Store {
     private static final int PIECE_BYTES = 1 << 20;
     private static final int RANGE_BEHIND_THE_END = 416;
     private static final Duration CONNECT = Duration.ofSeconds(5);
-    private static final Duration SILENCE = Duration.ofSeconds(30);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
     /// The timeout for a whole call, including retries. A 256 MiB file needs 300 KiB/s to meet it.
-    private static final Duration CALL = Duration.ofMinutes(15);
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(15);
 
     private final Bucket bucket;
     private final SdkHttpClient http;
@@ -50,7 +50,7 @@ final class BucketStore implements Store {
     private final S3Client client;
 
     BucketStore(Bucket bucket) {
-        this(bucket, System.getenv(), SystemDefaultDnsResolver.INSTANCE, SILENCE);
+        this(bucket, System.getenv(), SystemDefaultDnsResolver.INSTANCE, IDLE_TIMEOUT);
     }
 
     /// Creates a store that aborts an upload after `uploadTimeout` without progress.
@@ -67,7 +67,7 @@ final class BucketStore implements Store {
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(options -> options.chunkedEncodingEnabled(false))
-                .overrideConfiguration(options -> options.apiCallTimeout(CALL))
+                .overrideConfiguration(options -> options.apiCallTimeout(CALL_TIMEOUT))
                 .httpClient(http);
         bucket.endpoint().ifPresent(builder::endpointOverride);
         client = builder.build();
@@ -78,10 +78,10 @@ final class BucketStore implements Store {
                 .dnsResolver(hosts)
                 .expectContinueEnabled(true)
                 .connectionTimeout(CONNECT)
-                .socketTimeout(SILENCE);
+                .socketTimeout(IDLE_TIMEOUT);
         if (issuers.isEmpty()) return builder.build();
         try {
-            return builder.tlsTrustManagersProvider(ApiTls.trusting(issuers)::getTrustManagers)
+            return builder.tlsTrustManagersProvider(ApiTls.trustManagers(issuers)::getTrustManagers)
                     .build();
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("this Java runtime cannot build a trust store from archive-trust", e);
@@ -89,7 +89,7 @@ final class BucketStore implements Store {
     }
 
     @Override
-    public String place() {
+    public String location() {
         return "s3://" + bucket.name() + "/" + bucket.prefix();
     }
 
@@ -168,9 +168,9 @@ final class BucketStore implements Store {
         try {
             return work.get();
         } catch (NoSuchKeyException e) {
-            throw new IOException("the object does not exist in " + place(), e);
+            throw new IOException("the object does not exist in " + location(), e);
         } catch (SdkException e) {
-            throw new IOException(BucketError.describe(place(), e), e);
+            throw new IOException(BucketError.describe(location(), e), e);
         }
     }
 

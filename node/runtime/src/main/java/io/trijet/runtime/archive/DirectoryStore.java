@@ -25,7 +25,7 @@ final class DirectoryStore implements Store {
     }
 
     @Override
-    public String place() {
+    public String location() {
         return "file://" + root;
     }
 

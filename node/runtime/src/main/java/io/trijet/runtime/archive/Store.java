@@ -9,7 +9,7 @@ import java.io.IOException;
 /// The message of an `IOException` is meant for operators and contains no secret.
 interface Store extends AutoCloseable {
     /// Returns the store's location, in the notation of the configuration.
-    String place();
+    String location();
 
     /// Stores an object completely and returns its stored size. A bucket also verifies the content's checksum.
     long put(String name, Content content) throws IOException;

@@ -87,12 +87,12 @@ public final class ClientPortMemory {
     /// Once connections use more heap than their guaranteed minimum, starts a periodic task that closes some of
     /// them if the excess is needed elsewhere. Any event loop can run the task, because all loops live as long as
     /// the node.
-    void watchLoan(EventLoop loop) {
+    void scheduleReclaim(EventLoop loop) {
         if (objects.heldBytes() <= guaranteedObjectBytes || isLoanWatched.getAndSet(true)) return;
-        var _ = loop.scheduleWithFixedDelay(this::repayLoan, 1, 1, TimeUnit.SECONDS);
+        var _ = loop.scheduleWithFixedDelay(this::reclaimExcess, 1, 1, TimeUnit.SECONDS);
     }
 
-    private void repayLoan() {
+    private void reclaimExcess() {
         long heldBytes = objects.heldBytes();
         long keptBytes = Math.max(guaranteedObjectBytes, heldBytes - Math.min(budget.overdueBytes(), REPAID_BYTES));
         for (var connection : Heaviest.of(open, ConnectionMemory::objectBytes, heldBytes, keptBytes))

@@ -44,7 +44,7 @@ public final class ConnectionMemory {
         }
         objectBytes.addAndGet(bytes);
         all.addObjects(bytes);
-        all.watchLoan(channel.eventLoop());
+        all.scheduleReclaim(channel.eventLoop());
         return true;
     }
 

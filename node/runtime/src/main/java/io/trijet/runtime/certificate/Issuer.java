@@ -140,8 +140,8 @@ public final class Issuer {
                 store.toString()));
         command.addAll(arguments);
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) throw new IOException("cannot create the certificate: " + said.strip());
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.waitFor() != 0) throw new IOException("cannot create the certificate: " + output.strip());
     }
 
     private static String certificates(Path store, String alias) throws IOException {

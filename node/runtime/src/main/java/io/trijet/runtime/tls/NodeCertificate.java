@@ -23,11 +23,11 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, List<
     }
 
     KeyManagerFactory keys() throws GeneralSecurityException, IOException {
-        return ApiTls.showing(key, chain);
+        return ApiTls.keyManagers(key, chain);
     }
 
     TrustManagerFactory trust() throws GeneralSecurityException, IOException {
-        return ApiTls.trusting(issuers);
+        return ApiTls.trustManagers(issuers);
     }
 
     @Override

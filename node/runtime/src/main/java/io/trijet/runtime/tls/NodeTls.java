@@ -28,11 +28,11 @@ import org.slf4j.LoggerFactory;
 /// connections are unaffected. Invalid files are reported, and the current certificate stays in use.
 public final class NodeTls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
-    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(2);
 
     private final TlsSettings settings;
     private final Meter meter;
-    private final List<Consumer<Tls>> followers = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Tls>> listeners = new CopyOnWriteArrayList<>();
     /// The executor for handshakes. It has one thread, so that a burst of clients cannot take all processors from
     /// the event loops.
     private final ExecutorService handshakes = Executors.newSingleThreadExecutor(new DefaultThreadFactory("tls", true));
@@ -56,7 +56,7 @@ public final class NodeTls implements AutoCloseable {
         var tls = new NodeTls(settings, meter);
         if (settings.files().isEmpty()) return tls;
         try {
-            tls.take(settings.files().get());
+            tls.load(settings.files().get());
         } catch (IOException e) {
             tls.close();
             throw e;
@@ -71,7 +71,7 @@ public final class NodeTls implements AutoCloseable {
     }
 
     public ClientPortTls grpc() {
-        return new ClientPortTls(settings.clients(), settings.asked().grpc());
+        return new ClientPortTls(settings.clients(), settings.clientAuth().grpc());
     }
 
     public PortTls members() {
@@ -82,7 +82,7 @@ public final class NodeTls implements AutoCloseable {
     /// configuration after each reload.
     public Optional<Tls> http(Consumer<Tls> whenChanged) {
         if (!settings.http()) return Optional.empty();
-        followers.add(whenChanged);
+        listeners.add(whenChanged);
         return Optional.of(httpTls(known().credentials()));
     }
 
@@ -112,7 +112,7 @@ public final class NodeTls implements AutoCloseable {
 
     private Tls httpTls(NodeCertificate credentials) {
         var tls = Tls.builder().privateKey(credentials.key()).privateKeyCertChain(credentials.chain());
-        var asked = settings.asked().http();
+        var asked = settings.clientAuth().http();
         if (asked != ClientAuth.NONE)
             tls.trust(credentials.issuers())
                     // A client certificate identifies the caller, not the address it connects from.
@@ -125,8 +125,8 @@ public final class NodeTls implements AutoCloseable {
         var files = settings.files().orElseThrow();
         try {
             while (true) {
-                Thread.sleep(LOOK);
-                look(files);
+                Thread.sleep(RELOAD_INTERVAL);
+                reloadIfChanged(files);
                 report();
             }
         } catch (InterruptedException e) {
@@ -134,12 +134,12 @@ public final class NodeTls implements AutoCloseable {
         }
     }
 
-    private void look(CertificateFiles files) {
+    private void reloadIfChanged(CertificateFiles files) {
         if (files.fingerprint().equals(fingerprint)) return;
         try {
-            take(files);
+            load(files);
             var credentials = known().credentials();
-            for (var follower : followers) follower.accept(httpTls(credentials));
+            for (var listener : listeners) listener.accept(httpTls(credentials));
             LOG.info(
                     "new TLS certificate in use subject=\"{}\" expires={}",
                     credentials.certificate().getSubjectX500Principal(),
@@ -151,11 +151,11 @@ public final class NodeTls implements AutoCloseable {
         }
     }
 
-    private void take(CertificateFiles files) throws IOException {
+    private void load(CertificateFiles files) throws IOException {
         fingerprint = files.fingerprint();
         contexts = TlsContexts.of(
                 files.read(),
-                new ClientPortTls(settings.clients(), settings.asked().clients()));
+                new ClientPortTls(settings.clients(), settings.clientAuth().clients()));
         rejection = Optional.empty();
         var certificate = known().credentials().certificate();
         set(ServerMetric.TLS_CERTIFICATE_EXPIRY, certificate.getNotAfter().toInstant());

@@ -36,7 +36,7 @@ record TlsContexts(NodeCertificate credentials, SslContext clients, SslContext a
                     .build();
             var contexts =
                     new TlsContexts(credentials, remoting.server(credentials).build(), accepting, dialling);
-            contexts.rehearse();
+            contexts.testHandshake();
             return contexts;
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException("the certificate cannot be used: " + e.getMessage(), e);
@@ -45,7 +45,7 @@ record TlsContexts(NodeCertificate credentials, SslContext clients, SslContext a
 
     /// Performs a handshake in memory. This detects a key that does not match the certificate, and loads the
     /// classes that the first real connection would otherwise load on an event loop.
-    void rehearse() throws IOException {
+    void testHandshake() throws IOException {
         var server = new EmbeddedChannel();
         var client = new EmbeddedChannel();
         SslHandler accepts = accepting.newHandler(server.alloc());

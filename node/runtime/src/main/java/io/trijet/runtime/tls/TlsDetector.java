@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /// RocketMQ's frames and those of members begin with a length whose first byte is far below that of a TLS handshake
 /// record.
 final class TlsDetector extends ByteToMessageDecoder {
-    private static final byte GREETING = 0x16;
+    private static final byte HANDSHAKE_RECORD = 0x16;
 
     private final Supplier<SslHandler> tls;
     private final boolean mayBePlain;
@@ -28,7 +28,7 @@ final class TlsDetector extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
-        if (in.getByte(in.readerIndex()) == GREETING) {
+        if (in.getByte(in.readerIndex()) == HANDSHAKE_RECORD) {
             ctx.pipeline().replace(this, "tls", tls.get());
             return;
         }

@@ -7,14 +7,14 @@ import java.util.Optional;
 /// The TLS settings of a node: the ports that use TLS, the certificate, and which peers must present a client
 /// certificate.
 public record TlsSettings(
-        TlsMode clients, TlsMode members, boolean http, Asked asked, Optional<CertificateFiles> files) {
+        TlsMode clients, TlsMode members, boolean http, ClientAuthPolicy clientAuth, Optional<CertificateFiles> files) {
     public static final TlsSettings OFF =
-            new TlsSettings(TlsMode.DISABLED, TlsMode.DISABLED, false, Asked.NOBODY, Optional.empty());
+            new TlsSettings(TlsMode.DISABLED, TlsMode.DISABLED, false, ClientAuthPolicy.NOBODY, Optional.empty());
 
     /// The client certificate policy of each kind of port. They are separate because HTTP probes and monitoring
     /// rarely have a certificate, and some gRPC clients cannot present one.
-    public record Asked(ClientAuth clients, ClientAuth grpc, ClientAuth http) {
-        public static final Asked NOBODY = new Asked(ClientAuth.NONE, ClientAuth.NONE, ClientAuth.NONE);
+    public record ClientAuthPolicy(ClientAuth clients, ClientAuth grpc, ClientAuth http) {
+        public static final ClientAuthPolicy NOBODY = new ClientAuthPolicy(ClientAuth.NONE, ClientAuth.NONE, ClientAuth.NONE);
 
         private boolean isAnybody() {
             return clients != ClientAuth.NONE || grpc != ClientAuth.NONE || http != ClientAuth.NONE;
@@ -27,7 +27,7 @@ public record TlsSettings(
             throw new IllegalArgumentException(
                     "TLS needs a certificate: set tls-certificate and tls-key ('trijet cert create' creates both)");
         boolean hasTrust = files.flatMap(CertificateFiles::trust).isPresent();
-        if (asked.isAnybody() && !hasTrust)
+        if (clientAuth.isAnybody() && !hasTrust)
             throw new IllegalArgumentException(
                     "tls-client-auth, grpc-tls-client-auth and http-tls-client-auth need tls-trust:"
                             + " the CA certificates that may issue client certificates");

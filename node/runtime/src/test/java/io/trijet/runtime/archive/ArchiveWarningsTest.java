@@ -3,7 +3,7 @@ package io.trijet.runtime.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.environment.ObjectStorage.Answer;
+import io.trijet.environment.ObjectStorage.Callback;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.archive.ArchiveHealth.Operation;
@@ -45,11 +45,11 @@ final class ArchiveWarningsTest {
         }
     }
 
-    private static <T> boolean succeeds(Consumer<Answer<T>> call) {
+    private static <T> boolean succeeds(Consumer<Callback<T>> call) {
         var outcome = new CompletableFuture<Boolean>();
-        call.accept(new Answer<>() {
+        call.accept(new Callback<>() {
             @Override
-            public void came(T result) {
+            public void completed(T result) {
                 outcome.complete(true);
             }
 

@@ -100,9 +100,9 @@ final class DirectoryStoreTest {
         var archive = Archive.open(new ArchiveSettings.Directory(directory), node.meter());
         archive.close();
         var answers = new ArrayList<String>();
-        archive.delete("1", node.lane("a"), new ObjectStorage.Answer<>() {
+        archive.delete("1", node.lane("a"), new ObjectStorage.Callback<>() {
             @Override
-            public void came(String name) {
+            public void completed(String name) {
                 answers.add(name);
             }
 

@@ -42,7 +42,7 @@ final class NodeTlsTest {
 
     private static TlsSettings settings(CertificateFiles files) {
         return new TlsSettings(
-                TlsMode.PERMISSIVE, TlsMode.DISABLED, true, TlsSettings.Asked.NOBODY, Optional.of(files));
+                TlsMode.PERMISSIVE, TlsMode.DISABLED, true, TlsSettings.ClientAuthPolicy.NOBODY, Optional.of(files));
     }
 
     @Test
@@ -94,7 +94,7 @@ final class NodeTlsTest {
     @Test
     void settings_that_need_a_certificate_say_so() {
         assertThatThrownBy(() -> new TlsSettings(
-                        TlsMode.ENFORCING, TlsMode.DISABLED, false, TlsSettings.Asked.NOBODY, Optional.empty()))
+                        TlsMode.ENFORCING, TlsMode.DISABLED, false, TlsSettings.ClientAuthPolicy.NOBODY, Optional.empty()))
                 .hasMessageContaining("tls-certificate");
         var untrusting = new CertificateFiles(
                 TestCertificates.NODE.certificate(), TestCertificates.NODE.key(), Optional.empty(), Optional.empty());
@@ -102,7 +102,7 @@ final class NodeTlsTest {
                         TlsMode.ENFORCING,
                         TlsMode.DISABLED,
                         false,
-                        new TlsSettings.Asked(ClientAuth.NONE, ClientAuth.NONE, ClientAuth.REQUIRE),
+                        new TlsSettings.ClientAuthPolicy(ClientAuth.NONE, ClientAuth.NONE, ClientAuth.REQUIRE),
                         Optional.of(untrusting)))
                 .hasMessageContaining("tls-trust");
     }

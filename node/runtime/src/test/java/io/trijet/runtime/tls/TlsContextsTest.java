@@ -18,7 +18,7 @@ final class TlsContextsTest {
         var hurried = new TlsContexts(
                 usual.credentials(), usual.clients(), hurried(usual.accepting()), hurried(usual.dialling()));
 
-        assertThatCode(hurried::rehearse).doesNotThrowAnyException();
+        assertThatCode(hurried::testHandshake).doesNotThrowAnyException();
     }
 
     private static SslContext hurried(SslContext context) {

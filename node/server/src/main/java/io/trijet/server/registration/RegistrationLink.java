@@ -29,12 +29,12 @@ import org.slf4j.LoggerFactory;
 /// Runs on a dedicated thread, which may block on the name server and owns everything except `trouble`.
 final class RegistrationLink implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(RegistrationLink.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration CHANGES = Duration.ofMillis(200);
     private static final Duration RETRY = Duration.ofSeconds(3);
     /// The interval between checks that the name server still lists this broker, and no foreign broker under its
     /// name.
-    private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
     /// The interval between re-registrations. A name server drops a broker after 120 s without one.
     private static final Duration REFRESH = Duration.ofSeconds(20);
 
@@ -46,7 +46,7 @@ final class RegistrationLink implements Runnable {
     private Optional<BrokerRegistration> reported = Optional.empty();
     private long version;
     private long versionMillis;
-    private long lookedNanos;
+    private long checkedNanos;
     private long registeredNanos;
     private volatile Optional<String> trouble = Optional.empty();
 
@@ -76,7 +76,7 @@ final class RegistrationLink implements Runnable {
     public void run() {
         try {
             do {
-                converse();
+                runSession();
             } while (!isStopped(RETRY));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // Unregistering timed out at shutdown.
@@ -88,36 +88,36 @@ final class RegistrationLink implements Runnable {
     }
 
     /// Connects and maintains the registration until the connection fails or the node stops.
-    private void converse() throws InterruptedException {
+    private void runSession() throws InterruptedException {
         reported = Optional.empty();
-        try (var client = RemotingClient.connect(nameServer, PATIENCE, identity)) {
+        try (var client = RemotingClient.connect(nameServer, TIMEOUT, identity)) {
             do {
-                keep(client);
+                maintain(client);
             } while (!isStopped(CHANGES));
-            takeBack(client);
+            unregister(client);
         } catch (IOException | MalformedJsonException e) {
             meter.add(ServerMetric.REGISTRATIONS_FAILED, 1);
             fail(String.valueOf(e.getMessage()));
         }
     }
 
-    private void keep(RemotingClient client) throws IOException {
+    private void maintain(RemotingClient client) throws IOException {
         var wanted = source.now();
         if (wanted.isEmpty()) {
-            takeBack(client);
+            unregister(client);
             return;
         }
         long now = System.nanoTime();
-        boolean isNews = trouble.isEmpty() && !wanted.equals(reported);
-        if (!isNews && now - lookedNanos < LOOK.toNanos()) return;
-        lookedNanos = now;
+        boolean hasChanged = trouble.isEmpty() && !wanted.equals(reported);
+        if (!hasChanged && now - checkedNanos < CHECK_INTERVAL.toNanos()) return;
+        checkedNanos = now;
         var seen = ClusterInfo.fromJson(
-                Json.read(ask(client, RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE, Response.NO_BODY)
+                Json.read(call(client, RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE, Response.NO_BODY)
                         .body()));
-        var stranger = RegistrationRule.stranger(seen, broker(), source.ownAddresses());
-        if (stranger.isPresent()) {
-            takeBack(client);
-            fail("a broker of another cluster, at " + stranger.get()
+        var foreignBroker = RegistrationRule.foreignBroker(seen, broker(), source.ownAddresses());
+        if (foreignBroker.isPresent()) {
+            unregister(client);
+            fail("a broker of another cluster, at " + foreignBroker.get()
                     + ", is registered under this name: choose other broker"
                     + " names for this cluster (groups), or remove that broker");
             return;
@@ -132,7 +132,7 @@ final class RegistrationLink implements Runnable {
             version++;
             versionMillis = System.currentTimeMillis();
         }
-        var answer = client.ask(RequestCode.REGISTER_BROKER, wanted.fields(), wanted.body(version, versionMillis));
+        var answer = client.call(RequestCode.REGISTER_BROKER, wanted.fields(), wanted.body(version, versionMillis));
         // A name server that rejects registrations but lists this broker name at our addresses is one of our nodes.
         if (answer.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED
                 && seen.ownBrokers().stream()
@@ -154,15 +154,15 @@ final class RegistrationLink implements Runnable {
                     wanted.topics().size());
     }
 
-    private void takeBack(RemotingClient client) throws IOException {
+    private void unregister(RemotingClient client) throws IOException {
         if (reported.isEmpty()) return;
-        ask(client, RequestCode.UNREGISTER_BROKER, reported.get().identity(), Response.NO_BODY);
+        call(client, RequestCode.UNREGISTER_BROKER, reported.get().identity(), Response.NO_BODY);
         reported = Optional.empty();
         LOG.info("unregistered broker={} name-server={}", broker(), nameServer);
     }
 
-    private static Frame ask(RemotingClient client, int code, Fields fields, MemorySegment body) throws IOException {
-        return require(code, client.ask(code, fields, body));
+    private static Frame call(RemotingClient client, int code, Fields fields, MemorySegment body) throws IOException {
+        return require(code, client.call(code, fields, body));
     }
 
     private static Frame require(int code, Frame answer) throws IOException {

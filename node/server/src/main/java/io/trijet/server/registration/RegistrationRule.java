@@ -17,7 +17,7 @@ final class RegistrationRule {
 
     /// Returns the address of another cluster's broker that is registered under this broker name, if any. `own`
     /// holds this cluster's addresses.
-    static Optional<String> stranger(ClusterInfo seen, String broker, Set<String> own) {
+    static Optional<String> foreignBroker(ClusterInfo seen, String broker, Set<String> own) {
         return addresses(seen, broker).values().stream()
                 .filter(address -> !own.contains(address))
                 .findFirst();

@@ -24,11 +24,11 @@ final class RegistrationRuleTest {
     @Test
     void only_an_address_of_nobody_here_under_the_same_name_is_a_stranger() {
         var members = Map.of(0L, "10.0.0.2:10911", 1L, "10.0.0.1:10911");
-        assertThat(RegistrationRule.stranger(seen("a", members), "a", OWN)).isEmpty();
-        assertThat(RegistrationRule.stranger(seen("b", Map.of(0L, "10.0.0.9:10911")), "a", OWN))
+        assertThat(RegistrationRule.foreignBroker(seen("a", members), "a", OWN)).isEmpty();
+        assertThat(RegistrationRule.foreignBroker(seen("b", Map.of(0L, "10.0.0.9:10911")), "a", OWN))
                 .isEmpty();
         var mixed = Map.of(0L, "10.0.0.1:10911", 1L, "10.0.0.9:10911");
-        assertThat(RegistrationRule.stranger(seen("a", mixed), "a", OWN)).contains("10.0.0.9:10911");
+        assertThat(RegistrationRule.foreignBroker(seen("a", mixed), "a", OWN)).contains("10.0.0.9:10911");
     }
 
     @Test

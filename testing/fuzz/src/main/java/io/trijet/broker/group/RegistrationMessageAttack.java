@@ -19,10 +19,10 @@ import java.util.Optional;
 public final class RegistrationMessageAttack implements FuzzTarget {
     @Override
     public void attack(byte[] input) {
-        var news = RegistrationMessage.decode(MemorySegment.ofArray(input));
-        if (news.isEmpty()) return;
-        var again = RegistrationMessage.decode(news.get().encode());
-        if (!again.equals(news)) throw new AssertionError("decoded " + news + ", but the round trip gave " + again);
+        var message = RegistrationMessage.decode(MemorySegment.ofArray(input));
+        if (message.isEmpty()) return;
+        var again = RegistrationMessage.decode(message.get().encode());
+        if (!again.equals(message)) throw new AssertionError("decoded " + message + ", but the round trip gave " + again);
     }
 
     @Override

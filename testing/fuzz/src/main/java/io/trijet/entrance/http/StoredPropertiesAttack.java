@@ -51,7 +51,7 @@ public final class StoredPropertiesAttack implements FuzzTarget {
         if (sent.isEmpty()) return;
         var client = new SimulatedGrpcClient(broker);
         long position = MessageId.parse(field(sent.get(), "msgId")).physicalOffset();
-        show(broker.ask(RequestCode.VIEW_MESSAGE_BY_ID, Fields.of("offset", Long.toString(position)), ""));
+        show(broker.request(RequestCode.VIEW_MESSAGE_BY_ID, Fields.of("offset", Long.toString(position)), ""));
         client.call(Method.TELEMETRY, GrpcRequests.producerSettings().toByteArray());
         for (int second = 0; second < WAIT_SECONDS; second++) broker.pass(Duration.ofSeconds(1));
         commit(broker, sent.get(), position);
@@ -84,7 +84,7 @@ public final class StoredPropertiesAttack implements FuzzTarget {
                 .add("g", 1)
                 .add("h", 0)
                 .add("i", properties);
-        return broker.ask(RequestCode.SEND_MESSAGE_V2, fields.build(), "body")
+        return broker.request(RequestCode.SEND_MESSAGE_V2, fields.build(), "body")
                 .filter(answer -> answer.code() == ResponseCode.SUCCESS);
     }
 
@@ -96,7 +96,7 @@ public final class StoredPropertiesAttack implements FuzzTarget {
                 .add("commitOrRollback", MessageSysFlag.TRANSACTION_COMMIT)
                 .add("fromTransactionCheck", false)
                 .add("msgId", "0A0B");
-        broker.ask(RequestCode.END_TRANSACTION, fields.build(), "");
+        broker.request(RequestCode.END_TRANSACTION, fields.build(), "");
     }
 
     private static void receive(SimulatedGrpcClient client, String group, FilterType type, String filter) {
@@ -120,14 +120,14 @@ public final class StoredPropertiesAttack implements FuzzTarget {
                 .add("subscription", SQL)
                 .add("expressionType", "SQL92")
                 .add("subVersion", 0);
-        show(broker.ask(RequestCode.PULL_MESSAGE, pull.build(), ""));
+        show(broker.request(RequestCode.PULL_MESSAGE, pull.build(), ""));
         var search = Fields.builder()
                 .add("topic", TOPIC)
                 .add("key", "k")
                 .add("maxNum", 32)
                 .add("beginTimestamp", 0)
                 .add("endTimestamp", Long.MAX_VALUE);
-        show(broker.ask(RequestCode.QUERY_MESSAGE, search.build(), ""));
+        show(broker.request(RequestCode.QUERY_MESSAGE, search.build(), ""));
     }
 
     private static void sendBack(SimulatedBroker broker, long position, int delayLevel) {
@@ -136,7 +136,7 @@ public final class StoredPropertiesAttack implements FuzzTarget {
                 .add("group", "pulling")
                 .add("delayLevel", delayLevel)
                 .add("originTopic", TOPIC);
-        broker.ask(RequestCode.CONSUMER_SEND_MSG_BACK, fields.build(), "");
+        broker.request(RequestCode.CONSUMER_SEND_MSG_BACK, fields.build(), "");
     }
 
     /// Converts the messages of a successful response to rows, as the console does.

@@ -38,11 +38,11 @@ public final class StreamAttack implements FuzzTarget {
     private static final RemotingLimits LIMITS = RemotingLimits.DEFAULT;
 
     /// A clock that never advances.
-    private static final Clock STANDING = new VirtualClock(new World(1));
+    private static final Clock FROZEN_CLOCK = new VirtualClock(new World(1));
 
     /// Returns a scheduler whose time slices are so short that it yields to the event loop every few requests.
     private static FairScheduler shortTurns(EventLoop loop) {
-        var eachLookTakesTime = new Clock() {
+        var tickingClock = new Clock() {
             private long now;
 
             @Override
@@ -55,7 +55,7 @@ public final class StreamAttack implements FuzzTarget {
                 return 0;
             }
         };
-        return new FairScheduler(eachLookTakesTime, new FairScheduler.Passes(loop, loop));
+        return new FairScheduler(tickingClock, new FairScheduler.Passes(loop, loop));
     }
 
     /// The decoded and rejected frames of a stream.
@@ -75,16 +75,16 @@ public final class StreamAttack implements FuzzTarget {
         var channel = new EmbeddedChannel();
         var outbox = Outboxes.of(channel);
         var counts = new ClientChannel.Counts(
-                new RecordingMeter(), new RejectionLog(LoggerFactory.getLogger(StreamAttack.class), STANDING));
+                new RecordingMeter(), new RejectionLog(LoggerFactory.getLogger(StreamAttack.class), FROZEN_CLOCK));
         FrameHandler handler = (frame, _) -> {
             frames.add(HexFormat.of().formatHex(frame.toArray(ValueLayout.JAVA_BYTE)));
             FrameCodec.decode(frame, Limits.DEFAULT);
         };
-        var clients = new ClientChannels(channel.eventLoop(), shortTurns(channel.eventLoop()), STANDING);
+        var clients = new ClientChannels(channel.eventLoop(), shortTurns(channel.eventLoop()), FROZEN_CLOCK);
         var memory = MemoryBudget.standard();
         new ClientPortMemory(memory, counts.meter(), counts.refusals()).open(channel);
         var connection = new NettyConnection(
-                channel, outbox, new InFlightLimit(STANDING, MemoryBudget.standard(), Tuning.STANDARD).newWindow());
+                channel, outbox, new InFlightLimit(FROZEN_CLOCK, MemoryBudget.standard(), Tuning.STANDARD).newWindow());
         channel.pipeline().addLast(new ClientChannel(LIMITS, handler, clients, connection, outbox, counts));
         for (int at = 0; at < stream.length && channel.isOpen(); at += pieceBytes) {
             channel.writeInbound(Unpooled.copiedBuffer(stream, at, Math.min(pieceBytes, stream.length - at)));

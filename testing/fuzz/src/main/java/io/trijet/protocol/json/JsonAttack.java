@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// Fuzzes JSON. A decoded value must survive an encode and decode round trip unchanged; the first members are read with
 /// every typed accessor.
 public final class JsonAttack implements FuzzTarget {
-    private static final int FEW = 4;
+    private static final int MAX_MEMBERS = 4;
 
     @Override
     public void attack(byte[] input) {
@@ -26,25 +26,25 @@ public final class JsonAttack implements FuzzTarget {
         var again = Json.read(written);
         boolean isSame = again.equals(value) || Json.writeBytes(again).mismatch(written) < 0;
         if (!isSame) throw new AssertionError("decoded " + value + ", but the round trip gave " + again);
-        if (value instanceof JsonObject object) askAll(object);
+        if (value instanceof JsonObject object) checkAccessors(object);
     }
 
-    private static void askAll(JsonObject object) {
+    private static void checkAccessors(JsonObject object) {
         for (var member :
-                object.members().subList(0, Math.min(FEW, object.members().size()))) {
+                object.members().subList(0, Math.min(MAX_MEMBERS, object.members().size()))) {
             if (!(member.key() instanceof JsonValue.Text(var name))) continue;
-            ask(() -> object.text(name, ""));
-            ask(() -> object.number(name, 0));
-            ask(() -> object.integer(name, 0));
-            ask(() -> object.decimal(name, 0));
-            ask(() -> object.bool(name, false));
-            ask(() -> object.texts(name));
-            ask(() -> object.objects(name));
-            ask(() -> object.object(name));
+            checkAccessor(() -> object.text(name, ""));
+            checkAccessor(() -> object.number(name, 0));
+            checkAccessor(() -> object.integer(name, 0));
+            checkAccessor(() -> object.decimal(name, 0));
+            checkAccessor(() -> object.bool(name, false));
+            checkAccessor(() -> object.texts(name));
+            checkAccessor(() -> object.objects(name));
+            checkAccessor(() -> object.object(name));
         }
     }
 
-    private static void ask(Supplier<Object> query) {
+    private static void checkAccessor(Supplier<Object> query) {
         try {
             if (query.get() == null) throw new AssertionError("an accessor returned null");
         } catch (MalformedJsonException e) {

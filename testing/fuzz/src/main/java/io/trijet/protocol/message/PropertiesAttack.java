@@ -10,7 +10,7 @@ import java.util.Optional;
 /// Fuzzes message properties: each listed property must be found by name, and a property that is set must be present
 /// exactly once afterwards.
 public final class PropertiesAttack implements FuzzTarget {
-    private static final int FEW = 64;
+    private static final int MAX_LOOKUPS = 64;
 
     @Override
     public void attack(byte[] input) {
@@ -20,7 +20,7 @@ public final class PropertiesAttack implements FuzzTarget {
         int looked = 0;
         for (var pair : seen.entrySet()) {
             boolean isAscii = pair.getKey().chars().allMatch(c -> c < 0x80);
-            if (!isAscii || looked++ == FEW) continue;
+            if (!isAscii || looked++ == MAX_LOOKUPS) continue;
             if (!properties.get(pair.getKey()).equals(Optional.of(pair.getValue())))
                 throw new AssertionError(pair + " is listed but not found by name");
         }

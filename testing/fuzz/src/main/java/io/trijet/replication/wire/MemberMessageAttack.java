@@ -69,8 +69,8 @@ public final class MemberMessageAttack implements FuzzTarget {
         return Stream.of(
                         new MemberMessage.Hello(1024, 99, true, identity, state),
                         new MemberMessage.OpenTerm(2048, true, 1024),
-                        new MemberMessage.TermAnswer(2048, true, false, 2048, POINT),
-                        new MemberMessage.Donate(2048, 5),
+                        new MemberMessage.OpenTermResponse(2048, true, false, 2048, POINT),
+                        new MemberMessage.FetchTail(2048, 5),
                         new MemberMessage.Align(2048, 5, POINT, POINT, 4000, 7),
                         new MemberMessage.Aligned(2048, 5, MemberMessage.Outcome.AGAIN, 4096, 17, 3),
                         new MemberMessage.Append(2048, 5, POINT, 4000, -77, body),
@@ -84,7 +84,7 @@ public final class MemberMessageAttack implements FuzzTarget {
                         new MemberMessage.Kept(2048, 5, new KeptFetchResponse.Piece(7, 520, 512, body)),
                         new MemberMessage.Kept(2048, 5, new KeptFetchResponse.Whole(8192)),
                         new MemberMessage.Kept(2048, 5, new KeptFetchResponse.Unknown()),
-                        new MemberMessage.Unsound(2048, 5, 4096),
+                        new MemberMessage.CorruptionReport(2048, 5, 4096),
                         new MemberMessage.DirectoryReport(
                                 2048, Optional.of(new DirectoryState("abc", 3, -9, 2048, 4096)), Optional.empty()),
                         new MemberMessage.Election(new RaftMessage.AskPreVote(2048, end, true)),

@@ -14,7 +14,7 @@ import java.util.List;
 
 /// Fuzzes checkpoints whose files were changed anywhere: an incomplete one must be ignored.
 public final class CheckpointsAttack implements FuzzTarget {
-    private final DiskImage sound;
+    private final DiskImage original;
 
     public CheckpointsAttack() {
         var machine = Machine.started();
@@ -30,7 +30,7 @@ public final class CheckpointsAttack implements FuzzTarget {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        sound = DiskImage.of(machine);
+        original = DiskImage.of(machine);
     }
 
     private static Checkpoints open(Machine machine) throws IOException {
@@ -41,7 +41,7 @@ public final class CheckpointsAttack implements FuzzTarget {
 
     @Override
     public void attack(byte[] input) throws Exception {
-        var image = sound.changed(ByteBuffer.wrap(input));
+        var image = original.changed(ByteBuffer.wrap(input));
         var machine = Machine.started();
         image.writeTo(machine);
         try {

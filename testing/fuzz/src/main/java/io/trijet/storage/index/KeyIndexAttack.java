@@ -14,7 +14,7 @@ public final class KeyIndexAttack implements FuzzTarget {
     private static final IndexConfig TINY = new IndexConfig(10, 1 << 20);
     private static final int MESSAGES = 45;
 
-    private final DiskImage sound;
+    private final DiskImage original;
 
     public KeyIndexAttack() {
         var machine = Machine.started();
@@ -27,7 +27,7 @@ public final class KeyIndexAttack implements FuzzTarget {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        sound = DiskImage.of(machine);
+        original = DiskImage.of(machine);
     }
 
     private static KeyIndex open(Machine machine) throws IOException {
@@ -40,7 +40,7 @@ public final class KeyIndexAttack implements FuzzTarget {
     public void attack(byte[] input) throws Exception {
         if (input.length == 0) return;
         boolean isRepaired = (input[0] & 1) != 0;
-        var image = sound.changed(ByteBuffer.wrap(input, 1, input.length - 1).slice());
+        var image = original.changed(ByteBuffer.wrap(input, 1, input.length - 1).slice());
         if (isRepaired) Runs.repair(image);
         var machine = Machine.started();
         image.writeTo(machine);
@@ -58,6 +58,6 @@ public final class KeyIndexAttack implements FuzzTarget {
 
     @Override
     public List<byte[]> seeds() {
-        return QueueIndexAttack.seeds(sound);
+        return QueueIndexAttack.seeds(original);
     }
 }

@@ -18,7 +18,7 @@ public final class QueueIndexAttack implements FuzzTarget {
     private static final IndexConfig TINY = new IndexConfig(10, 1 << 20);
     private static final int MESSAGES = 45;
 
-    private final DiskImage sound;
+    private final DiskImage original;
 
     public QueueIndexAttack() {
         var machine = Machine.started();
@@ -31,7 +31,7 @@ public final class QueueIndexAttack implements FuzzTarget {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        sound = DiskImage.of(machine);
+        original = DiskImage.of(machine);
     }
 
     private static ConsumeQueues open(Machine machine) throws IOException {
@@ -52,7 +52,7 @@ public final class QueueIndexAttack implements FuzzTarget {
     public void attack(byte[] input) throws Exception {
         if (input.length == 0) return;
         boolean isRepaired = (input[0] & 1) != 0;
-        var image = sound.changed(ByteBuffer.wrap(input, 1, input.length - 1).slice());
+        var image = original.changed(ByteBuffer.wrap(input, 1, input.length - 1).slice());
         if (isRepaired) Runs.repair(image);
         var machine = Machine.started();
         image.writeTo(machine);
@@ -70,7 +70,7 @@ public final class QueueIndexAttack implements FuzzTarget {
 
     @Override
     public List<byte[]> seeds() {
-        return seeds(sound);
+        return seeds(original);
     }
 
     static List<byte[]> seeds(DiskImage image) {

@@ -41,9 +41,9 @@ public record CondaPrograms(String product, List<String> packages) {
         line.addAll(List.of("--prefix", prefix.toString(), "--override-channels", "--channel", "conda-forge"));
         line.addAll(packages);
         var installed = ShortProcess.run(line, Duration.ofMinutes(5));
-        if (!installed.isDone())
+        if (!installed.succeeded())
             throw new AssertionError(
-                    missing + " could not be installed: " + installed.said().replaceAll("\\s+", " "));
+                    missing + " could not be installed: " + installed.output().replaceAll("\\s+", " "));
         Files.createFile(prefix.resolve("complete"));
     }
 

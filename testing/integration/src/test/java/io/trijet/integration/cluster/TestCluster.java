@@ -275,7 +275,7 @@ public final class TestCluster implements AutoCloseable {
     /// Of each broker name, as a node has it.
     public List<ShardReport> replications(String name) throws IOException, InterruptedException {
         // A busy node can miss the short time-out of a single request.
-        return Polling.ask(
+        return Polling.poll(
                         ANSWERS_WITHIN,
                         POLL,
                         () -> cluster.replication(node(name)),

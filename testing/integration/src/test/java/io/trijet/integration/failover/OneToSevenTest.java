@@ -65,7 +65,7 @@ final class OneToSevenTest {
                 Sends.requireNoneFailed(traffic, PACE.threads() - 1);
                 cluster.requireSound("growing", traffic.acknowledged(), "n0", "n2", "n3");
                 requireConsumed(traffic);
-                System.out.println(traffic.reported());
+                System.out.println(traffic.describe());
             }
         }
     }

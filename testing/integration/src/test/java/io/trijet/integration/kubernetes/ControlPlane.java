@@ -77,7 +77,7 @@ final class ControlPlane {
     private boolean isReady(Terminal terminal) throws Exception {
         if (!running.stream().allMatch(BackgroundCommand::isAlive))
             throw new IOException("the control plane has ended: " + Files.readString(directory.resolve("log")));
-        return terminal.attempt("kubectl get --raw /readyz").isDone();
+        return terminal.attempt("kubectl get --raw /readyz").succeeded();
     }
 
     private void start(String program, String... arguments) throws IOException {

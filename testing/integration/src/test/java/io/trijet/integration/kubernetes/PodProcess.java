@@ -154,8 +154,8 @@ final class PodProcess {
 
     private static String run(List<String> line) throws IOException, InterruptedException {
         var result = ShortProcess.run(line, Duration.ofMinutes(3));
-        assertThat(result.isDone()).as("%s%n%s", line, result.said()).isTrue();
-        return result.said();
+        assertThat(result.succeeded()).as("%s%n%s", line, result.output()).isTrue();
+        return result.output();
     }
 
     BackgroundCommand start() throws IOException {

@@ -42,15 +42,15 @@ record Terminal(Path home, Path programs, Path kubeconfig) {
     /// The output of commands that must succeed.
     String run(String commands) throws IOException, InterruptedException {
         var result = attempt(commands);
-        assertThat(result.isDone()).as("%s%n%s", commands, result.said()).isTrue();
-        return result.said();
+        assertThat(result.succeeded()).as("%s%n%s", commands, result.output()).isTrue();
+        return result.output();
     }
 
     /// The output of commands that must fail.
     String rejected(String commands) throws IOException, InterruptedException {
         var result = attempt(commands);
-        assertThat(result.isDone()).as("%s%n%s", commands, result.said()).isFalse();
-        return result.said();
+        assertThat(result.succeeded()).as("%s%n%s", commands, result.output()).isFalse();
+        return result.output();
     }
 
     BackgroundCommand start(String commands, Path log) throws IOException {

@@ -23,7 +23,7 @@ final class TestLab {
                 ListenAddress.LOCAL,
                 Programs.node(),
                 new Lab.Forming(ClusterPlan.Flush.SYNC, shardCount, new ClusterSecurity.Options(false, false)),
-                new Lab.Care(true, true, true),
+                new Lab.Supervision(true, true, true),
                 Optional.empty());
     }
 }

@@ -214,7 +214,7 @@ final class OldCluster implements AutoCloseable {
 
     private static Frame ask(Address server, CallerIdentity caller, int code, Fields fields) throws IOException {
         try (var client = RemotingClient.connect(server, ANSWERS_WITHIN, caller)) {
-            var answer = client.ask(code, fields);
+            var answer = client.call(code, fields);
             if (answer.code() != ResponseCode.SUCCESS) throw new IOException(server + ": " + answer.remark());
             return answer;
         }

@@ -162,7 +162,7 @@ final class SecuredMigrationTest {
                 "--namesrv",
                 cluster.namesrv()));
         var copied = ShortProcess.run(line, TestCluster.PATIENCE);
-        assertThat(copied.isDone()).as(copied.said()).isTrue();
-        assertThat(copied.said()).contains(TEAM, TOPIC);
+        assertThat(copied.succeeded()).as(copied.output()).isTrue();
+        assertThat(copied.output()).contains(TEAM, TOPIC);
     }
 }

@@ -379,7 +379,7 @@ final class AlertsTest {
                 .line("cert", "create", "n0", "--host=localhost", "--days=90", "--directory=" + certificates));
         // Generating keys takes a random amount of CPU time, and other patient classes share the processors.
         var issued = ShortProcess.run(line, Duration.ofMinutes(5));
-        assertThat(issued.isDone()).as(issued.said()).isTrue();
+        assertThat(issued.succeeded()).as(issued.output()).isTrue();
     }
 
     /// Of a node that was started by `ClockJump.command`; at once if it runs.

@@ -52,7 +52,7 @@ public final class BackupCommands {
 
     private static String run(String... arguments) throws IOException, InterruptedException {
         var process = ShortProcess.run(Programs.node().line(arguments), TestCluster.PATIENCE);
-        assertThat(process.isDone()).as(process.said()).isTrue();
-        return process.said();
+        assertThat(process.succeeded()).as(process.output()).isTrue();
+        return process.output();
     }
 }

@@ -198,7 +198,7 @@ public final class Application implements AutoCloseable {
                 .filter(SentMessage::isAcknowledged)
                 .map(SentMessage::id)
                 .collect(Collectors.toSet());
-        if (owed.isEmpty()) throw new AssertionError("nothing was acknowledged: " + sending.reported());
+        if (owed.isEmpty()) throw new AssertionError("nothing was acknowledged: " + sending.describe());
         Awaitility.await("every acknowledged message to be consumed")
                 .atMost(PATIENCE)
                 .until(() -> owed.stream().filter(id -> !consumed.contains(id)).toList(), List::isEmpty);
@@ -213,7 +213,7 @@ public final class Application implements AutoCloseable {
 
     @Override
     public String toString() {
-        return sending.reported() + "; consumed " + consumed.size() + "; by broker name " + sending.byShard();
+        return sending.describe() + "; consumed " + consumed.size() + "; by broker name " + sending.byShard();
     }
 
     @Override

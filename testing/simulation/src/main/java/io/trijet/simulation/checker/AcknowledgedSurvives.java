@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 final class AcknowledgedSurvives implements Check {
     @Override
     public void check(RunEvidence evidence, Consumer<String> violated) {
-        if (!evidence.promise().acknowledgedSurvives()) return;
+        if (!evidence.guarantee().acknowledgedSurvives()) return;
         for (var replica : evidence.replicas()) {
             var stored = new ReplicaMessages(replica);
             evidence.history().acknowledged().forEach(send -> {

@@ -42,11 +42,11 @@ public final class BurstSends {
         return sends.stream().filter(send -> send.outcome == SendOutcome.OK).count();
     }
 
-    public void check(ReplicaContents replica, Map<String, Long> starts, Guarantee promise, Consumer<String> violated) {
+    public void check(ReplicaContents replica, Map<String, Long> starts, Guarantee guarantee, Consumer<String> violated) {
         var stored = new ReplicaMessages(replica);
         for (var send : sends) {
             boolean isOwed =
-                    send.outcome == SendOutcome.OK && promise.acknowledgedSurvives() && send.isRetained.test(starts);
+                    send.outcome == SendOutcome.OK && guarantee.acknowledgedSurvives() && send.isRetained.test(starts);
             int copies = stored.copies(send.id);
             if (copies < (isOwed ? 1 : 0) || copies > send.maxCopies)
                 violated.accept(send.id + " ended as " + send.outcome + " and is stored " + copies + " times");

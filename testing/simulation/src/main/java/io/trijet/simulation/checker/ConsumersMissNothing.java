@@ -42,7 +42,7 @@ final class ConsumersMissNothing implements Check {
             var offsets = of(given, pull.group(), pull.queue()).offsets;
             for (var message : pull.messages()) offsets.add(message.queueOffset());
         });
-        if (!evidence.promise().readsAreStable()) return;
+        if (!evidence.guarantee().readsAreStable()) return;
         // If the topic is kept completely, no redirect may skip a message.
         if (!evidence.allowance().isTopicWhole())
             evidence.history()

@@ -81,9 +81,9 @@ public final class DelayedMessages {
         }
     }
 
-    /// Checks that each message was delivered once and not early. `promise` determines whether acknowledged
+    /// Checks that each message was delivered once and not early. `guarantee` determines whether acknowledged
     /// messages may be lost.
-    public void check(List<Acknowledged> acknowledged, Guarantee promise, Consumer<String> violated) {
+    public void check(List<Acknowledged> acknowledged, Guarantee guarantee, Consumer<String> violated) {
         Set<Long> ended = new HashSet<>();
         for (var ending : endings) {
             if (!ended.add(ending.waitingAt))
@@ -108,7 +108,7 @@ public final class DelayedMessages {
             if (early < -LATE_MILLIS && wrongClocks.stream().noneMatch(period -> period.showed(dated)))
                 violated.accept(send + " is dated " + -early + " ms late in " + where);
         }
-        if (!promise.acknowledgedSurvives()) return;
+        if (!guarantee.acknowledgedSurvives()) return;
         for (var send : acknowledged)
             if (send.shard.equals(shard) && send.position >= logStart && !isDeliveredOrPostponed(send.id))
                 violated.accept(send + " was acknowledged and is not in " + where);

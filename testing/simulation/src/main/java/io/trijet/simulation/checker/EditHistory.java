@@ -69,12 +69,12 @@ public final class EditHistory {
     }
 
     /// Checks the history once every attempt has been added, and reports the most specific violation.
-    public void check(Guarantee promise) {
+    public void check(Guarantee guarantee) {
         for (var state : shown.entrySet())
             for (var setting : state.getKey().entrySet()) if (!checkWriter(setting, state.getValue())) return;
-        if (!promise.acknowledgedSurvives()) return;
-        firstUnexplained(promise, true)
-                .ifPresent(what -> report(firstUnexplained(promise, false).isEmpty() ? STALE : KEPT, what));
+        if (!guarantee.acknowledgedSurvives()) return;
+        firstUnexplained(guarantee, true)
+                .ifPresent(what -> report(firstUnexplained(guarantee, false).isEmpty() ? STALE : KEPT, what));
     }
 
     private boolean checkWriter(Map.Entry<String, String> setting, long nanos) {
@@ -86,12 +86,12 @@ public final class EditHistory {
         return false;
     }
 
-    private Optional<String> firstUnexplained(Guarantee promise, boolean checksExpected) {
+    private Optional<String> firstUnexplained(Guarantee guarantee, boolean checksExpected) {
         var operations = new ArrayList<>(currentReads);
         shown.forEach((state, nanos) -> operations.add(read(state, Long.MIN_VALUE, nanos)));
         for (var attempt : attempts) {
             if (attempt.outcome == Outcome.REJECTED) continue;
-            boolean mayBeSkipped = !promise.equals(Guarantee.ELECTED) && wasInEffectEarlier(attempt);
+            boolean mayBeSkipped = !guarantee.equals(Guarantee.ELECTED) && wasInEffectEarlier(attempt);
             operations.add(write(attempt, attempt.expected.filter(_ -> checksExpected), mayBeSkipped));
         }
         return new Linearization<>(operations).firstUnexplained(Map.of());

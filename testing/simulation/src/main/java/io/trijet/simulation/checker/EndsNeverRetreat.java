@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 final class EndsNeverRetreat implements Check {
     @Override
     public void check(RunEvidence evidence, Consumer<String> violated) {
-        if (!evidence.promise().readsAreStable()) return;
+        if (!evidence.guarantee().readsAreStable()) return;
         ClientHistory.by(ClientCall.MaxOffset::queue, evidence.history().of(ClientCall.MaxOffset.class))
                 .values()
                 .forEach(reads -> checkQueue(reads, violated));

@@ -21,7 +21,7 @@ public final class FifoRoutes {
     private static final int KEYS = 64;
 
     private final Consumer<Violation> violated;
-    private final Set<QueueSet.Range> asked = new HashSet<>();
+    private final Set<QueueSet.Range> requested = new HashSet<>();
     private final Set<KeyPlacement> seen = new LinkedHashSet<>();
 
     public FifoRoutes(Consumer<Violation> violated) {
@@ -29,13 +29,13 @@ public final class FifoRoutes {
     }
 
     /// Records that the operator is about to request `queueCount` queues on the broker name.
-    public void asked(String broker, int queueCount) {
-        asked.add(new QueueSet.Range(broker, queueCount));
+    public void requested(String broker, int queueCount) {
+        requested.add(new QueueSet.Range(broker, queueCount));
     }
 
     public void returned(TopicRoute route, KeyPlacement placement) {
         var queues = placement.current();
-        if (!asked.containsAll(queues.ranges()))
+        if (!requested.containsAll(queues.ranges()))
             violated.accept(new Violation("only an operator changes the queues of a FIFO topic", "it has " + queues));
         var sorted = queues.ranges().stream()
                 .sorted(Comparator.comparing(QueueSet.Range::broker))

@@ -22,7 +22,7 @@ public final class FilteredPops {
         this.matches = matches;
     }
 
-    public void checkGiven(Consumer<String> violated) {
+    public void checkDeliveries(Consumer<String> violated) {
         history.of(ClientCall.Pop.class)
                 .filter(pop -> pop.group().equals(group))
                 .flatMap(pop -> pop.messages().stream())

@@ -12,14 +12,14 @@ import java.util.TreeMap;
 /// an upper bound.
 public final class LogGrowth {
     /// An upper bound on the sampling interval.
-    private static final long UNSEEN_NANOS = 100_000_000;
+    private static final long MAX_SAMPLE_GAP_NANOS = 100_000_000;
 
     private final Map<String, NavigableMap<Long, Long>> furthest = new HashMap<>();
-    private final Map<String, List<Look>> leaders = new HashMap<>();
+    private final Map<String, List<Sample>> leaders = new HashMap<>();
 
     private final Map<String, NavigableMap<Long, Long>> starts = new TreeMap<>();
 
-    private record Look(long term, long end, long nanos) {}
+    private record Sample(long term, long end, long nanos) {}
 
     /// Records a sample of a member's log end.
     public void saw(String broker, long end, long nanos) {
@@ -29,9 +29,9 @@ public final class LogGrowth {
 
     /// Records a sample of the log end of the leader of `term`.
     public void sawLeader(String broker, long term, long end, long nanos) {
-        var looks = leaders.computeIfAbsent(broker, _ -> new ArrayList<>());
-        if (looks.isEmpty() || looks.getLast().term != term || looks.getLast().end != end)
-            looks.add(new Look(term, end, nanos));
+        var samples = leaders.computeIfAbsent(broker, _ -> new ArrayList<>());
+        if (samples.isEmpty() || samples.getLast().term != term || samples.getLast().end != end)
+            samples.add(new Sample(term, end, nanos));
     }
 
     /// Records a sample of a leader's log start.
@@ -49,7 +49,7 @@ public final class LogGrowth {
         long end = 0;
         for (var seen : furthest.getOrDefault(broker, new TreeMap<>()).entrySet()) {
             end = seen.getKey();
-            if (seen.getValue() - UNSEEN_NANOS > nanos) return end;
+            if (seen.getValue() - MAX_SAMPLE_GAP_NANOS > nanos) return end;
         }
         return nanos == Long.MAX_VALUE || end == 0 ? Long.MAX_VALUE : end;
     }
@@ -64,8 +64,8 @@ public final class LogGrowth {
     /// not observed.
     public long notAfter(String broker, long term, long position) {
         return leaders.getOrDefault(broker, List.of()).stream()
-                .filter(look -> look.term == term && look.end > position)
-                .mapToLong(Look::nanos)
+                .filter(sample -> sample.term == term && sample.end > position)
+                .mapToLong(Sample::nanos)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
     }

@@ -19,7 +19,7 @@ public final class MirrorHistory {
 
     /// A queue's status as reported by a mirror from `site`. `waiting` is the backlog, or -1 if unknown.
     public record Reported(
-            String site, QueueId queue, long askedMillis, long toldMillis, long waiting, long behindMillis) {}
+            String site, QueueId queue, long askedMillis, long reportedMillis, long waiting, long behindMillis) {}
 
     /// A mirror from `site` that was started with `--once` has ended with success.
     public record Finished(String site, long startedMillis, long endedMillis) {}

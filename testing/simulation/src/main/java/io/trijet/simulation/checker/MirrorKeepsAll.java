@@ -81,7 +81,7 @@ public final class MirrorKeepsAll {
     }
 
     private void checkLag(MirrorHistory.Reported reported, List<MirrorHistory.Sent> acknowledged) {
-        var waiting = waiting(acknowledged, reported.askedMillis(), reported.toldMillis())
+        var waiting = waiting(acknowledged, reported.askedMillis(), reported.reportedMillis())
                 .filter(message -> message.queue().equals(reported.queue()))
                 .toList();
         long behind = waiting.stream()

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 final class OrderIsReal implements Check {
     @Override
     public void check(RunEvidence evidence, Consumer<String> violated) {
-        if (!evidence.promise().acknowledgedSurvives()) return;
+        if (!evidence.guarantee().acknowledgedSurvives()) return;
         ClientHistory.by(ClientCall.Send::queue, evidence.history().acknowledged())
                 .values()
                 .forEach(sends -> checkQueue(sends, violated));

@@ -18,11 +18,11 @@ import java.util.function.Predicate;
 /// A pop without a response may have taken any message, so each such pop can account for one attempt at any message.
 public final class PoppedMessages {
     /// One delivery of a message, with the pop that returned it.
-    private record Gift(ClientCall.Pop pop, ClientCall.Given given) {}
+    private record PopDelivery(ClientCall.Pop pop, ClientCall.Given given) {}
 
     /// The history of the message at one queue offset.
-    private static final class Story {
-        private final List<Gift> gifts = new ArrayList<>();
+    private static final class Timeline {
+        private final List<PopDelivery> deliveries = new ArrayList<>();
         private final List<ClientCall.Acknowledge> acknowledged = new ArrayList<>();
         private final List<ClientCall.Postpone> postponed = new ArrayList<>();
 
@@ -32,8 +32,8 @@ public final class PoppedMessages {
 
         @Override
         public String toString() {
-            var given = gifts.stream()
-                    .map(gift -> gift.given.attempt() + " by " + gift.pop.node() + " in " + gift.pop.span())
+            var given = deliveries.stream()
+                    .map(delivery -> delivery.given.attempt() + " by " + delivery.pop.node() + " in " + delivery.pop.span())
                     .toList();
             return "attempts " + given + ", " + acknowledged + ", " + postponed;
         }
@@ -50,7 +50,7 @@ public final class PoppedMessages {
     private final String group;
     private final int attempts;
     private final long slackNanos;
-    private final Map<Place, Story> stories = new TreeMap<>();
+    private final Map<Place, Timeline> timelines = new TreeMap<>();
     private final List<ClientCall.Pop> lost;
 
     /// Creates the check. `attempts` is the maximum number of deliveries per message, and `slackNanos` the
@@ -65,7 +65,7 @@ public final class PoppedMessages {
         lost = pops.stream().filter(pop -> !pop.isAnswered()).toList();
         for (var pop : pops)
             for (var given : pop.messages())
-                of(given.queue(), given.message().queueOffset()).gifts.add(new Gift(pop, given));
+                of(given.queue(), given.message().queueOffset()).deliveries.add(new PopDelivery(pop, given));
         history.of(ClientCall.Acknowledge.class)
                 .filter(call -> call.group().equals(group))
                 .forEach(call ->
@@ -73,46 +73,46 @@ public final class PoppedMessages {
         history.of(ClientCall.Postpone.class)
                 .filter(call -> call.group().equals(group))
                 .forEach(call -> of(call.queue(), call.queueOffset()).postponed.add(call));
-        stories.values()
-                .forEach(story -> story.gifts.sort(
-                        Comparator.comparingInt(gift -> gift.given().attempt())));
+        timelines.values()
+                .forEach(timeline -> timeline.deliveries.sort(
+                        Comparator.comparingInt(delivery -> delivery.given().attempt())));
     }
 
-    private Story of(QueueId queue, long queueOffset) {
-        return stories.computeIfAbsent(new Place(queue, queueOffset), _ -> new Story());
+    private Timeline of(QueueId queue, long queueOffset) {
+        return timelines.computeIfAbsent(new Place(queue, queueOffset), _ -> new Timeline());
     }
 
     /// Checks that no message was delivered while invisible or after its acknowledgement, and that its attempts are
     /// counted correctly.
-    public void checkGiven(Consumer<String> violated) {
-        stories.forEach((place, story) -> {
+    public void checkDeliveries(Consumer<String> violated) {
+        timelines.forEach((place, timeline) -> {
             Consumer<String> report = what -> violated.accept(group + " popped " + place + ": " + what);
-            checkAcknowledged(story, report);
-            checkAttempts(story, report);
-            for (int i = 1; i < story.gifts.size(); i++)
-                checkAlone(story, story.gifts.get(i - 1), story.gifts.get(i), report);
+            checkAcknowledged(timeline, report);
+            checkAttempts(timeline, report);
+            for (int i = 1; i < timeline.deliveries.size(); i++)
+                checkExclusive(timeline, timeline.deliveries.get(i - 1), timeline.deliveries.get(i), report);
         });
     }
 
-    private static void checkAcknowledged(Story story, Consumer<String> report) {
-        var first = story.acknowledged.stream()
+    private static void checkAcknowledged(Timeline timeline, Consumer<String> report) {
+        var first = timeline.acknowledged.stream()
                 .filter(call -> call.outcome() == SendOutcome.OK)
                 .min(Comparator.comparingLong(call -> call.span().endedNanos()));
         if (first.isEmpty()) return;
-        for (var gift : story.gifts)
-            if (gift.pop.span().startedNanos() > first.get().span().endedNanos())
-                report.accept("delivered by " + gift.pop.span() + " although " + first.get());
+        for (var delivery : timeline.deliveries)
+            if (delivery.pop.span().startedNanos() > first.get().span().endedNanos())
+                report.accept("delivered by " + delivery.pop.span() + " although " + first.get());
     }
 
-    private void checkAttempts(Story story, Consumer<String> report) {
+    private void checkAttempts(Timeline timeline, Consumer<String> report) {
         int before = 0;
-        for (var gift : story.gifts) {
-            int attempt = gift.given.attempt();
+        for (var delivery : timeline.deliveries) {
+            int attempt = delivery.given.attempt();
             int unknown = attempt - before - 1;
             if (unknown < 0)
-                report.accept("delivered twice as attempt " + attempt + ", the second time by " + gift.pop.span());
-            else if (unknown > lostBefore(gift.pop))
-                report.accept("attempt " + attempt + " follows " + before + " at " + gift.pop.span());
+                report.accept("delivered twice as attempt " + attempt + ", the second time by " + delivery.pop.span());
+            else if (unknown > lostBefore(delivery.pop))
+                report.accept("attempt " + attempt + " follows " + before + " at " + delivery.pop.span());
             if (attempt > attempts) report.accept("attempt " + attempt + " of " + attempts);
             before = attempt;
         }
@@ -125,10 +125,10 @@ public final class PoppedMessages {
                 .count();
     }
 
-    private void checkAlone(Story story, Gift one, Gift next, Consumer<String> report) {
+    private void checkExclusive(Timeline timeline, PopDelivery one, PopDelivery next, Consumer<String> report) {
         long nextNanos = next.pop.span().endedNanos();
         long visibleNanos = one.pop.span().startedNanos() + one.pop.invisibleNanos();
-        for (var change : story.postponed) {
+        for (var change : timeline.postponed) {
             if (change.attempt() != one.given.attempt()) continue;
             long changedNanos = change.span().startedNanos() + change.invisibleNanos();
             visibleNanos = switch (change.outcome()) {
@@ -146,8 +146,8 @@ public final class PoppedMessages {
     public int checkDead(ReplicaContents dead, Consumer<String> violated) {
         Set<String> ids = ids(dead);
         Map<String, Integer> given = new TreeMap<>();
-        for (var story : stories.values())
-            for (var gift : story.gifts) given.merge(gift.given.message().id(), gift.given.attempt(), Math::max);
+        for (var timeline : timelines.values())
+            for (var delivery : timeline.deliveries) given.merge(delivery.given.message().id(), delivery.given.attempt(), Math::max);
         for (var id : ids) {
             int known = given.getOrDefault(id, 0);
             if (known + lost.size() < attempts)
@@ -169,10 +169,10 @@ public final class PoppedMessages {
         stored.messages().forEach((queue, messages) -> {
             if (!isOwed.test(queue)) return;
             for (var message : messages) {
-                var story = of(queue, message.queueOffset());
-                if (!story.mayBeAcknowledged() && !ids.contains(message.id()))
+                var timeline = of(queue, message.queueOffset());
+                if (!timeline.mayBeAcknowledged() && !ids.contains(message.id()))
                     violated.accept(group + " did not receive " + message + " of " + queue
-                            + " until it was acknowledged or dead-lettered: " + story);
+                            + " until it was acknowledged or dead-lettered: " + timeline);
             }
         });
     }
@@ -187,14 +187,14 @@ public final class PoppedMessages {
                     .flatMap(each -> each.getValue().stream())
                     .toList();
             for (var copy : messages) {
-                var story = of(alias, copy.queueOffset());
-                boolean isDeadAgain = story.gifts.size() + lost.size() >= attempts
+                var timeline = of(alias, copy.queueOffset());
+                boolean isDeadAgain = timeline.deliveries.size() + lost.size() >= attempts
                         && letters.stream()
                                 .anyMatch(
                                         letter -> letter.id().equals(copy.id()) && letter.position() > copy.position());
-                if (!story.mayBeAcknowledged() && !isDeadAgain)
+                if (!timeline.mayBeAcknowledged() && !isDeadAgain)
                     violated.accept(group + " did not receive the redriven " + copy
-                            + " until it was acknowledged or dead-lettered: " + story);
+                            + " until it was acknowledged or dead-lettered: " + timeline);
             }
         });
     }
@@ -208,9 +208,9 @@ public final class PoppedMessages {
 
     /// Returns the number of redriven messages that the group received.
     public long redrivenCount() {
-        return stories.entrySet().stream()
+        return timelines.entrySet().stream()
                 .filter(each -> each.getKey().queue.queueId() >= RetryQueues.FIRST_ALIAS)
-                .filter(each -> !each.getValue().gifts.isEmpty())
+                .filter(each -> !each.getValue().deliveries.isEmpty())
                 .count();
     }
 

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 final class ProgressIsKept implements Check {
     @Override
     public void check(RunEvidence evidence, Consumer<String> violated) {
-        if (!evidence.promise().progressIsKept()) return;
+        if (!evidence.guarantee().progressIsKept()) return;
         var reads = evidence.history().of(ClientCall.OffsetRead.class);
         ClientHistory.by(read -> read.group() + " in " + read.queue(), reads)
                 .forEach((reading, calls) -> checkReading(reading, calls, violated));

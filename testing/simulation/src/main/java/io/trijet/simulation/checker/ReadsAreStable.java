@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 final class ReadsAreStable implements Check {
     @Override
     public void check(RunEvidence evidence, Consumer<String> violated) {
-        if (!evidence.promise().readsAreStable()) return;
+        if (!evidence.guarantee().readsAreStable()) return;
         for (var replica : evidence.replicas()) {
             var stored = new ReplicaMessages(replica);
             evidence.history().pulls().forEach(pull -> {

@@ -48,10 +48,10 @@ public final class RecoveriesKeepTheRest {
     private static void checkOfLast(
             ClientCall.Send send, boolean isThere, Map<String, Set<String>> given, Consumer<Violation> violated) {
         if (!isThere) violated.accept(new Violation("acknowledged after a recovery survives", send + " is missing"));
-        given.forEach((brokerName, ids) -> {
+        given.forEach((group, ids) -> {
             if (isThere && !ids.contains(send.id()))
                 violated.accept(
-                        new Violation("no consumer skips after a recovery", brokerName + " never received " + send));
+                        new Violation("no consumer skips after a recovery", group + " never received " + send));
         });
     }
 

@@ -41,7 +41,7 @@ public final class ReplicaContents {
     }
 
     /// Adds to the total size in bytes of the queue's messages.
-    public void takes(QueueId queue, long more) {
+    public void addBytes(QueueId queue, long more) {
         bytes.merge(queue, more, Long::sum);
     }
 
@@ -66,13 +66,13 @@ public final class ReplicaContents {
     }
 
     /// Records the start position of the broker's log.
-    public void begins(String broker, long start) {
+    public void setLogStart(String broker, long start) {
         starts.put(broker, start);
     }
 
     /// Sets the topic's start on each broker to the position of its oldest recorded message. Earlier messages in
     /// any queue count as deleted.
-    public void topicBegins() {
+    public void setTopicStarts() {
         messages.forEach(
                 (queue, all) -> topicStarts.merge(queue.broker(), all.getFirst().position(), Math::min));
     }

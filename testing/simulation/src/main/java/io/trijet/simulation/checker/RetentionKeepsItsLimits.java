@@ -11,7 +11,7 @@ final class RetentionKeepsItsLimits implements Check {
 
     @Override
     public void check(RunEvidence evidence, Consumer<String> violated) {
-        if (!evidence.promise().acknowledgedSurvives()) return;
+        if (!evidence.guarantee().acknowledgedSurvives()) return;
         for (var replica : evidence.replicas()) {
             replica.starts().forEach((broker, start) -> {
                 long logged = evidence.loggedStart(broker);

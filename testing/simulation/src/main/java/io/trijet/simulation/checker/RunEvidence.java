@@ -8,7 +8,7 @@ import java.util.List;
 public record RunEvidence(
         ClientHistory history,
         List<ReplicaContents> replicas,
-        Guarantee promise,
+        Guarantee guarantee,
         Allowance allowance,
         LogGrowth growth) {
     public RunEvidence {

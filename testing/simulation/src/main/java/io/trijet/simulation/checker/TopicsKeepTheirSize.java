@@ -11,7 +11,7 @@ final class TopicsKeepTheirSize implements Check {
     @Override
     public void check(RunEvidence evidence, Consumer<String> violated) {
         var allowance = evidence.allowance();
-        if (!allowance.isTopicSized() || !evidence.promise().acknowledgedSurvives()) return;
+        if (!allowance.isTopicSized() || !evidence.guarantee().acknowledgedSurvives()) return;
         for (var replica : evidence.replicas())
             replica.bytes().forEach((broker, bytes) -> {
                 boolean isTooSmall = replica.lacksFirst(broker) && bytes < allowance.keptBytes() - RECORD_BYTES;

@@ -175,7 +175,7 @@ final class ChecksTest {
     @Test
     void a_log_that_begins_later_than_was_logged_is_found() {
         bothBeginAt(2 * SIZE, 4 * SIZE);
-        n1.begins(QUEUE.broker(), 4 * SIZE);
+        n1.setLogStart(QUEUE.broker(), 4 * SIZE);
         allowance = bySize(3 * SIZE);
         assertThat(violations())
                 .singleElement()
@@ -231,15 +231,15 @@ final class ChecksTest {
         allowance = new Allowance(2 * SIZE, Long.MAX_VALUE, Long.MAX_VALUE, 32 << 10);
         for (int i = 0; i < 3; i++) sent(i, "m" + i, 1, SendOutcome.OK, i);
         both(2, "m2");
-        for (var replica : List.of(n0, n1)) replica.topicBegins();
-        n0.takes(QUEUE, 30 << 10);
-        n1.takes(QUEUE, 32 << 10);
+        for (var replica : List.of(n0, n1)) replica.setTopicStarts();
+        n0.addBytes(QUEUE, 30 << 10);
+        n1.addBytes(QUEUE, 32 << 10);
         assertThat(violations()).isEmpty();
-        n1.takes(QUEUE, 1);
+        n1.addBytes(QUEUE, 1);
         assertThat(violations()).singleElement().asString().contains("topics keep their size", "32769 bytes");
         n1.forget(QUEUE);
         n1.add(QUEUE, message(2, "m2"));
-        n1.takes(QUEUE, 16 << 10);
+        n1.addBytes(QUEUE, 16 << 10);
         assertThat(violations()).singleElement().asString().contains("16384 bytes", "n1");
     }
 
@@ -253,7 +253,7 @@ final class ChecksTest {
 
     private void bothBeginAt(long start, long loggedAt) {
         for (var replica : List.of(n0, n1)) {
-            replica.begins(QUEUE.broker(), start);
+            replica.setLogStart(QUEUE.broker(), start);
             replica.logged(new ReplicaContents.LoggedStart(QUEUE.broker(), 2, loggedAt, start));
         }
     }

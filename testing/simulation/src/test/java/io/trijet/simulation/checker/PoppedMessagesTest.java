@@ -49,7 +49,7 @@ final class PoppedMessagesTest {
     private List<String> violations() {
         var found = new ArrayList<String>();
         var popped = new PoppedMessages(history, "g", 3, 100);
-        popped.checkGiven(found::add);
+        popped.checkDeliveries(found::add);
         popped.checkDead(dead, found::add);
         popped.checkDone(stored, dead, found::add);
         return found;
@@ -141,12 +141,12 @@ final class PoppedMessagesTest {
         popped(0, 1);
         var found = new ArrayList<String>();
         var matching = new FilteredPops(history, "g", _ -> true);
-        matching.checkGiven(found::add);
+        matching.checkDeliveries(found::add);
         matching.checkDone(stored, Map.of(), found::add);
         assertThat(found).isEmpty();
 
         matching.checkDone(stored, Map.of("broker-a", 50L), found::add);
-        new FilteredPops(history, "g", _ -> false).checkGiven(found::add);
+        new FilteredPops(history, "g", _ -> false).checkDeliveries(found::add);
         assertThat(found).hasSize(2);
     }
 }

@@ -95,7 +95,7 @@ final class LegacyCalls {
     }
 
     /// Runs `step` for each item sequentially, and stops at the first failure.
-    static <T> CompletableFuture<Void> inTurn(Collection<T> items, Function<T, CompletableFuture<Void>> step) {
+    static <T> CompletableFuture<Void> sequentially(Collection<T> items, Function<T, CompletableFuture<Void>> step) {
         var chain = done();
         for (var item : items) chain = chain.thenCompose(_ -> step.apply(item));
         return chain;

@@ -80,7 +80,7 @@ final class LegacyEdits {
     private static boolean setsWholeGroup(Edit edit) {
         return edit instanceof Edit.PutGroup(var initial, var patch, var mode, BrokerSelection.All _)
                 && mode == Edit.Mode.CREATE_OR_ALTER
-                && patch.fault(initial).isEmpty()
+                && patch.validate(initial).isEmpty()
                 && patch.equals(ConfigPatch.allOf(patch.applyTo(initial)));
     }
 
@@ -167,7 +167,7 @@ final class LegacyEdits {
         if (!calls.brokers().containsAll(selected))
             throw invalid("broker names must be among " + calls.brokers() + ", were " + selected);
         if (edit instanceof Edit.Put<C> put) {
-            var fault = put.patch().fault(put.initial());
+            var fault = put.patch().validate(put.initial());
             if (fault.isPresent()) throw invalid(fault.get());
             if (put.mode() == Edit.Mode.ALTER && current.isEmpty())
                 throw LegacyCalls.abort(new EditRejection.NotFound(missingCode, edit.resource() + " does not exist"));

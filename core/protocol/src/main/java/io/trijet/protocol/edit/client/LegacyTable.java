@@ -62,10 +62,10 @@ final class LegacyTable<C extends NamedConfig<C>> {
     CompletableFuture<Void> read(List<String> names) {
         if (names.isEmpty()) return LegacyCalls.done();
         boolean isByName = table == CatalogPages.Table.TOPICS && names.size() <= MAX_DESCRIBED && !calls.isVersion4();
-        return LegacyCalls.inTurn(
+        return LegacyCalls.sequentially(
                 calls.brokers(),
                 broker -> isByName
-                        ? LegacyCalls.inTurn(names, name -> describe(broker, name, true))
+                        ? LegacyCalls.sequentially(names, name -> describe(broker, name, true))
                         : list(broker, names, new CatalogPages(table), !calls.isVersion4()));
     }
 
@@ -85,7 +85,7 @@ final class LegacyTable<C extends NamedConfig<C>> {
         return calls.send(broker, table.code(), pages.nextRequest(), Response.NO_BODY)
                 .thenCompose(response -> {
                     if (response.code() == ResponseCode.NO_PERMISSION && mayDescribe)
-                        return LegacyCalls.inTurn(names, name -> describe(broker, name, false));
+                        return LegacyCalls.sequentially(names, name -> describe(broker, name, false));
                     var _ = LegacyCalls.decode(response, pages::add);
                     if (!pages.isComplete()) return list(broker, names, pages, mayDescribe);
                     var all = pages.entries(Function.identity());

@@ -38,10 +38,10 @@ record LegacyWrites(LegacyCalls calls) {
         var atOnce = topics.stream()
                 .filter(topic -> isCreatedAtOnce(topic, topics.size()))
                 .toList();
-        return LegacyCalls.inTurn(calls.brokers(), broker -> putGroups(broker, groups))
-                .thenCompose(_ -> LegacyCalls.inTurn(atOnce, this::createAtOnce))
-                .thenCompose(_ -> LegacyCalls.inTurn(calls.brokers(), broker -> putTopics(broker, topics, atOnce)))
-                .thenCompose(_ -> LegacyCalls.inTurn(edits, this::send));
+        return LegacyCalls.sequentially(calls.brokers(), broker -> putGroups(broker, groups))
+                .thenCompose(_ -> LegacyCalls.sequentially(atOnce, this::createAtOnce))
+                .thenCompose(_ -> LegacyCalls.sequentially(calls.brokers(), broker -> putTopics(broker, topics, atOnce)))
+                .thenCompose(_ -> LegacyCalls.sequentially(edits, this::send));
     }
 
     private static <T> List<T> ofType(Class<T> type, List<Difference> differences) {
@@ -108,11 +108,11 @@ record LegacyWrites(LegacyCalls calls) {
     /// Writes the configs in one request, or one by one if the broker does not know that request.
     private <C extends NamedConfig<C>> CompletableFuture<Void> put(
             String broker, int listCode, String member, List<C> configs, Function<C, CompletableFuture<Void>> putOne) {
-        if (configs.size() < 2 || calls.isVersion4()) return LegacyCalls.inTurn(configs, putOne);
+        if (configs.size() < 2 || calls.isVersion4()) return LegacyCalls.sequentially(configs, putOne);
         var body = Json.writeBytes(
                 JsonObject.builder().put(member, configs, JsonBody::toJson).build());
         return calls.send(broker, listCode, Fields.builder(), body).thenCompose(response -> {
-            if (response.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) return LegacyCalls.inTurn(configs, putOne);
+            if (response.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) return LegacyCalls.sequentially(configs, putOne);
             calls.requireWritten(response);
             return LegacyCalls.done();
         });
@@ -175,7 +175,7 @@ record LegacyWrites(LegacyCalls calls) {
     }
 
     private CompletableFuture<Void> delete(BrokerSelection brokers, int code, Fields fields) {
-        return LegacyCalls.inTurn(
+        return LegacyCalls.sequentially(
                 brokers.resolve(List.of(), calls.brokers()),
                 broker -> toBroker(broker, code, Fields.builder().addAll(fields), Response.NO_BODY));
     }

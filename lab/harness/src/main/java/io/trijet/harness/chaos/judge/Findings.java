@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The violation counts of the checks, with the first few examples of each. Owned by one `Judge` until it is returned.
+/// The violation counts of the checks, with the first few examples of each. Owned by one `HistoryChecker` until it is returned.
 public final class Findings {
-    private static final int NAMED = 5;
+    private static final int MAX_EXAMPLES = 5;
 
     private final Map<ViolationKind, Long> counts = new EnumMap<>(ViolationKind.class);
     private final Map<ViolationKind, List<String>> examples = new EnumMap<>(ViolationKind.class);
@@ -19,7 +19,7 @@ public final class Findings {
     void add(ViolationKind check, String what) {
         counts.merge(check, 1L, Long::sum);
         var named = examples.computeIfAbsent(check, _ -> new ArrayList<>());
-        if (named.size() < NAMED) named.add(what);
+        if (named.size() < MAX_EXAMPLES) named.add(what);
     }
 
     public long count(ViolationKind check) {
@@ -42,7 +42,7 @@ public final class Findings {
     /// messages that only the former master had are gone, including those already read from it. In `sync` a master
     /// without a replica acknowledges nothing, but it still reports consumer offsets, and those are gone once
     /// another node is promoted.
-    public record Promise(Set<ViolationKind> allowed, String text) {
+    public record Guarantee(Set<ViolationKind> allowed, String text) {
         private static final Set<ViolationKind> LOST_WITH_THE_MASTER = EnumSet.of(
                 ViolationKind.LOST,
                 ViolationKind.MISPLACED,
@@ -56,14 +56,14 @@ public final class Findings {
         /// Returns the guarantee that applies to a run. `isMasterReplaced` means that an operator promoted another
         /// node or that the master's disk was replaced; `wasMasterAlone`, that a master was observed without a
         /// replica.
-        public static Promise of(ClusterMode mode, boolean isMasterReplaced, boolean wasMasterAlone) {
+        public static Guarantee of(ClusterMode mode, boolean isMasterReplaced, boolean wasMasterAlone) {
             if (mode == ClusterMode.ASYNC && isMasterReplaced)
-                return new Promise(LOST_WITH_THE_MASTER, "loss of what only the replaced master had");
+                return new Guarantee(LOST_WITH_THE_MASTER, "loss of what only the replaced master had");
             if (mode == ClusterMode.SYNC && isMasterReplaced && wasMasterAlone)
-                return new Promise(
+                return new Guarantee(
                         Set.of(ViolationKind.OFFSETS_WENT_BACK),
                         "loss of consumer offsets reported by a master without a replica");
-            return new Promise(Set.of(), "nothing");
+            return new Guarantee(Set.of(), "nothing");
         }
 
         public boolean isKept(Findings findings) {

@@ -12,7 +12,7 @@ public record PopHistory(List<SentMessage> sent, List<Replica> replicas, Set<Sen
     public static final PopHistory NONE = new PopHistory(List.of(), List.of(), Set.of());
 
     /// Compares what was acknowledged with what is stored and what was consumed.
-    void judge(Findings findings) {
+    void check(Findings findings) {
         var ids = sent.stream().map(SentMessage::id).collect(Collectors.toSet());
         for (var replica : replicas) {
             var places = replica.places(ids, findings);

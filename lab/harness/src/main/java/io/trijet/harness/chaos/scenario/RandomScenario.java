@@ -23,7 +23,7 @@ public final class RandomScenario {
     private static final int SHORTEST_MILLIS = 800;
     private static final int LONGEST_MILLIS = 9_000;
     private static final List<FaultKind> KINDS = Arrays.stream(FaultKind.values())
-            .filter(kind -> !kind.isOfAll()
+            .filter(kind -> !kind.affectsAllNodes()
                     && kind != FaultKind.DARK
                     && kind != FaultKind.LATE
                     && kind != FaultKind.LATE_FSYNC
@@ -39,46 +39,46 @@ public final class RandomScenario {
     private RandomScenario() {}
 
     /// Generates a random scenario. `name` should include the seed, so that the scenario can be reproduced.
-    public static Scenario draw(String name, RandomGenerator chance) {
+    public static Scenario draw(String name, RandomGenerator random) {
         var steps = new ArrayList<Step>();
         for (int i = 0; i < ROUNDS; i++) {
-            var kind = KINDS.get(chance.nextInt(KINDS.size()));
-            var target = target(kind, chance);
-            boolean isPromoted = chance.nextBoolean();
-            boolean isDouble = chance.nextInt(3) == 0;
-            var second = KINDS.get(chance.nextInt(KINDS.size()));
-            var secondTarget = target(second, chance);
-            var hold = hold(chance);
-            var secondHold = hold(chance);
-            var rest = hold(chance);
-            boolean isFounded = chance.nextBoolean();
+            var kind = KINDS.get(random.nextInt(KINDS.size()));
+            var target = target(kind, random);
+            boolean isPromoted = random.nextBoolean();
+            boolean isDouble = random.nextInt(3) == 0;
+            var second = KINDS.get(random.nextInt(KINDS.size()));
+            var secondTarget = target(second, random);
+            var hold = hold(random);
+            var secondHold = hold(random);
+            var rest = hold(random);
+            boolean createsTopic = random.nextBoolean();
             if (!isPossible(kind)) continue;
-            if (isFounded) steps.add(new Step.Found());
+            if (createsTopic) steps.add(new Step.CreateTopic());
             steps.add(new Step.Inject(kind, target));
             if (isPromoted && target == FaultTarget.LEADER) steps.add(new Step.Promote());
             steps.add(new Step.Hold(hold));
-            if (isDouble && !kind.takesACopy() && !second.takesACopy() && mayJoin(kind, second) && isPossible(second)) {
+            if (isDouble && !kind.destroysReplica() && !second.destroysReplica() && mayJoin(kind, second) && isPossible(second)) {
                 steps.add(new Step.Inject(second, secondTarget));
                 steps.add(new Step.Hold(secondHold));
             }
             steps.add(new Step.Heal());
             // Some rounds begin while the cluster is still catching up.
-            if (i % 2 == 1 || kind.takesACopy()) steps.add(new Step.Settle());
+            if (i % 2 == 1 || kind.destroysReplica()) steps.add(new Step.Settle());
             steps.add(new Step.Hold(rest));
         }
         return new Scenario(
                 name,
                 "the guarantees hold",
                 EnumSet.of(ClusterMode.RAFT, ClusterMode.SYNC, ClusterMode.ASYNC),
-                withRestsBefore(steps),
+                withSettleSteps(steps),
                 true);
     }
 
     /// Inserts a `Settle` step before each fault that destroys a replica, so that all replicas are in sync first.
-    private static List<Step> withRestsBefore(List<Step> steps) {
+    private static List<Step> withSettleSteps(List<Step> steps) {
         var all = new ArrayList<Step>();
         for (var step : steps) {
-            if (step instanceof Step.Inject strike && strike.kind().takesACopy()) all.add(new Step.Settle());
+            if (step instanceof Step.Inject inject && inject.kind().destroysReplica()) all.add(new Step.Settle());
             all.add(step);
         }
         return all;
@@ -91,16 +91,16 @@ public final class RandomScenario {
     /// Returns whether two faults may be active together. One must be a network fault and the other a node fault,
     /// so that no node gets two node faults at once.
     private static boolean mayJoin(FaultKind first, FaultKind second) {
-        return first.isOfLinks() != second.isOfLinks();
+        return first.isNetworkFault() != second.isNetworkFault();
     }
 
-    private static FaultTarget target(FaultKind kind, RandomGenerator chance) {
-        var drawn = TARGETS.get(chance.nextInt(TARGETS.size()));
+    private static FaultTarget target(FaultKind kind, RandomGenerator random) {
+        var drawn = TARGETS.get(random.nextInt(TARGETS.size()));
         boolean mayBeAll = kind == FaultKind.KILL || kind == FaultKind.PAUSE;
         return drawn == FaultTarget.ALL && !mayBeAll ? FaultTarget.LEADER : drawn;
     }
 
-    private static Duration hold(RandomGenerator chance) {
-        return Duration.ofMillis(chance.nextInt(SHORTEST_MILLIS, LONGEST_MILLIS));
+    private static Duration hold(RandomGenerator random) {
+        return Duration.ofMillis(random.nextInt(SHORTEST_MILLIS, LONGEST_MILLIS));
     }
 }

@@ -32,7 +32,7 @@ public record Scenario(String name, String expected, Set<ClusterMode> modes, Lis
             case Step.Repeat repeat -> faults(repeat.steps());
             case Step.Hold _,
                     Step.Endure _,
-                    Step.Found _,
+                    Step.CreateTopic _,
                     Step.Promote _,
                     Step.Recover _,
                     Step.Heal _,
@@ -43,7 +43,7 @@ public record Scenario(String name, String expected, Set<ClusterMode> modes, Lis
 
     /// Returns whether the scenario injects a network fault between nodes.
     public boolean breaksLinks() {
-        return faults().stream().anyMatch(FaultKind::isOfLinks);
+        return faults().stream().anyMatch(FaultKind::isNetworkFault);
     }
 
     public Set<Prerequisite> needs() {

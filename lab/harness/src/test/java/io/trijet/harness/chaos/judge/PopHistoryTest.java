@@ -31,7 +31,7 @@ final class PopHistoryTest {
                 sent(ONE, AckStatus.ACKNOWLEDGED), sent(TWO, AckStatus.ACKNOWLEDGED), sent(UNKNOWN, AckStatus.UNKNOWN));
         var replica = new Replica("n0", Map.of(new QueueName("popped", "broker-a", 0), entries));
         var findings = new Findings();
-        new PopHistory(sent, List.of(replica), consumed).judge(findings);
+        new PopHistory(sent, List.of(replica), consumed).check(findings);
         return findings.counts();
     }
 

@@ -37,8 +37,8 @@ final class ScenariosTest {
             for (var step : steps) {
                 switch (step) {
                     case Step.Inject strike -> {
-                        if (strike.kind().takesACopy()) assertThat(isSettled).isTrue();
-                        assertThat(broken).noneMatch(earlier -> earlier.kind().takesACopy());
+                        if (strike.kind().destroysReplica()) assertThat(isSettled).isTrue();
+                        assertThat(broken).noneMatch(earlier -> earlier.kind().destroysReplica());
                         broken.add(strike);
                         isSettled = false;
                     }
@@ -46,7 +46,7 @@ final class ScenariosTest {
                     case Step.Settle _ -> isSettled = broken.isEmpty();
                     case Step.Hold _,
                             Step.Endure _,
-                            Step.Found _,
+                            Step.CreateTopic _,
                             Step.Promote _,
                             Step.Recover _,
                             Step.Roll _,
@@ -68,9 +68,9 @@ final class ScenariosTest {
                 if (broken.size() < 2) continue;
                 pairs++;
                 assertThat(broken).hasSize(2);
-                assertThat(broken.getFirst().kind().isOfLinks())
+                assertThat(broken.getFirst().kind().isNetworkFault())
                         .as(broken.toString())
-                        .isNotEqualTo(broken.getLast().kind().isOfLinks());
+                        .isNotEqualTo(broken.getLast().kind().isNetworkFault());
             }
         }
         assertThat(pairs).isPositive();

@@ -8,10 +8,10 @@ import io.trijet.environment.Lane;
 /// A wrapper of a client's connection for one request whose response is subject to a quota.
 ///
 /// It equals the wrappers of the client's other requests, so per-connection limits and state are shared by all of them.
-abstract class AnswerPath implements Connection {
+abstract class QuotaConnection implements Connection {
     final Connection client;
 
-    AnswerPath(Connection client) {
+    QuotaConnection(Connection client) {
         this.client = client;
     }
 
@@ -42,7 +42,7 @@ abstract class AnswerPath implements Connection {
 
     @Override
     public final boolean equals(Object other) {
-        return other instanceof AnswerPath path && client.equals(path.client);
+        return other instanceof QuotaConnection path && client.equals(path.client);
     }
 
     @Override

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The header blocks use no dynamic table, so they can be interleaved with Netty's. Every other write on the connection
 /// passes through this handler, and is sent after the collected responses.
-final class SmallAnswers extends ChannelOutboundHandlerAdapter {
-    private static final int MAX_ANSWER_BYTES = 1 << 10;
+final class SmallResponses extends ChannelOutboundHandlerAdapter {
+    private static final int MAX_RESPONSE_BYTES = 1 << 10;
     private static final int FULL_BYTES = 14 << 10;
 
     /// HPACK (RFC 7541) for `GrpcHeaders.BEGIN`: static entry 8, then a literal value for the name of entry 31.
@@ -44,7 +44,7 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
 
     private boolean hasDefaultTable = true;
 
-    SmallAnswers(GrpcConnection connection) {
+    SmallResponses(GrpcConnection connection) {
         this.connection = connection;
     }
 
@@ -112,7 +112,7 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
     /// closes the connection after the last response.
     boolean fits(Http2Stream stream, int bytes) {
         var windows = connection.encoder().flowController();
-        return bytes <= MAX_ANSWER_BYTES
+        return bytes <= MAX_RESPONSE_BYTES
                 && stream.state().localSideOpen()
                 && !stream.isHeadersSent()
                 && windows.windowSize(stream) >= bytes

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Checks the outcomes of orders and reminders against their sender's decisions. Pure.
-public final class OrderJudge {
+public final class OrderChecker {
     private static final Duration MAX_EARLY = Duration.ofSeconds(1);
     /// How late a delayed message may be, counting only the time in which its shard acknowledged other sends.
     private static final Duration MAX_LATE = Duration.ofSeconds(2);
@@ -31,7 +31,7 @@ public final class OrderJudge {
     /// The times at which each shard acknowledged a send, in ascending order.
     private final Map<String, long[]> acknowledged = new HashMap<>();
 
-    private OrderJudge(OrderHistory history, Findings findings) {
+    private OrderChecker(OrderHistory history, Findings findings) {
         this.history = history;
         this.findings = findings;
         for (var message : history.messages()) messages.put(message.id(), message);
@@ -39,12 +39,12 @@ public final class OrderJudge {
 
     /// Adds the violations in `history` to `findings`. `others` are messages sent concurrently; their
     /// acknowledgements show when each shard was available.
-    static void judge(OrderHistory history, List<SentMessage> others, Findings findings) {
-        var judge = new OrderJudge(history, findings);
-        judge.readService(others);
-        for (var replica : history.replicas()) judge.checkHeld(replica);
-        judge.checkGiven();
-        for (var id : history.unasked()) findings.add(ViolationKind.NEVER_ASKED, id.toString());
+    static void check(OrderHistory history, List<SentMessage> others, Findings findings) {
+        var checker = new OrderChecker(history, findings);
+        checker.readService(others);
+        for (var replica : history.replicas()) checker.checkStored(replica);
+        checker.checkDeliveries();
+        for (var id : history.unchecked()) findings.add(ViolationKind.NEVER_ASKED, id.toString());
     }
 
     private void readService(List<SentMessage> others) {
@@ -59,7 +59,7 @@ public final class OrderJudge {
 
     // ---- Stored messages
 
-    private void checkHeld(Replica replica) {
+    private void checkStored(Replica replica) {
         var places = replica.places(messages.keySet(), findings);
         for (var message : history.messages())
             checkFate(replica.node(), message, places.getOrDefault(message.id(), List.of()));
@@ -78,18 +78,18 @@ public final class OrderJudge {
 
     // ---- Delivered messages
 
-    private void checkGiven() {
+    private void checkDeliveries() {
         var first = new HashMap<MessagePlace, DeliveredMessage>();
-        for (var given : history.given())
-            first.merge(given.place(), given, (one, other) -> one.atNanos() - other.atNanos() <= 0 ? one : other);
+        for (var delivery : history.deliveries())
+            first.merge(delivery.place(), delivery, (one, other) -> one.atNanos() - other.atNanos() <= 0 ? one : other);
         var ids = new HashSet<SentMessageId>();
-        for (var given : first.values()) {
-            var message = given.id().flatMap(id -> Optional.ofNullable(messages.get(id)));
-            if (message.isEmpty()) findings.add(ViolationKind.UNSTABLE_READS, given.group() + " got " + given.place());
+        for (var delivery : first.values()) {
+            var message = delivery.id().flatMap(id -> Optional.ofNullable(messages.get(id)));
+            if (message.isEmpty()) findings.add(ViolationKind.UNSTABLE_READS, delivery.group() + " got " + delivery.place());
             else {
                 ids.add(message.get().id());
-                checkWanted(given, message.get());
-                checkTime(given, message.get());
+                checkWanted(delivery, message.get());
+                checkTime(delivery, message.get());
             }
         }
         for (var message : history.messages())
@@ -99,18 +99,18 @@ public final class OrderJudge {
                 findings.add(ViolationKind.GAPS, "the SQL92 consumer never received " + message.id());
     }
 
-    private void checkWanted(DeliveredMessage given, DeferredMessage message) {
+    private void checkWanted(DeliveredMessage delivery, DeferredMessage message) {
         if (!OrderApplication.isWanted(message.id()))
-            findings.add(ViolationKind.WRONG_TAG, given.group() + " got " + message.id());
+            findings.add(ViolationKind.WRONG_TAG, delivery.group() + " got " + message.id());
     }
 
-    private void checkTime(DeliveredMessage given, DeferredMessage message) {
+    private void checkTime(DeliveredMessage delivery, DeferredMessage message) {
         if (message.delay().isZero()) return;
-        long early = message.sent().beganNanos() + message.delay().toNanos() - given.atNanos();
+        long early = message.sent().beganNanos() + message.delay().toNanos() - delivery.atNanos();
         if (early > MAX_EARLY.toNanos())
             findings.add(ViolationKind.EARLY, message.id() + " by " + Duration.ofNanos(early));
         long due = message.sent().endedNanos() + message.delay().toNanos();
-        var late = served(given.place().queue().broker(), due, storedNanos(given));
+        var late = served(delivery.place().queue().broker(), due, storedNanos(delivery));
         if (late.compareTo(MAX_LATE) > 0)
             findings.add(
                     ViolationKind.LATE,
@@ -119,8 +119,8 @@ public final class OrderJudge {
 
     /// Returns the message's store time on the consumer's clock, capped at its delivery time because the leader's
     /// clock may be wrong.
-    private static long storedNanos(DeliveredMessage given) {
-        return Math.min(given.storedNanos(), given.atNanos());
+    private static long storedNanos(DeliveredMessage delivery) {
+        return Math.min(delivery.storedNanos(), delivery.atNanos());
     }
 
     /// Returns how long a shard was available in the given interval.

@@ -3,8 +3,8 @@ package io.trijet.harness.chaos.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.chaos.judge.Findings.Promise;
-import io.trijet.harness.chaos.judge.Judge.History;
+import io.trijet.harness.chaos.judge.Findings.Guarantee;
+import io.trijet.harness.chaos.judge.HistoryChecker.History;
 import io.trijet.harness.chaos.judge.Replica.Entry;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.evidence.DeliveredMessage;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// A sound history of four sends into one queue, and a defect planted for each check.
-final class JudgeTest {
+final class HistoryCheckerTest {
     private static final String RUN = "00112233aabb";
     private static final QueueName QUEUE = new QueueName("chaos", "broker-a", 0);
     private static final String ALL = "all";
@@ -35,7 +35,7 @@ final class JudgeTest {
     private final List<String> gone = new ArrayList<>();
     private boolean isIdentical = true;
 
-    JudgeTest() {
+    HistoryCheckerTest() {
         for (int i = 0; i < 4; i++) {
             sent.add(ok(i, i));
             first.add(entry(i, i));
@@ -85,7 +85,7 @@ final class JudgeTest {
     }
 
     private Findings judged() {
-        return Judge.of(history());
+        return HistoryChecker.of(history());
     }
 
     private History history() {
@@ -187,7 +187,7 @@ final class JudgeTest {
         store(4, 3);
 
         assertThat(judged().counts()).isEmpty();
-        assertThat(Judge.explainedCopies(history())).isEqualTo(1);
+        assertThat(HistoryChecker.duplicateCount(history())).isEqualTo(1);
     }
 
     @Test
@@ -321,10 +321,10 @@ final class JudgeTest {
         first.removeLast();
         var findings = judged();
 
-        assertThat(Promise.of(ClusterMode.ASYNC, true, false).isKept(findings)).isTrue();
-        assertThat(Promise.of(ClusterMode.ASYNC, false, true).isKept(findings)).isFalse();
-        assertThat(Promise.of(ClusterMode.SYNC, true, true).isKept(findings)).isFalse();
-        assertThat(Promise.of(ClusterMode.RAFT, true, true).isKept(findings)).isFalse();
+        assertThat(Guarantee.of(ClusterMode.ASYNC, true, false).isKept(findings)).isTrue();
+        assertThat(Guarantee.of(ClusterMode.ASYNC, false, true).isKept(findings)).isFalse();
+        assertThat(Guarantee.of(ClusterMode.SYNC, true, true).isKept(findings)).isFalse();
+        assertThat(Guarantee.of(ClusterMode.RAFT, true, true).isKept(findings)).isFalse();
     }
 
     @Test
@@ -333,10 +333,10 @@ final class JudgeTest {
         var findings = judged();
 
         assertThat(findings.counts()).containsOnlyKeys(ViolationKind.OFFSETS_WENT_BACK);
-        assertThat(Promise.of(ClusterMode.SYNC, true, true).isKept(findings)).isTrue();
-        assertThat(Promise.of(ClusterMode.SYNC, true, false).isKept(findings)).isFalse();
-        assertThat(Promise.of(ClusterMode.SYNC, false, true).isKept(findings)).isFalse();
-        assertThat(Promise.of(ClusterMode.RAFT, true, true).isKept(findings)).isFalse();
+        assertThat(Guarantee.of(ClusterMode.SYNC, true, true).isKept(findings)).isTrue();
+        assertThat(Guarantee.of(ClusterMode.SYNC, true, false).isKept(findings)).isFalse();
+        assertThat(Guarantee.of(ClusterMode.SYNC, false, true).isKept(findings)).isFalse();
+        assertThat(Guarantee.of(ClusterMode.RAFT, true, true).isKept(findings)).isFalse();
     }
 
     @Test
@@ -344,6 +344,6 @@ final class JudgeTest {
         sent.add(without(4, AckStatus.FAILED));
         store(4, 4);
 
-        assertThat(Promise.of(ClusterMode.ASYNC, true, false).isKept(judged())).isFalse();
+        assertThat(Guarantee.of(ClusterMode.ASYNC, true, false).isKept(judged())).isFalse();
     }
 }

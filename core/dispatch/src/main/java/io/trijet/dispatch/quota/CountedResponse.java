@@ -7,7 +7,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 
 /// Counts the messages that a client receives.
-final class CountedAnswer extends AnswerPath {
+final class CountedResponse extends QuotaConnection {
     /// Called for each part of a response that is sent.
     interface Counter {
         void count(long messages, long bytes);
@@ -15,7 +15,7 @@ final class CountedAnswer extends AnswerPath {
 
     private final Counter counter;
 
-    CountedAnswer(Connection client, Counter counter) {
+    CountedResponse(Connection client, Counter counter) {
         super(client);
         this.counter = counter;
     }

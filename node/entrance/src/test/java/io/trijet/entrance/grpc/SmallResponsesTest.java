@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// Answers that bypass Netty's encoder obey the settings and windows of a client that writes its own frames.
 @Timeout(60)
-final class SmallAnswersTest {
+final class SmallResponsesTest {
     private static final int HEADER_TABLE_SIZE = 1;
     private static final int INITIAL_WINDOW_SIZE = 4;
 
@@ -44,7 +44,7 @@ final class SmallAnswersTest {
     private final Socket socket = rig.connectRaw();
     private int stream = -1;
 
-    SmallAnswersTest() throws IOException {}
+    SmallResponsesTest() throws IOException {}
 
     private CallListener open(Method method, Caller caller, OptionalLong timeoutNanos, Responder responder) {
         return new CallListener() {

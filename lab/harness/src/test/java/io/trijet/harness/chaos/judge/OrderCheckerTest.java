@@ -3,7 +3,7 @@ package io.trijet.harness.chaos.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.chaos.judge.Findings.Promise;
+import io.trijet.harness.chaos.judge.Findings.Guarantee;
 import io.trijet.harness.chaos.judge.Replica.Entry;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.evidence.DeferredMessage;
@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /// A committed order, one that was rolled back, and a reminder that came in time; and a defect planted for each check.
-final class OrderJudgeTest {
+final class OrderCheckerTest {
     private static final QueueName QUEUE = new QueueName("orders", "broker-a", 0);
     private static final SentMessageId COMMITTED = new SentMessageId("00112233aabb", 200, 0);
     private static final SentMessageId ROLLED_BACK = new SentMessageId("00112233aabb", 200, 3);
@@ -70,7 +70,7 @@ final class OrderJudgeTest {
     private Findings judged() {
         var findings = new Findings();
         var replica = new Replica("n0", Map.of(QUEUE, stored));
-        OrderJudge.judge(new OrderHistory(messages, List.of(replica), given, unasked), others, findings);
+        OrderChecker.check(new OrderHistory(messages, List.of(replica), given, unasked), others, findings);
         return findings;
     }
 
@@ -150,9 +150,9 @@ final class OrderJudgeTest {
         unasked.add(COMMITTED);
 
         assertThat(judged().counts()).containsOnlyKeys(ViolationKind.NEVER_ASKED);
-        assertThat(Promise.of(ClusterMode.ASYNC, true, false).isKept(judged()))
+        assertThat(Guarantee.of(ClusterMode.ASYNC, true, false).isKept(judged()))
                 .as("it may have been lost with its master")
                 .isTrue();
-        assertThat(Promise.of(ClusterMode.SYNC, true, true).isKept(judged())).isFalse();
+        assertThat(Guarantee.of(ClusterMode.SYNC, true, true).isKept(judged())).isFalse();
     }
 }

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 ///
 /// The checks of the replicas' contents establish that each queue's final log is a single sequence;
 /// `checkRealTimeOrder` establishes that appends to it are linearizable.
-public final class Judge {
+public final class HistoryChecker {
     private final History history;
     private final Findings findings = new Findings();
     private final Map<SentMessageId, SentMessage> ledger = new HashMap<>();
@@ -29,7 +29,7 @@ public final class Judge {
     /// For each lost acknowledged message, the nodes that lack it.
     private final Map<SentMessage, List<String>> lacking = new LinkedHashMap<>();
 
-    private Judge(History history) {
+    private HistoryChecker(History history) {
         this.history = history;
         for (var sent : history.sent()) ledger.put(sent.id(), sent);
         for (var replica : history.replicas())
@@ -39,35 +39,35 @@ public final class Judge {
     }
 
     public static Findings of(History history) {
-        var judge = new Judge(history);
+        var checker = new HistoryChecker(history);
         for (var replica : history.replicas()) {
-            judge.checkDense(replica);
-            judge.checkHeld(replica);
+            checker.checkDense(replica);
+            checker.checkStored(replica);
         }
-        for (var replica : history.orders().replicas()) judge.checkDense(replica);
-        for (var replica : history.pops().replicas()) judge.checkDense(replica);
-        judge.checkLost();
-        judge.checkEqual(history.replicas());
-        judge.checkEqual(history.orders().replicas());
-        judge.checkEqual(history.pops().replicas());
-        if (!history.isIdentical()) judge.findings.add(ViolationKind.DIFFERENT, "the logs' checksums differ");
-        judge.checkRealTimeOrder();
-        judge.checkStreams();
-        judge.checkGiven();
-        judge.checkGaps();
-        judge.checkSeen();
-        OrderJudge.judge(history.orders(), history.sent(), judge.findings);
-        history.pops().judge(judge.findings);
-        for (var term : history.contested()) judge.findings.add(ViolationKind.CONTESTED_TERMS, term);
-        for (var name : history.gone()) judge.findings.add(ViolationKind.FOUNDED_AND_GONE, name);
-        return judge.findings;
+        for (var replica : history.orders().replicas()) checker.checkDense(replica);
+        for (var replica : history.pops().replicas()) checker.checkDense(replica);
+        checker.checkLost();
+        checker.checkEqual(history.replicas());
+        checker.checkEqual(history.orders().replicas());
+        checker.checkEqual(history.pops().replicas());
+        if (!history.isIdentical()) checker.findings.add(ViolationKind.DIFFERENT, "the logs' checksums differ");
+        checker.checkRealTimeOrder();
+        checker.checkStreams();
+        checker.checkDeliveries();
+        checker.checkGaps();
+        checker.checkOffsets();
+        OrderChecker.check(history.orders(), history.sent(), checker.findings);
+        history.pops().check(checker.findings);
+        for (var term : history.contested()) checker.findings.add(ViolationKind.CONTESTED_TERMS, term);
+        for (var name : history.gone()) checker.findings.add(ViolationKind.FOUNDED_AND_GONE, name);
+        return checker.findings;
     }
 
     /// Returns the number of duplicates in the log, which result from the client's retries.
-    public static long explainedCopies(History history) {
-        var judge = new Judge(history);
+    public static long duplicateCount(History history) {
+        var checker = new HistoryChecker(history);
         var copies = new HashMap<SentMessageId, Integer>();
-        judge.log.values().forEach(id -> copies.merge(id, 1, Integer::sum));
+        checker.log.values().forEach(id -> copies.merge(id, 1, Integer::sum));
         return copies.values().stream().mapToLong(count -> count - 1).sum();
     }
 
@@ -108,7 +108,7 @@ public final class Judge {
                         new MessagePlace(queue, left.get(i).offset()) + " on " + one.node() + ", " + other.node());
     }
 
-    private void checkHeld(Replica replica) {
+    private void checkStored(Replica replica) {
         var places = replica.places(ledger.keySet(), findings);
         for (var sent : history.sent()) checkSend(replica, sent, places.getOrDefault(sent.id(), List.of()));
     }
@@ -176,25 +176,25 @@ public final class Judge {
         }
     }
 
-    private void checkGiven() {
-        for (var given : history.given()) {
-            if (given.id().isEmpty() || !given.id().get().equals(log.get(given.place())))
+    private void checkDeliveries() {
+        for (var delivery : history.deliveries()) {
+            if (delivery.id().isEmpty() || !delivery.id().get().equals(log.get(delivery.place())))
                 findings.add(
                         ViolationKind.UNSTABLE_READS,
-                        given.group() + " received " + given.id() + " from " + given.place() + ", which holds "
-                                + log.get(given.place()));
-            else if (given.group().equals(history.tagged())
-                    && !SentMessage.hasTagA(given.id().get()))
+                        delivery.group() + " received " + delivery.id() + " from " + delivery.place() + ", which holds "
+                                + log.get(delivery.place()));
+            else if (delivery.group().equals(history.tagged())
+                    && !SentMessage.hasTagA(delivery.id().get()))
                 findings.add(
                         ViolationKind.WRONG_TAG,
-                        given.group() + " got " + given.id().get());
+                        delivery.group() + " got " + delivery.id().get());
         }
     }
 
-    private void checkSeen() {
+    private void checkOffsets() {
         var ends = new HashMap<QueueName, Long>();
         var committed = new HashMap<String, Long>();
-        for (var seen : history.seen()) {
+        for (var seen : history.observations()) {
             long end = ends.merge(seen.queue(), seen.end(), Math::max);
             if (end > seen.end())
                 findings.add(ViolationKind.ENDS_WENT_BACK, seen.queue() + " from " + end + " to " + seen.end());
@@ -207,7 +207,7 @@ public final class Judge {
 
     private void checkGaps() {
         for (var group : history.groups()) {
-            var places = placesGiven(group);
+            var places = deliveredPlaces(group);
             for (var sent : history.sent()) {
                 if (!sent.isAcknowledged() || (group.equals(history.tagged()) && !SentMessage.hasTagA(sent.id())))
                     continue;
@@ -218,15 +218,15 @@ public final class Judge {
         }
     }
 
-    private Set<MessagePlace> placesGiven(String group) {
+    private Set<MessagePlace> deliveredPlaces(String group) {
         var places = new HashSet<MessagePlace>();
-        for (var given : history.given()) if (given.group().equals(group)) places.add(given.place());
+        for (var delivery : history.deliveries()) if (delivery.group().equals(group)) places.add(delivery.place());
         return places;
     }
 
     /// Everything that a run recorded.
     ///
-    /// `given` (deliveries) and `seen` (offsets) are in arrival order. `contested` lists the terms with more than
+    /// `delivery` (deliveries) and `observations` (offsets) are in arrival order. `contested` lists the terms with more than
     /// one leader. `gone` lists the topics and groups that are missing although their creation was acknowledged,
     /// and where. `wasLeaderAlone` is true if a leader was observed without a replica, and so could not commit.
     /// `isIdentical` is true if the replicas' logs are equal byte for byte. `tagged` is the consumer group that
@@ -234,8 +234,8 @@ public final class Judge {
     public record History(
             List<SentMessage> sent,
             List<Replica> replicas,
-            List<DeliveredMessage> given,
-            List<OffsetObservation> seen,
+            List<DeliveredMessage> deliveries,
+            List<OffsetObservation> observations,
             List<String> contested,
             List<String> gone,
             boolean wasLeaderAlone,
