@@ -99,7 +99,8 @@ public final class BrokerNode implements AutoCloseable {
                 .map(DataDirectory.Identity::shards)
                 .orElse(List.of());
         // A new shard that no client knows yet must not prevent startup, so it is opened later.
-        config = configured.withAddedShards(shard -> shard.stage() != AddedShard.Stage.COMING || present.contains(shard.name()));
+        config = configured.withAddedShards(
+                shard -> shard.stage() != AddedShard.Stage.COMING || present.contains(shard.name()));
         var directory = new NodeDirectory(config, outside);
         var found = directory.claim();
         clock = new NodeClock(outside, () -> config.members().size());

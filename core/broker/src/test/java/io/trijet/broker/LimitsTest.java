@@ -259,7 +259,8 @@ class LimitsTest {
                 .hasMessageContaining("SINGLE allows one member");
         assertThatThrownBy(() -> config(ReplicationMode.ASYNC, "n0", NodeConfig.MAX_INITIAL_MEMBERS + 1))
                 .hasMessageContaining("members must be 1 to 9");
-        assertThat(config(ReplicationMode.ASYNC, "n1", NodeConfig.MAX_INITIAL_MEMBERS).numberOf(new NodeId("n8")))
+        assertThat(config(ReplicationMode.ASYNC, "n1", NodeConfig.MAX_INITIAL_MEMBERS)
+                        .numberOf(new NodeId("n8")))
                 .isEqualTo(8);
     }
 

@@ -106,8 +106,8 @@ public final class Consensus {
             var hardState = new HardState(term, OptionalInt.empty());
             member.enter(hardState, OptionalInt.of(from), "member " + from + " leads");
         } else if (term < member.term()) {
-            // Otherwise a deposed leader without followers, which requests no votes, would not learn of the newer
-            // term.
+            // Otherwise a deposed leader without followers, which requests no votes, would not learn of the
+            // newer term.
             member.send(from, new RaftMessage.Vote(member.term(), false));
         } else {
             onLeaderOfTermSeen(from);

@@ -269,7 +269,8 @@ final class RaftMember {
     }
 
     private void endTerm() {
-        if (leaderOfTerm.isPresent()) timeouts.onLeaderReplaced(leaderOfTerm.getAsInt(), !roleState.isLeaderGone(), nowNanos);
+        if (leaderOfTerm.isPresent())
+            timeouts.onLeaderReplaced(leaderOfTerm.getAsInt(), !roleState.isLeaderGone(), nowNanos);
         else timeouts.onLeaderlessTerm(nowNanos);
         leaderOfTerm = OptionalInt.empty();
     }

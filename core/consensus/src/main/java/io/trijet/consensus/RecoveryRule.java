@@ -37,8 +37,8 @@ public final class RecoveryRule {
         /// No survivor has a usable log.
         record NoLog() implements Verdict {}
 
-        /// Recovery is possible on `founder`, which has the most complete log. Unless `mayLose` is true, that log
-        /// has all committed records; `reliesOnZones` describes an exception.
+        /// Recovery is possible on `founder`, which has the most complete log. Unless `mayLose` is true, that
+        /// log has all committed records; `reliesOnZones` describes an exception.
         record Possible(int founder, boolean mayLose) implements Verdict {}
     }
 

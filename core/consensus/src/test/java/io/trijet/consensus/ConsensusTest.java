@@ -78,14 +78,18 @@ final class ConsensusTest {
         leader.step(now, new Event.Received(1, true, new RaftMessage.Vote(1, true)));
         leader.step(now, new Event.LogEndsAt(new LogEnd(1, 10)));
         leader.step(now, new Event.Opened(10));
-        assertThat(leader.nextConfiguration(wanted)).as("nothing of its term is safe").isEmpty();
+        assertThat(leader.nextConfiguration(wanted))
+                .as("nothing of its term is safe")
+                .isEmpty();
 
         reach(leader, now, 10, 1);
         var both = leader.nextConfiguration(wanted).orElseThrow();
         assertThat(both).isEqualTo(new VotingConfiguration(MemberSet.of(0, 1, 2), wanted, 0));
         leader.step(now, new Event.LogEndsAt(new LogEnd(1, 20)));
         leader.step(now, new Event.Configured(both.endingAt(20)));
-        assertThat(leader.nextConfiguration(wanted)).as("the first step is not safe").isEmpty();
+        assertThat(leader.nextConfiguration(wanted))
+                .as("the first step is not safe")
+                .isEmpty();
         reach(leader, now, 20, 2);
         assertThat(leader.committed())
                 .as("on 0 and 2, which are no majority of the new ones")

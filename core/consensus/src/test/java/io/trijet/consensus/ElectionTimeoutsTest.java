@@ -61,12 +61,11 @@ final class ElectionTimeoutsTest {
         assertThat(timeouts.election().minNanos()).isEqualTo(2 * calm.minElectionNanos());
         assertThat(timeouts.retry().maxNanos()).isEqualTo(2 * calm.retry().maxNanos());
         for (int i = 0; i < 100; i++) timeouts.onLeaderlessTerm(0);
-        assertThat(timeouts.election().maxNanos())
-                .as("the longest wait")
-                .isLessThanOrEqualTo(TimeoutScale.MAX_NANOS);
+        assertThat(timeouts.election().maxNanos()).as("the longest wait").isLessThanOrEqualTo(TimeoutScale.MAX_NANOS);
 
         timeouts.onLeaderKnown(0);
-        for (long nanos = 0; nanos <= 4 * TimeoutScale.STABLE_NANOS; nanos += 100_000_000L) timeouts.onLeaderContact(nanos);
+        for (long nanos = 0; nanos <= 4 * TimeoutScale.STABLE_NANOS; nanos += 100_000_000L)
+            timeouts.onLeaderContact(nanos);
         assertThat(timeouts.election()).isEqualTo(calm.election());
         timeouts.onLeaderlessTerm(0);
         assertThat(timeouts.election()).as("one split vote later").isEqualTo(calm.election());

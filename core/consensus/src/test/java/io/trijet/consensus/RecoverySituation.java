@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 ///
 /// Any members of one generation may be those that an operator reaches, while the others run on.
 final class RecoverySituation {
-    /// Besides the founders' own there are so many `elections`. With `needsTwoZones` even and odd members are a zone
-    /// each.
+    /// Besides the founders' own there are so many `elections`. With `needsTwoZones` even and odd members are a
+    /// zone each.
     record Bounds(int members, boolean needsTwoZones, int recoveries, int appends, int elections, int changes) {}
 
     sealed interface Action {
@@ -73,7 +73,8 @@ final class RecoverySituation {
             if (bounds.needsTwoZones())
                 shard.get(i)
                         .step(new Event.Zones(List.of(
-                                all.voters().filter(n -> n % 2 == 0), all.voters().filter(n -> n % 2 == 1))));
+                                all.voters().filter(n -> n % 2 == 0),
+                                all.voters().filter(n -> n % 2 == 1))));
         }
         elect(shard.getFirst(), (1 << bounds.members()) - 2);
         for (int to = 1; to < bounds.members(); to++) ship(shard.getFirst(), shard.get(to));
@@ -90,12 +91,13 @@ final class RecoverySituation {
                             .isMajority(MemberSet.ofBits(voters).with(member.number)))
                         actions.add(new Action.Elect(member.number, voters));
             for (var other : shard) {
-                var kin =
-                        member.generation.relationOf(other.generation, member.core().term());
+                var kin = member.generation.relationOf(
+                        other.generation, member.core().term());
                 if (kin == Generation.Relation.DESCENDANT && isFirstOfItsGeneration(other))
                     actions.add(new Action.Join(member.number, other.number));
-                if (kin == Generation.Relation.RIVAL && recoveries <= bounds.recoveries() && isFirstOfItsGeneration(other))
-                    actions.add(new Action.Keep(member.number, other.number));
+                if (kin == Generation.Relation.RIVAL
+                        && recoveries <= bounds.recoveries()
+                        && isFirstOfItsGeneration(other)) actions.add(new Action.Keep(member.number, other.number));
             }
         }
         if (recoveries < bounds.recoveries())

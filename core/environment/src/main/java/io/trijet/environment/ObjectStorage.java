@@ -24,8 +24,8 @@ public interface ObjectStorage {
     interface Content extends AutoCloseable {
         long bytes();
 
-        /// Reads the content at `position` into `target`. Throws if the data is corrupt, in which case the object
-        /// must not be created.
+        /// Reads the content at `position` into `target`. Throws if the data is corrupt, in which case the
+        /// object must not be created.
         void read(long position, MemorySegment target) throws IOException;
 
         @Override

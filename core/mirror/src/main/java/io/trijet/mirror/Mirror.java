@@ -187,7 +187,8 @@ public final class Mirror {
     /// is rewound.
     private CompletableFuture<Void> saveBookmarks() {
         var all = new TreeMap<MessageQueue, Optional<Bookmark>>();
-        for (var topic : pairing.topics()) topic.copiers().forEach((queue, copier) -> all.put(queue, copier.bookmark()));
+        for (var topic : pairing.topics())
+            topic.copiers().forEach((queue, copier) -> all.put(queue, copier.bookmark()));
         return Steps.all(copiers(), QueueCopier::commit).thenCompose(_ -> bookmarks.save(all));
     }
 

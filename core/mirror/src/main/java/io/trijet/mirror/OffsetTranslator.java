@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 final class OffsetTranslator {
     private static final ConsumeStats.Progress NONE = new ConsumeStats.Progress(0, 0, 0, 0);
 
-    /// The state that all groups share in one round of offset translation. `reversePairs` holds the queue mappings of
-    /// mirrors that copy into the source, by registry key.
+    /// The state that all groups share in one round of offset translation. `reversePairs` holds the queue mappings
+    /// of mirrors that copy into the source, by registry key.
     record Round(
             List<MirroredTopic> topics,
             SortedMap<String, QueuePairs> reversePairs,
@@ -42,8 +42,8 @@ final class OffsetTranslator {
     /// The source offsets that were last translated to the `targets`, at a time when all messages before them were
     /// copied.
     private record Done(Map<MessageQueue, Long> offsets, List<MessageQueue> targets, long changeCount) {
-        /// Captures the group's source offsets. An offset beyond a queue's end predates a data loss, so it counts
-        /// as 0.
+        /// Captures the group's source offsets. An offset beyond a queue's end predates a data loss, so it
+        /// counts as 0.
         static Done of(MirroredTopic topic, SortedMap<MessageQueue, ConsumeStats.Progress> here) {
             var offsets = OffsetTranslator.offsets(topic, here);
             offsets.replaceAll(

@@ -71,8 +71,9 @@ final class QueueCopier {
         return Steps.repeatWhile(
                 () -> !isStopped,
                 () -> Steps.orElse(
-                        step().thenCompose(_ ->
-                                parts.timer().nanos() - committedNanos > COMMIT_INTERVAL_NANOS ? commit() : Steps.done()),
+                        step().thenCompose(_ -> parts.timer().nanos() - committedNanos > COMMIT_INTERVAL_NANOS
+                                ? commit()
+                                : Steps.done()),
                         this::failed));
     }
 

@@ -97,7 +97,9 @@ final class QueueProgress {
     }
 
     CompletableFuture<Void> confirmDestination() {
-        return history.holdsAtDestination(bookmark()).thenApply(this::recordCheck).thenAccept(QueueProgress::require);
+        return history.holdsAtDestination(bookmark())
+                .thenApply(this::recordCheck)
+                .thenAccept(QueueProgress::require);
     }
 
     /// Verifies that the destination has lost no earlier copies, after a batch was stored at `offset`, no earlier

@@ -152,8 +152,8 @@ final class ResumePoint {
     /// has lost data meanwhile.
     private CompletableFuture<Optional<Bookmark>> walkBack(
             long committed, Optional<Bookmark> known, SiteQueues.Extent source, SiteQueues.Extent target) {
-        long begin =
-                Math.min(committed - LOOKBACK_MESSAGES, known.map(Bookmark::nextOffset).orElse(committed));
+        long begin = Math.min(
+                committed - LOOKBACK_MESSAGES, known.map(Bookmark::nextOffset).orElse(committed));
         var walk = new WalkBack(Math.max(source.begin(), begin), committed);
         var base = known.filter(_ -> begin > source.begin()).orElse(Bookmark.at(source.begin()));
         var walked = Steps.repeatWhile(walk::hasNext, walk::step);
@@ -198,7 +198,8 @@ final class ResumePoint {
         }
 
         CompletableFuture<Void> step() {
-            long first = Math.max(begin, end - Math.clamp(bookmark.nextOffset() - end, ORIGINAL_WITHIN, LOOKBACK_MESSAGES));
+            long first =
+                    Math.max(begin, end - Math.clamp(bookmark.nextOffset() - end, ORIGINAL_WITHIN, LOOKBACK_MESSAGES));
             return parts.source()
                     .scan(from)
                     .all(first, end)

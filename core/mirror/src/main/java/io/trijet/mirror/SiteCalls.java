@@ -83,7 +83,8 @@ final class SiteCalls {
 
     /// Fetches all broker names from a name server, including those without a leader.
     CompletableFuture<List<String>> brokerNames() {
-        if (brokerNamesQuery.isDone()) brokerNamesQuery = queryNameServers(nameServers().size());
+        if (brokerNamesQuery.isDone())
+            brokerNamesQuery = queryNameServers(nameServers().size());
         return brokerNamesQuery;
     }
 

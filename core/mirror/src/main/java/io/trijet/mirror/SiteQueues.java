@@ -132,7 +132,8 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
                 new Request.Send(
                         reader,
                         queue.topic(),
-                        // With a template, a send would recreate a deleted topic without its type.
+                        // With a template, a send would recreate a deleted topic without its
+                        // type.
                         queue.topic(),
                         1,
                         queue.queueId(),
@@ -170,7 +171,9 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
     /// Returns the offset of the first message that was stored at the given time or later.
     CompletableFuture<Long> offsetAt(MessageQueue queue, long epochMillis) {
         return offset(
-                queue, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, queueFields(queue).add("timestamp", epochMillis));
+                queue,
+                RequestCode.SEARCH_OFFSET_BY_TIMESTAMP,
+                queueFields(queue).add("timestamp", epochMillis));
     }
 
     /// Returns the group's committed offset, or -1 if it has none.

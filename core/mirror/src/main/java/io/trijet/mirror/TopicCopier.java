@@ -211,7 +211,8 @@ final class TopicCopier {
                 });
     }
 
-    /// Turns a permanent failure into a notice and the result true, so that a rejected topic does not block the others.
+    /// Turns a permanent failure into a notice and the result true, so that a rejected topic does not block the
+    /// others.
     private CompletableFuture<Boolean> orReport(CompletableFuture<Boolean> change, String what) {
         return Steps.orElse(change, failure -> {
             if (failure.isTransient()) throw failure;

@@ -265,14 +265,32 @@ public interface Request {
             implements Encodable {
         public Pop inOrder() {
             return new Pop(
-                    group, topic, queueId, maxMessages, invisibleMillis, pollMillis, fromEnd, subscription, true, attemptId);
+                    group,
+                    topic,
+                    queueId,
+                    maxMessages,
+                    invisibleMillis,
+                    pollMillis,
+                    fromEnd,
+                    subscription,
+                    true,
+                    attemptId);
         }
 
         /// Returns a copy whose polling time is reduced by `waitedMillis`.
         public Pop after(long waitedMillis) {
             long left = Math.max(0, pollMillis - waitedMillis);
             return new Pop(
-                    group, topic, queueId, maxMessages, invisibleMillis, left, fromEnd, subscription, ordered, attemptId);
+                    group,
+                    topic,
+                    queueId,
+                    maxMessages,
+                    invisibleMillis,
+                    left,
+                    fromEnd,
+                    subscription,
+                    ordered,
+                    attemptId);
         }
     }
 

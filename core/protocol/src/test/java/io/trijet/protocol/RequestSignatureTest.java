@@ -54,7 +54,8 @@ final class RequestSignatureTest {
                 .isTrue();
         assertThat(secret.matches(new SignedText("user1", "20261221T160129Z", signature)))
                 .isFalse();
-        assertThat(secret.matches(new SignedText("user1", "20261221T160128Z", ""))).isFalse();
+        assertThat(secret.matches(new SignedText("user1", "20261221T160128Z", "")))
+                .isFalse();
     }
 
     @Test

@@ -116,48 +116,48 @@ public interface Replication extends AutoCloseable {
         /// Called when `acknowledgement()` changes, because waiting sends may now need a response.
         void acknowledgement(Acknowledgement acknowledgement);
 
-        /// Called when the local log was truncated or reset. All state derived from bytes at or above `position` is
-        /// invalid.
+        /// Called when the local log was truncated or reset. All state derived from bytes at or above
+        /// `position` is invalid.
         void truncated(long position);
 
-        /// Called when the log below `position` was deleted. Returns false if the state derived from the log has
-        /// not reached `position` yet; `emptied` is then called.
+        /// Called when the log below `position` was deleted. Returns false if the state derived from the log
+        /// has not reached `position` yet; `emptied` is then called.
         boolean startAdvanced(long position);
 
-        /// Returns whether any message below `position` may be retained longer than the commit log. If not, no such
-        /// messages need to be fetched from other members. Called after `startAdvanced`.
+        /// Returns whether any message below `position` may be retained longer than the commit log. If not, no
+        /// such messages need to be fetched from other members. Called after `startAdvanced`.
         boolean mayKeepBelow(long position);
 
-        /// Called when all derived state becomes invalid; the log continues or restarts at `position`. Nothing can
-        /// be served until `restored` or `truncated` provides the state.
+        /// Called when all derived state becomes invalid; the log continues or restarts at `position`. Nothing
+        /// can be served until `restored` or `truncated` provides the state.
         void emptied(long position);
 
-        /// Lets the listener decode the state that `restored` will deliver, without blocking the lane. Called at
-        /// each tick after `emptied` until it returns true, but not during startup.
+        /// Lets the listener decode the state that `restored` will deliver, without blocking the lane. Called
+        /// at each tick after `emptied` until it returns true, but not during startup.
         default boolean load(MemorySegment state) {
             return true;
         }
 
-        /// Called when the log has reached `position`, with the leader's checkpoint of the state at that position.
-        /// The log may start earlier, and everything below `position` is committed. The state should be durable on
-        /// return. Until a local checkpoint is at least as recent, every startup repeats this call before any
-        /// other.
+        /// Called when the log has reached `position`, with the leader's checkpoint of the state at that
+        /// position. The log may start earlier, and everything below `position` is committed. The state should
+        /// be durable on return. Until a local checkpoint is at least as recent, every startup repeats this
+        /// call before any other.
         void restored(long position, MemorySegment state);
 
         /// Called when this member adopts the result of a forced recovery, whose log may diverge from the local
         /// one.
         default void recovered() {}
 
-        /// Called on the leader just before it transfers leadership. Records appended during this call reach the
-        /// next leader.
+        /// Called on the leader just before it transfers leadership. Records appended during this call reach
+        /// the next leader.
         default void beforeTransfer() {}
 
         /// Called with true when the leader must stop appending because it is transferring leadership, and with
         /// false when appends may resume.
         default void fenced(boolean isFenced) {}
 
-        /// Called when this member stops acknowledging because its own disk or lane is stalled, and with an empty
-        /// string when it resumes.
+        /// Called when this member stops acknowledging because its own disk or lane is stalled, and with an
+        /// empty string when it resumes.
         default void troubled(String why) {}
 
         /// Called when the disk has failed or an invariant is violated. The node must stop.

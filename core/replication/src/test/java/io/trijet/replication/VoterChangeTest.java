@@ -192,7 +192,9 @@ final class VoterChangeTest {
                         && cluster.member(2).view().end() == 0);
         // The stale member soon learns the new voters, which would hide a vote that still counts.
         for (int emptied : List.of(other, 2))
-            assertThat(((RollbackDetector.RollbackListener) cluster.member(emptied).replication()).remembersAll())
+            assertThat(((RollbackDetector.RollbackListener)
+                                    cluster.member(emptied).replication())
+                            .remembersAll())
                     .as("n%d counts", emptied)
                     .isFalse();
         cluster.network.healAll();
@@ -217,7 +219,11 @@ final class VoterChangeTest {
         var follower = cluster.member((cluster.leader() + 1) % 3);
         long term = ((Leadership.Leading) leader.view().leadership()).term();
         UnknownDirectoryTest.send(
-                leader.node, follower, cluster.leader(), UnknownDirectoryTest.fingerprint(), new DeleteReplica(term, 0));
+                leader.node,
+                follower,
+                cluster.leader(),
+                UnknownDirectoryTest.fingerprint(),
+                new DeleteReplica(term, 0));
         cluster.run(SECOND);
         assertThat(follower.count(ReplicationMetric.COPIES_GIVEN_UP)).isZero();
         assertThat(follower.count(ReplicationMetric.STALE_LINK)).isPositive();

@@ -234,7 +234,9 @@ public final class ShardFixture {
         writer = new MessageWriter(
                 context, appender, new SendCapacity(pending, housekeeping::rejection, node.meter()), offsets);
         indexer = new Indexer(
-                context, log, new Indexer.Targets(indexes.all(), machine, offsets, appender, housekeeping::deleteBelow));
+                context,
+                log,
+                new Indexer.Targets(indexes.all(), machine, offsets, appender, housekeeping::deleteBelow));
         checkpointer = new Checkpointer(
                 context, new Checkpointer.Sources(checkpoints, queues, machine, appender, indexer, housekeeping));
         topics = new TopicRetention(

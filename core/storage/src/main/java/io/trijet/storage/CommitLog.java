@@ -569,8 +569,8 @@ public final class CommitLog implements Log {
         for (var segment : segments.list())
             if (segment.fsynced() < Math.min(segment.end(), end()))
                 segment.file().fsync();
-        // An fsync in flight may still fail, so the mark covers only bytes known to be durable. Recovery checks the
-        // rest.
+        // An fsync in flight may still fail, so the mark covers only bytes known to be durable. Recovery checks
+        // the rest.
         restartPoint.endAt(rounds.isIdle() ? lastPoint() : rounds.persisted());
     }
 }

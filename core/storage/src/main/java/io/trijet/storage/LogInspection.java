@@ -72,7 +72,8 @@ public final class LogInspection {
                 visitor.record(entry, () -> payload(files, entry));
                 fault = scan.step();
             }
-            return new Report(start, mark, scan.point(), counts, terms, findFault(scan.point(), mark, fault.get(), files));
+            return new Report(
+                    start, mark, scan.point(), counts, terms, findFault(scan.point(), mark, fault.get(), files));
         }
     }
 

@@ -278,13 +278,16 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
             return new Node<>(left, key, value, right);
         }
 
-        /// Joins two trees whose heights differ by at most `MAX_IMBALANCE + 1`, rotating the higher one if necessary.
+        /// Joins two trees whose heights differ by at most `MAX_IMBALANCE + 1`, rotating the higher one if
+        /// necessary.
         private static <K extends Comparable<? super K>, V> Node<K, V> balanced(
                 @Nullable Node<K, V> left, K key, V value, @Nullable Node<K, V> right) {
             assert Math.abs(height(left) - height(right)) <= MAX_IMBALANCE + 1
                     : "one rotation cannot balance heights " + height(left) + " and " + height(right);
-            if (left != null && left.height > height(right) + MAX_IMBALANCE) return rotatedRight(left, key, value, right);
-            if (right != null && right.height > height(left) + MAX_IMBALANCE) return rotatedLeft(left, key, value, right);
+            if (left != null && left.height > height(right) + MAX_IMBALANCE)
+                return rotatedRight(left, key, value, right);
+            if (right != null && right.height > height(left) + MAX_IMBALANCE)
+                return rotatedLeft(left, key, value, right);
             return new Node<>(left, key, value, right);
         }
 

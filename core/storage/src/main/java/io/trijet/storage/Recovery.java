@@ -67,7 +67,8 @@ final class Recovery {
             damage = scanForDamage(damage.get().good());
         if (damage.isEmpty()) notes.clearSuspect();
         else if (corruptRanges.isEmpty()) truncateAtDamage(damage.get(), policy);
-        history.truncateTo(mark.point().position(), files().segmentStart(mark.point().position()));
+        history.truncateTo(
+                mark.point().position(), files().segmentStart(mark.point().position()));
         var end = walkAboveTheMark();
         noteDamagedTail(end, policy);
         boolean torn = dropSegmentsAfter(end);
@@ -148,7 +149,8 @@ final class Recovery {
                 if (scan.point().position() > until.position())
                     return Optional.of(new FirstDamage(before, "it crosses the durable mark " + until));
                 if (scan.point().position() == until.position() && scan.point().chain() != until.chain())
-                    return Optional.of(new FirstDamage(before, "it does not match the record in the durable mark, " + until));
+                    return Optional.of(
+                            new FirstDamage(before, "it does not match the record in the durable mark, " + until));
             }
             return Optional.empty();
         }

@@ -87,7 +87,10 @@ final class ArchiveFixture implements KeptArchive.Listener {
         replica.fixture.on(() -> archive.next(maxBytes, end).ifPresent(upload -> {
             uploads.add(upload);
             storage.put(
-                    "object " + upload.from(), upload.content(), replica.fixture.lane(), new ObjectStorage.Callback<>() {
+                    "object " + upload.from(),
+                    upload.content(),
+                    replica.fixture.lane(),
+                    new ObjectStorage.Callback<>() {
                         @Override
                         public void completed(Long bytes) {
                             stored.add(bytes);

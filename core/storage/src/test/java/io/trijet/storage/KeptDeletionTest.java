@@ -90,7 +90,8 @@ final class KeptDeletionTest {
         var replica = sharing(4);
         long replacedTo = shorter.exchange.point().end();
         replica.fixture.on(() -> {
-            var file = shorter.exchange.handleFetch(replica.exchange.nextRequest(new KeptPoint(0, -1, 0), 0), 1 << 20, true);
+            var file = shorter.exchange.handleFetch(
+                    replica.exchange.nextRequest(new KeptPoint(0, -1, 0), 0), 1 << 20, true);
             replica.exchange.receive((KeptFetchResponse.Piece) file, 0, false, _ -> {});
         });
         replica.fixture.settle();
@@ -232,7 +233,8 @@ final class KeptDeletionTest {
         test.fixture.on(() -> {
             test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position());
 
-            assertThat(test.keeper.isFetchableBelow(test.queues.position(), true)).isTrue();
+            assertThat(test.keeper.isFetchableBelow(test.queues.position(), true))
+                    .isTrue();
             assertThat(test.keeper.isFetchableBelow(test.queues.position() + 1, true))
                     .isFalse();
         });

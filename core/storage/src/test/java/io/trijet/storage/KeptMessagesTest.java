@@ -237,16 +237,16 @@ final class KeptMessagesTest {
         test.fixture.on(() -> test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, 0));
         test.write(100);
         var ask = new KeptFetchRequest(KeptPoint.NOTHING, 2L * SEGMENT_BYTES, -1, 0);
-        test.fixture.on(
-                () -> assertThat(test.exchange.handleFetch(ask, 1000, false)).isEqualTo(new KeptFetchResponse.Whole(0)));
+        test.fixture.on(() ->
+                assertThat(test.exchange.handleFetch(ask, 1000, false)).isEqualTo(new KeptFetchResponse.Whole(0)));
         test.fixture.on(() -> {
             test.queues.topicBegins("audit", 0, test.queues.position());
             test.queues.logBegins(ask.until(), test.queues.position());
             test.exchange.handleFetch(ask, 1000, false);
         });
         test.fixture.settle();
-        test.fixture.on(
-                () -> assertThat(test.exchange.handleFetch(ask, 1000, false)).isInstanceOf(KeptFetchResponse.Piece.class));
+        test.fixture.on(() ->
+                assertThat(test.exchange.handleFetch(ask, 1000, false)).isInstanceOf(KeptFetchResponse.Piece.class));
     }
 
     @Test
@@ -254,11 +254,11 @@ final class KeptMessagesTest {
         test.write(100);
         long position = 2L * SEGMENT_BYTES;
         for (boolean leads : new boolean[] {false, true}) {
-            test.fixture.on(
-                    () -> assertThat(test.keeper.isFetchableBelow(position, leads)).isFalse());
+            test.fixture.on(() ->
+                    assertThat(test.keeper.isFetchableBelow(position, leads)).isFalse());
             test.fixture.settle();
-            test.fixture.on(
-                    () -> assertThat(test.keeper.isFetchableBelow(position, leads)).isEqualTo(leads));
+            test.fixture.on(() ->
+                    assertThat(test.keeper.isFetchableBelow(position, leads)).isEqualTo(leads));
         }
     }
 
@@ -269,8 +269,8 @@ final class KeptMessagesTest {
         test.deleteSegments(2);
         var empty = new KeptFixture(2);
         var ask = new KeptFetchRequest(test.exchange.point(), 3L * SEGMENT_BYTES, -1, 0);
-        empty.fixture.on(
-                () -> assertThat(empty.exchange.handleFetch(ask, 1000, false)).isEqualTo(new KeptFetchResponse.Whole(0)));
+        empty.fixture.on(() ->
+                assertThat(empty.exchange.handleFetch(ask, 1000, false)).isEqualTo(new KeptFetchResponse.Whole(0)));
     }
 
     @Test

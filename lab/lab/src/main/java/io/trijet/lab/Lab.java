@@ -154,7 +154,11 @@ public final class Lab implements AutoCloseable {
         var eventLog = new EventLog(System.currentTimeMillis(), events::publish);
         var history = new LabHistory(new Failovers(), eventLog);
         var supervisor = new Supervisor(
-                directory, settings.ports(), processes, history, settings.supervision().restarts());
+                directory,
+                settings.ports(),
+                processes,
+                history,
+                settings.supervision().restarts());
         supervisor.adopt();
         var evidence = new Evidence(
                 directory.path().resolve("ledger").resolve("acknowledged.tsv"),
@@ -204,7 +208,8 @@ public final class Lab implements AutoCloseable {
                 new ControlEndpoints(cluster, growth, live, operations, tools, comparisons),
                 new NodeConsole(supervisor, processes.http()),
                 new Page(settings.entrance().url(port)));
-        var watchdog = settings.supervision().watchdog() ? Optional.of(Watchdog.start(processes)) : Optional.<Watchdog>empty();
+        var watchdog =
+                settings.supervision().watchdog() ? Optional.of(Watchdog.start(processes)) : Optional.<Watchdog>empty();
         return new Front(server, watch, events, tools, watchdog);
     }
 

@@ -67,7 +67,8 @@ public record ApiTls(Path trust, Optional<Identity> identity) {
     private static KeyManager[] keys(Identity identity) throws IOException {
         var key = PrivateKeyFile.read(identity.key(), Optional.empty());
         try {
-            return keyManagers(key, PemFile.read(identity.certificate()).chain()).getKeyManagers();
+            return keyManagers(key, PemFile.read(identity.certificate()).chain())
+                    .getKeyManagers();
         } catch (GeneralSecurityException e) {
             throw new IOException(identity.certificate() + " cannot be used: " + e.getMessage(), e);
         }

@@ -77,7 +77,8 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         var given = values.get(Keys.SHARD_PORTS);
         if (given.isPresent()) return given(given.get(), first, shards);
         var usual = defaultPorts(first, shards);
-        // If the configuration already uses a default port for something else, all shards keep sharing one port.
+        // If the configuration already uses a default port for something else, all shards keep sharing one
+        // port.
         boolean areFree = usual.getLast() <= HIGHEST && usual.stream().skip(1).noneMatch(port -> others.contains(port));
         return areFree ? usual : List.of();
     }

@@ -13,8 +13,8 @@ public final class ConfiguredCluster {
     /// Reads the cluster's addresses from the given configuration file, or else from the default file if it is
     /// readable.
     public static Optional<ClusterAddresses> find(Optional<Path> named) throws ConfigException {
-        var file =
-                named.or(() -> Optional.of(Path.of(ClusterAddresses.DEFAULT_FILE)).filter(Files::isReadable));
+        var file = named.or(
+                () -> Optional.of(Path.of(ClusterAddresses.DEFAULT_FILE)).filter(Files::isReadable));
         if (file.isEmpty()) return Optional.empty();
         try {
             return Optional.of(ClusterAddresses.of(ConfigFile.read(file.get()), System.getenv()));

@@ -31,7 +31,8 @@ final class KeyNames {
 
     /// Returns the effective values by canonically spelled name. Adds errors to `problems`, and ignored settings to
     /// `notes`.
-    Map<String, String> effectiveValues(String where, Map<String, String> written, List<String> problems, List<String> notes) {
+    Map<String, String> effectiveValues(
+            String where, Map<String, String> written, List<String> problems, List<String> notes) {
         var effective = new TreeMap<String, String>();
         for (var each : new TreeMap<>(written).entrySet()) {
             var name = known.get(each.getKey());

@@ -68,8 +68,8 @@ public record ServerConfig(
     public record ClientAddress(Address listen, int shard, boolean isOptional) {}
 
     /// The settings for membership changes. `areAllowed` is true if operators may add or remove nodes through this
-    /// node, `isNew` if `members` does not list this node, and `joinsAutomatically` if this new node requests to join
-    /// automatically.
+    /// node, `isNew` if `members` does not list this node, and `joinsAutomatically` if this new node requests to
+    /// join automatically.
     public record NodeChanges(boolean areAllowed, boolean isNew, boolean joinsAutomatically) {}
 
     /// The number of event loops, and the maximum number of requests that other loops may queue for one lane (a
@@ -121,7 +121,8 @@ public record ServerConfig(
         if (members.size() > NodeConfig.MAX_INITIAL_MEMBERS)
             throw new ConfigException("members lists " + members.size()
                     + " nodes, but a cluster is formed with at most " + NodeConfig.MAX_INITIAL_MEMBERS
-                    + ": list any " + NodeConfig.MAX_INITIAL_MEMBERS + " of them; the others are known once they have joined");
+                    + ": list any " + NodeConfig.MAX_INITIAL_MEMBERS
+                    + " of them; the others are known once they have joined");
         if (members.containsKey(self)) return members;
         if (!members.isEmpty()) {
             var coming = new LinkedHashMap<>(members);

@@ -15,8 +15,8 @@ record TimeoutSettings(Duration heartbeat, Duration minElection, Duration maxEle
 
     TimeoutSettings {
         if (heartbeat.compareTo(Duration.ofMillis(10)) < 0 || heartbeat.compareTo(MAX_HEARTBEAT) > 0)
-            throw new IllegalArgumentException("heartbeat must be 10ms to " + MAX_HEARTBEAT.toMillis() + "ms, was "
-                    + heartbeat.toMillis() + "ms");
+            throw new IllegalArgumentException(
+                    "heartbeat must be 10ms to " + MAX_HEARTBEAT.toMillis() + "ms, was " + heartbeat.toMillis() + "ms");
         if (minElection.compareTo(heartbeat.multipliedBy(MIN_HEARTBEATS)) < 0)
             throw new IllegalArgumentException("election-timeout-min must be at least " + MIN_HEARTBEATS
                     + " heartbeats of " + heartbeat.toMillis() + "ms, was " + minElection.toMillis() + "ms");

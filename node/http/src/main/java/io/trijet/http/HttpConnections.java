@@ -128,8 +128,8 @@ public final class HttpConnections implements ServerConnectionSelector, AutoClos
                 Thread.sleep(INTERVAL);
                 long now = System.nanoTime();
                 open.stream().filter(wait -> wait.isOverdue(now)).forEach(this::close);
-                // The newest connection, or one that has just sent a response, may have started to wait only after
-                // the limit was reached.
+                // The newest connection, or one that has just sent a response, may have started to wait
+                // only after the limit was reached.
                 makeRoom(INTERVAL.toNanos());
             }
         } catch (InterruptedException e) {

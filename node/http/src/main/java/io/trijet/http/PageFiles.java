@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 /// The static files of a web page. They are built from `web` (`lab/web/build`) and committed, so using the page does
 /// not require Node.js.
 ///
-/// All files except the page itself are named by their content, so browsers may cache them; `cacheScope` says which caches
-/// may. They are read for each request and never held in memory. The page loads nothing from other origins, and its
-/// content security policy enforces that. `bundle` is the class path directory that contains the files.
+/// All files except the page itself are named by their content, so browsers may cache them; `cacheScope` says which
+/// caches may. They are read for each request and never held in memory. The page loads nothing from other origins, and
+/// its content security policy enforces that. `bundle` is the class path directory that contains the files.
 public record PageFiles(String bundle, String cacheScope) {
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";

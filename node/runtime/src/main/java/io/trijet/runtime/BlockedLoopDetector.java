@@ -170,8 +170,8 @@ public final class BlockedLoopDetector implements AutoCloseable {
                         : "the machine is overloaded, or the process is hung"));
     }
 
-    /// Describes why the node is hung. Unlike `stallReason`, returns empty if the loops are merely busy, because their
-    /// clients would be served no better elsewhere. Thread-safe.
+    /// Describes why the node is hung. Unlike `stallReason`, returns empty if the loops are merely busy, because
+    /// their clients would be served no better elsewhere. Thread-safe.
     public Optional<String> hangReason() {
         long now = clock.nanos();
         return stallReason()

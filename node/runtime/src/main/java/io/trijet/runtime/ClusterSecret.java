@@ -38,9 +38,8 @@ public final class ClusterSecret {
                     + " with mode 600, and copy it to every node");
         var bytes = SecretFile.read("secret file", file).stripTrailing().getBytes(StandardCharsets.ISO_8859_1);
         if (bytes.length < MIN_BYTES) {
-            throw new IOException(
-                    "secret file " + file + " has " + bytes.length + " bytes, but at least " + MIN_BYTES
-                            + " are required: fill it with random text, for example from openssl rand -hex 32");
+            throw new IOException("secret file " + file + " has " + bytes.length + " bytes, but at least " + MIN_BYTES
+                    + " are required: fill it with random text, for example from openssl rand -hex 32");
         }
         return new ClusterSecret(bytes);
     }

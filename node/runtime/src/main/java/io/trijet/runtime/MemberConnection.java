@@ -33,8 +33,8 @@ final class MemberConnection extends ByteToMessageDecoder {
         /// Called once when the connection has closed. `peer` is null if the peer never authenticated.
         void closed(MemberConnection connection, @Nullable NodeId peer);
 
-        /// Called before the connection is closed because of invalid data or a failed handshake. `isAuthenticated` is true
-        /// if the peer had authenticated.
+        /// Called before the connection is closed because of invalid data or a failed handshake.
+        /// `isAuthenticated` is true if the peer had authenticated.
         void rejected(MemberConnection connection, boolean isAuthenticated, String why);
 
         /// Called before the connection is closed because nothing was received within the timeout.
@@ -125,7 +125,8 @@ final class MemberConnection extends ByteToMessageDecoder {
             var frame = in.skipBytes(MemberFrame.LENGTH_BYTES).readSlice(length);
             if (ctx.channel().isActive()) handle(ctx, frame);
         } else if (streams != null) {
-            // The length from an authenticated member is trusted, so grow the buffer once, not with each read.
+            // The length from an authenticated member is trusted, so grow the buffer once, not with each
+            // read.
             in.ensureWritable(MemberFrame.LENGTH_BYTES + length - in.readableBytes());
         }
     }

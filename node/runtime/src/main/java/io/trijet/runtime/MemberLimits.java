@@ -6,10 +6,10 @@ import java.time.Duration;
 /// Limits of the network between members.
 ///
 /// A connection is closed if a handshake message exceeds `handshakeBytes`, the handshake does not complete within
-/// `handshakeDeadline`, there are already `maxUnauthenticated` unauthenticated connections, or a frame exceeds `frameBytes`. A
-/// message is dropped if more than `outboundBytes` would be queued for a member, or half as many wait for a lane. A
-/// member that sends nothing for
-/// `silence` is considered down. Reconnection uses exponential backoff from `initialBackoff` to `maxBackoff`.
+/// `handshakeDeadline`, there are already `maxUnauthenticated` unauthenticated connections, or a frame exceeds
+/// `frameBytes`. A message is dropped if more than `outboundBytes` would be queued for a member, or half as many wait
+/// for a lane. A member that sends nothing for `silence` is considered down. Reconnection uses exponential backoff from
+/// `initialBackoff` to `maxBackoff`.
 public record MemberLimits(
         int handshakeBytes,
         Duration handshakeDeadline,

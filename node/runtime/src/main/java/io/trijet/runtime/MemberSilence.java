@@ -39,8 +39,8 @@ final class MemberSilence {
     void begin(ChannelHandlerContext context) {
         sendKeepAlive.run();
         long nanos = limit.toNanos() / KEEP_ALIVES;
-        // Use a fixed delay, not a fixed rate: after a process pause only one late check runs before pending input
-        // is read.
+        // Use a fixed delay, not a fixed rate: after a process pause only one late check runs before pending
+        // input is read.
         keepAlives = context.executor().scheduleWithFixedDelay(this::keepAlive, nanos, nanos, TimeUnit.NANOSECONDS);
     }
 

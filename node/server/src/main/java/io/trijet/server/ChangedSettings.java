@@ -20,7 +20,8 @@ final class ChangedSettings {
 
     private static void changed(ServerConfig config, Changes changes) {
         LogLevel.use(config.configuration().with(changes));
-        HeapEstimate.shortage(config.node().withAddedShards(), Runtime.getRuntime().maxMemory())
+        HeapEstimate.shortage(
+                        config.node().withAddedShards(), Runtime.getRuntime().maxMemory())
                 .ifPresent(why -> LOG.warn("{}", why));
     }
 }

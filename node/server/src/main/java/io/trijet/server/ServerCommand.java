@@ -113,8 +113,8 @@ final class ServerCommand implements Callable<Integer> {
         }
         if (printHeap) {
             var config = ServerConfig.of(values, "any");
-            System.out.println(
-                    Math.max(HeapEstimate.mebibytes(withAddedShards(config)), StoredState.heapMebibytes(config.data())));
+            System.out.println(Math.max(
+                    HeapEstimate.mebibytes(withAddedShards(config)), StoredState.heapMebibytes(config.data())));
             return Exit.DONE;
         }
         LogEncoders.use(values);
@@ -151,7 +151,8 @@ final class ServerCommand implements Callable<Integer> {
         var data = DataDirectoryCheck.of(values);
         var config = ServerConfig.of(values, data.identity().clusterId());
         StoredState.requireLoadable(config.data(), Runtime.getRuntime().maxMemory());
-        HeapEstimate.shortage(withAddedShards(config), Runtime.getRuntime().maxMemory()).ifPresent(why -> LOG.warn("{}", why));
+        HeapEstimate.shortage(withAddedShards(config), Runtime.getRuntime().maxMemory())
+                .ifPresent(why -> LOG.warn("{}", why));
         if (stopWithParent) exitWithParent();
         var audit = values.get(AccessKeys.AUDIT_FILE);
         if (audit.isPresent()) AuditFile.open(audit.get(), values.get(Keys.LOG_FORMAT));
@@ -206,7 +207,8 @@ final class ServerCommand implements Callable<Integer> {
         var lastWords = Thread.ofPlatform().name("last words").daemon(true).start(() -> {
             failures.write(LastFailure.of(why, Instant.now()));
             LOG.error("node failed, stopping exit={} reason=\"{}\"", Exit.INTERNAL, why.toString());
-            // Stopping the logger waits for a line that another thread is writing, and accepts no further lines.
+            // Stopping the logger waits for a line that another thread is writing, and accepts no further
+            // lines.
             if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) log.stop();
         });
         try {

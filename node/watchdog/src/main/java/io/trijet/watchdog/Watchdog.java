@@ -37,7 +37,8 @@ public final class Watchdog implements AutoCloseable {
         /// Returns whether the node's event loop responded in time. Called concurrently for different nodes.
         boolean isLive(Watched node, Duration within) throws InterruptedException;
 
-        /// Kills the process of an unresponsive node. Does nothing if the node has been restarted in the meantime.
+        /// Kills the process of an unresponsive node. Does nothing if the node has been restarted in the
+        /// meantime.
         void kill(Watched node) throws InterruptedException;
     }
 

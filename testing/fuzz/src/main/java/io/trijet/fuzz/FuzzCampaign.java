@@ -41,10 +41,15 @@ final class FuzzCampaign {
         this.progress = progress;
     }
 
-    /// The result of a run. `findings` are the files with failing inputs, and `failureReport` is the output that describes
-    /// the failure.
+    /// The result of a run. `findings` are the files with failing inputs, and `failureReport` is the output that
+    /// describes the failure.
     record Result(
-            Target target, long executions, int newInputs, Duration took, List<Path> findings, List<String> failureReport) {
+            Target target,
+            long executions,
+            int newInputs,
+            Duration took,
+            List<Path> findings,
+            List<String> failureReport) {
         boolean isClean() {
             return findings.isEmpty() && failureReport.isEmpty();
         }
@@ -187,14 +192,16 @@ final class FuzzCampaign {
             long now = System.nanoTime();
             if (now - reportedNanos < PROGRESS_EVERY.toNanos()) return;
             reportedNanos = now;
-            progress.accept(target.cliName() + " " + line.replaceAll("\\s+", " ").replaceAll(" L: .*", ""));
+            progress.accept(
+                    target.cliName() + " " + line.replaceAll("\\s+", " ").replaceAll(" L: .*", ""));
         }
 
         long executions() {
             return executions;
         }
 
-        /// Returns the output lines that explain why the run failed, or an empty list if it reached its time limit.
+        /// Returns the output lines that explain why the run failed, or an empty list if it reached its time
+        /// limit.
         List<String> failureReport(int exit) {
             return exit == 0 || !failureReport.isEmpty() ? failureReport : last;
         }

@@ -112,6 +112,8 @@ public enum Target {
     }
 
     static Optional<Target> of(String word) {
-        return Arrays.stream(values()).filter(each -> each.cliName().equals(word)).findFirst();
+        return Arrays.stream(values())
+                .filter(each -> each.cliName().equals(word))
+                .findFirst();
     }
 }

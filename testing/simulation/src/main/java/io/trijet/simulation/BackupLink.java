@@ -33,8 +33,8 @@ final class BackupLink implements SourceNode {
         /// Advances time by the network delay of one request. Throws if the request is lost.
         void simulateTransit(boolean isForKept) throws IOException;
 
-        /// Called when a node cannot confirm the log end with the leader, so the backup guarantees no particular
-        /// end.
+        /// Called when a node cannot confirm the log end with the leader, so the backup guarantees no
+        /// particular end.
         void unconfirmed();
     }
 
@@ -52,7 +52,8 @@ final class BackupLink implements SourceNode {
     @Override
     public Cluster cluster() throws IOException {
         var config = node(false).config();
-        if (config.added().lacksAdvertisedShard()) throw new IOException(address() + " has not opened all broker names");
+        if (config.added().lacksAdvertisedShard())
+            throw new IOException(address() + " has not opened all broker names");
         return new Cluster(
                 config.cluster(),
                 config.clusterId(),

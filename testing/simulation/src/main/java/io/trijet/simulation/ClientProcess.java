@@ -68,7 +68,8 @@ final class ClientProcess {
     private void announce() {
         if (pinnedNode.isEmpty() && !isOffline) routes.refresh(() -> {});
         var ask = ClientRequests.of(new ConsumerRequest.SendHeartbeat(heartbeat.orElseThrow()));
-        for (var node : pinned().map(List::of).orElse(caller.cluster().members())) request(Optional.of(node), ask, _ -> {});
+        for (var node : pinned().map(List::of).orElse(caller.cluster().members()))
+            request(Optional.of(node), ask, _ -> {});
     }
 
     /// Reconnects to a restored cluster that has taken over the same addresses.
@@ -96,7 +97,8 @@ final class ClientProcess {
         request(node(shard), ClientRequests.with(ask, "bname", shard), then);
     }
 
-    private void request(Optional<SimulatedMember> node, SimulatedClient.RequestSpec ask, Consumer<Optional<Frame>> then) {
+    private void request(
+            Optional<SimulatedMember> node, SimulatedClient.RequestSpec ask, Consumer<Optional<Frame>> then) {
         Consumer<SimulatedClient.Reply> ended = reply -> {
             if (hasExited) return;
             if (reply instanceof SimulatedClient.Reply.Answered(var frame)) {

@@ -52,7 +52,8 @@ final class ClientRoutes {
         }
         var members = caller.cluster().members();
         var fields = Fields.of("topic", topic, "acceptStandardJsonOnly", "true");
-        var request = new SimulatedClient.RequestSpec(RequestCode.GET_ROUTEINFO_BY_TOPIC, fields, Response.NO_BODY, TIMEOUT_NANOS);
+        var request = new SimulatedClient.RequestSpec(
+                RequestCode.GET_ROUTEINFO_BY_TOPIC, fields, Response.NO_BODY, TIMEOUT_NANOS);
         caller.request(members.get(number % members.size()), request, reply -> {
             if (reply instanceof SimulatedClient.Reply.Answered(var frame) && frame.code() == ResponseCode.SUCCESS) {
                 learn(frame.body());

@@ -25,8 +25,8 @@ final class ConcurrentOperators {
     private static final long OBSERVE_NANOS = 20 * RunPlan.MILLI;
     private static final long FINISH_NANOS = 90 * RunPlan.SECOND;
 
-    /// The number of unknown outcomes after which a resource is not edited until the faults end. Each can double the
-    /// cost of the check.
+    /// The number of unknown outcomes after which a resource is not edited until the faults end. Each can double
+    /// the cost of the check.
     private static final int MAX_UNKNOWN = 6;
 
     private final SimulatedCluster cluster;

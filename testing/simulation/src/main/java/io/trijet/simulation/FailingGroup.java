@@ -159,7 +159,8 @@ final class FailingGroup {
     }
 
     /// Sends the request to the shard's leader until the response has one of the `finalCodes`.
-    private void repeat(String shard, SimulatedClient.RequestSpec request, Set<Integer> finalCodes, Consumer<Frame> then) {
+    private void repeat(
+            String shard, SimulatedClient.RequestSpec request, Set<Integer> finalCodes, Consumer<Frame> then) {
         if (isStopped) return;
         caller.request(cluster.leader(shard).orElse(cluster.members().getFirst()), request, reply -> {
             if (reply instanceof SimulatedClient.Reply.Answered(var frame) && finalCodes.contains(frame.code()))

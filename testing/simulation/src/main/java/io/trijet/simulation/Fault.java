@@ -72,7 +72,8 @@ enum Fault {
     ADD_SHARD,
     /// The nodes' configuration files differ in their retention, and change with restarts and replaced disks.
     OTHER_FILES,
-    /// An operator changes the retention of the cluster, of nodes and of the topic, and gives the topic more queues.
+    /// An operator changes the retention of the cluster, of nodes and of the topic, and gives the topic more
+    /// queues.
     EDIT_SETTINGS,
     /// Two operators preview and apply edits of the same topic, group, user, quotas and settings.
     OPERATORS,
@@ -145,7 +146,11 @@ enum Fault {
     /// Returns true if this fault cannot be combined with `LOST_MAJORITY`, because it may destroy the survivor's
     /// replica or its checks allow no loss.
     boolean needsMajority() {
-        return destroysReplicaData() || this == VERSION_5 || this == USERS || this == ADD_SHARD || this == FAILING_CONSUMERS;
+        return destroysReplicaData()
+                || this == VERSION_5
+                || this == USERS
+                || this == ADD_SHARD
+                || this == FAILING_CONSUMERS;
     }
 
     /// Returns true if this fault changes retention settings, which matters only in runs where retention deletes

@@ -81,7 +81,8 @@ final class FaultSchedule extends FaultSource {
                 met(Situation.CLOCK_JUMPED);
             }
             case WRONG_CLOCK -> new WrongClocks(this).inject(member, machines);
-            case ARCHIVE_DOWN -> cluster.archive().ifPresent(archive -> archive.startOutage(nextIntervalNanos() / KINDS));
+            case ARCHIVE_DOWN ->
+                cluster.archive().ifPresent(archive -> archive.startOutage(nextIntervalNanos() / KINDS));
             // These kinds are not scheduled here.
             case UPGRADE,
                     CHANGE_VOTERS,

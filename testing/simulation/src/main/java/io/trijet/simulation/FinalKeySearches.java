@@ -78,9 +78,10 @@ final class FinalKeySearches {
 
     private void ask(SimulatedMember member, int code, Fields fields, Consumer<Frame> whenAnswered) {
         pendingCount++;
-        caller.request(member, new SimulatedClient.RequestSpec(code, fields, Response.NO_BODY, TIMEOUT_NANOS), reply -> {
-            pendingCount--;
-            if (reply instanceof SimulatedClient.Reply.Answered(var frame)) whenAnswered.accept(frame);
-        });
+        caller.request(
+                member, new SimulatedClient.RequestSpec(code, fields, Response.NO_BODY, TIMEOUT_NANOS), reply -> {
+                    pendingCount--;
+                    if (reply instanceof SimulatedClient.Reply.Answered(var frame)) whenAnswered.accept(frame);
+                });
     }
 }

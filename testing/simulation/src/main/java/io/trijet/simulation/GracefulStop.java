@@ -39,7 +39,8 @@ final class GracefulStop {
         /// Called when clients have had time to leave and the node no longer leads any shard.
         void steppedDown();
 
-        /// Called when the process has exited. `isDone` is false if it timed out before it was drained and closed.
+        /// Called when the process has exited. `isDone` is false if it timed out before it was drained and
+        /// closed.
         void left(boolean isDone);
     }
 

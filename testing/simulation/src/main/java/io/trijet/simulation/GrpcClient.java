@@ -31,8 +31,8 @@ final class GrpcClient {
     enum Sdk {
         /// Reopens its stream after a second.
         JAVA,
-        /// Does not reopen its stream for minutes, and its simple consumer sets no polling timeout. Python and C#
-        /// behave similarly.
+        /// Does not reopen its stream for minutes, and its simple consumer sets no polling timeout. Python and
+        /// C# behave similarly.
         GO,
         /// Has a second stream on a connection of its own.
         CPP,
@@ -87,8 +87,8 @@ final class GrpcClient {
 
     private void openStream(
             Settings settings, Consumer<TelemetryCommand> commands, Supplier<Optional<GrpcLine>> where) {
-        Runnable again = () ->
-                after((sdk == Sdk.GO ? 300 : 1) * RunPlan.SECOND, () -> openStream(settings, commands, where));
+        Runnable again =
+                () -> after((sdk == Sdk.GO ? 300 : 1) * RunPlan.SECOND, () -> openStream(settings, commands, where));
         var listener = new GrpcLine.Listener() {
             @Override
             public void received(MessageLite command) {

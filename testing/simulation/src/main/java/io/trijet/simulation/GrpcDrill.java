@@ -193,8 +193,8 @@ final class GrpcDrill {
                 for (int i = 0; i < 2; i++)
                     guest.call(NotifyClientTerminationRequest.getDefaultInstance(), _ -> guest.kill());
             }
-            // Skip Rust: its next receive went to another node and confirmed nothing, and its heartbeats are too
-            // rare.
+            // Skip Rust: its next receive went to another node and confirmed nothing, and its heartbeats
+            // are too rare.
             case MOVED -> {
                 if (consumer.client.sdk != GrpcClient.Sdk.RUST) consumer.client.reconnect();
             }

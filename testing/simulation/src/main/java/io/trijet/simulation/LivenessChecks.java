@@ -38,7 +38,8 @@ final class LivenessChecks {
             if (world.nanos() >= endNanos)
                 throw new Unmet(
                         what,
-                        "not within " + timeoutNanos / RunPlan.SECOND + " virtual seconds: " + MemberStates.of(cluster));
+                        "not within " + timeoutNanos / RunPlan.SECOND + " virtual seconds: "
+                                + MemberStates.of(cluster));
             world.runFor(pauseNanos);
             pauseNanos = Math.min(pauseNanos + RunPlan.MILLI, MAX_POLL_NANOS);
         }

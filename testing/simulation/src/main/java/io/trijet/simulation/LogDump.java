@@ -64,7 +64,8 @@ final class LogDump {
                             LogInspection.divergedBytes(disk, tail), tail.from().position());
                     while (records.next()) if (records.kind() == RecordKind.MESSAGES) addIds(records.payload(), ids);
                 } catch (IOException _) {
-                    // A crash tore this file before the log was truncated. The next start wrote another.
+                    // A crash tore this file before the log was truncated. The next start wrote
+                    // another.
                 }
             }
             return shard;

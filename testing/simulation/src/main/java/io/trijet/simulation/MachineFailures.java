@@ -62,8 +62,8 @@ final class MachineFailures extends FaultSource {
             met(Situation.RETIRED);
         }
 
-        /// Schedules the restart. After a clean shutdown it may also cut the power, since all data must be on disk
-        /// by then.
+        /// Schedules the restart. After a clean shutdown it may also cut the power, since all data must be on
+        /// disk by then.
         @Override
         public void left(boolean isDone) {
             met(Situation.LEFT);

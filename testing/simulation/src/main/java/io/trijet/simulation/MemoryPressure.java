@@ -79,7 +79,8 @@ final class MemoryPressure {
         if (isRelieved) return;
         var node = cluster.leader().filter(SimulatedMember::acceptsClients);
         if (node.isEmpty()) world.after(RETRY_NANOS, () -> poll(caller));
-        else for (int number = 0; number < MAX_TEXTS; number++) caller.request(node.get(), pull(TEXT + number), _ -> {});
+        else
+            for (int number = 0; number < MAX_TEXTS; number++) caller.request(node.get(), pull(TEXT + number), _ -> {});
     }
 
     private static SimulatedClient.RequestSpec pull(String tag) {

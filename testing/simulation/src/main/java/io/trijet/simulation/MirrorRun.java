@@ -179,8 +179,8 @@ final class MirrorRun {
         world.runFor(before);
         if (doomed.isPresent() && loss.isEmpty()) prepareLoss(doomed.get());
         if (chance.nextBoolean()) here.grow();
-        // Do not grow the second site's topic: the mirror's request to create it might arrive after the operator's
-        // change.
+        // Do not grow the second site's topic: the mirror's request to create it might arrive after the
+        // operator's change.
         if (other == first && chance.nextBoolean()) other.grow();
         world.runFor(plan.faultNanos() / 3 - before);
         if (doomed.equals(Optional.of(other))) replace(other, out);
@@ -265,7 +265,8 @@ final class MirrorRun {
         first.awaitHealthy();
         second.awaitHealthy();
         first.await("late sends arrive", () -> forward.isQuiet() && back.isQuiet());
-        // Wait until delayed messages are delivered, abandoned sends complete, and routes list the newest queues.
+        // Wait until delayed messages are delivered, abandoned sends complete, and routes list the newest
+        // queues.
         world.runFor(4 * RunPlan.SECOND);
         deadLetters.ifPresent(TakenOverDeadLetters::verify);
         finish(back);

@@ -124,13 +124,17 @@ final class MirroredGroup {
     }
 
     private void pull(MirroredSite at, QueueId queue) {
-        at.request(queue.broker(), RequestCode.QUERY_CONSUMER_OFFSET, fieldsOf(queue).build(), answer -> {
-            if (MirroredSite.isSuccess(answer))
-                pull(at, queue, SimulatedConsumer.number(answer.orElseThrow(), "offset"));
-            else if (answer.filter(frame -> frame.code() == ResponseCode.QUERY_NOT_FOUND)
-                    .isPresent()) pull(at, queue, 0);
-            else scheduleNext();
-        });
+        at.request(
+                queue.broker(),
+                RequestCode.QUERY_CONSUMER_OFFSET,
+                fieldsOf(queue).build(),
+                answer -> {
+                    if (MirroredSite.isSuccess(answer))
+                        pull(at, queue, SimulatedConsumer.number(answer.orElseThrow(), "offset"));
+                    else if (answer.filter(frame -> frame.code() == ResponseCode.QUERY_NOT_FOUND)
+                            .isPresent()) pull(at, queue, 0);
+                    else scheduleNext();
+                });
     }
 
     private void pull(MirroredSite at, QueueId queue, long offset) {

@@ -201,7 +201,8 @@ final class MirroredSite {
                 answer -> answer.filter(frame -> codes.contains(frame.code()))
                         .ifPresentOrElse(
                                 answers::add,
-                                () -> world.after(RETRY_NANOS, () -> requestUntil(broker, code, fields, codes, answers))));
+                                () -> world.after(
+                                        RETRY_NANOS, () -> requestUntil(broker, code, fields, codes, answers))));
     }
 
     long end(QueueId queue) {

@@ -59,10 +59,11 @@ final class PopOperator extends SimulatedApplication {
                 .add("isForce", true)
                 .add("bname", broker);
         long started = world.nanos();
-        caller.request(leader, ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields.build(), Response.NO_BODY), reply -> {
-            if (SendProtocol.outcome(reply) == SendOutcome.OK) resetNanos.put(broker, started);
-            pause();
-        });
+        caller.request(
+                leader, ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields.build(), Response.NO_BODY), reply -> {
+                    if (SendProtocol.outcome(reply) == SendOutcome.OK) resetNanos.put(broker, started);
+                    pause();
+                });
     }
 
     private void readLetter(String broker, SimulatedMember leader) {
@@ -88,7 +89,8 @@ final class PopOperator extends SimulatedApplication {
             return;
         }
         var letter = MessageCodec.decode(MemorySegment.ofArray(answer.body().toArray(ValueLayout.JAVA_BYTE)), 0);
-        var call = new Redrive(PopGroup.IMPATIENT.groupName(), letter.offsetMessageId(), letter, letter.physicalOffset());
+        var call =
+                new Redrive(PopGroup.IMPATIENT.groupName(), letter.offsetMessageId(), letter, letter.physicalOffset());
         var header = Fields.builder().addAll(call.header()).add("n", broker).build();
         var frame = RequestEncoder.frame(call.content(), header);
         var redrive = ask(frame.code(), frame.fields(), frame.body());

@@ -31,7 +31,8 @@ final class PopProtocol {
                     .write();
         }
 
-        /// Returns this message with the new receipt handle from the response to a change of its invisible time.
+        /// Returns this message with the new receipt handle from the response to a change of its invisible
+        /// time.
         Popped after(Frame answer) {
             return new Popped(
                     given,
@@ -41,7 +42,8 @@ final class PopProtocol {
     }
 
     /// Builds a request that pops from any queue of the group's topic on the broker.
-    static SimulatedClient.RequestSpec pop(PopGroup group, String broker, int messages, long invisibleMillis, long pollMillis) {
+    static SimulatedClient.RequestSpec pop(
+            PopGroup group, String broker, int messages, long invisibleMillis, long pollMillis) {
         var fields = SimulatedConsumer.queueFields(group.groupName(), new QueueId(broker, group.topic(), -1))
                 .add("maxMsgNums", messages)
                 .add("invisibleTime", invisibleMillis)

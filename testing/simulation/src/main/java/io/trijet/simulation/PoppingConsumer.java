@@ -77,7 +77,8 @@ final class PoppingConsumer extends SimulatedApplication {
     }
 
     private void pop(String broker, SimulatedMember leader) {
-        long invisibleMillis = group.acknowledges() ? 1 + chance.nextLong(MAX_INVISIBLE_MILLIS) : PopGroup.FOREVER_MILLIS;
+        long invisibleMillis =
+                group.acknowledges() ? 1 + chance.nextLong(MAX_INVISIBLE_MILLIS) : PopGroup.FOREVER_MILLIS;
         long pollMillis = chance.nextInt(3) == 0 ? chance.nextLong(500) : 0;
         int max = 1 + chance.nextInt(32);
         var request = PopProtocol.pop(group, broker, max, invisibleMillis, pollMillis);
@@ -100,7 +101,8 @@ final class PoppingConsumer extends SimulatedApplication {
         });
     }
 
-    private void handleReply(String broker, SimulatedMember leader, SimulatedClient.Reply reply, List<Popped> messages) {
+    private void handleReply(
+            String broker, SimulatedMember leader, SimulatedClient.Reply reply, List<Popped> messages) {
         isOverloaded = reply instanceof SimulatedClient.Reply.Answered(var response)
                 && response.code() == ResponseCode.SYSTEM_BUSY
                 && String.valueOf(response.remark()).startsWith("[OVERLOAD]");
@@ -111,8 +113,8 @@ final class PoppingConsumer extends SimulatedApplication {
                 atLimitNanos = Long.MAX_VALUE;
                 count(messages);
                 if (group.acknowledges()) consume(leader, messages);
-                // Pop again quickly: with a filter or a low limit, each pop may return just one of thousands of
-                // messages.
+                // Pop again quickly: with a filter or a low limit, each pop may return just one of
+                // thousands of messages.
                 if (isFinishing && group.acknowledges())
                     world.after(chance.nextLong(PAUSE_NANOS / 10), () -> next(broker));
                 else world.after(chance.nextLong(PAUSE_NANOS), this::next);
@@ -146,7 +148,8 @@ final class PoppingConsumer extends SimulatedApplication {
     }
 
     private void retryLater() {
-        // At a low limit, other clients' appends cause overload now and then. That only suspends the quiet period.
+        // At a low limit, other clients' appends cause overload now and then. That only suspends the quiet
+        // period.
         busyNanos = isOverloaded ? busyNanos + AFTER_FAILURE_NANOS : world.nanos();
         world.after(AFTER_FAILURE_NANOS, () -> router.refresh(this::next));
     }

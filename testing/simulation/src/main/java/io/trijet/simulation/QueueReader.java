@@ -70,7 +70,8 @@ final class QueueReader {
                 else if (next < SimulatedConsumer.number(frame, "maxOffset")) retry("offset " + next + " is damaged");
                 else whenDone.accept("");
             }
-            // Readers of other queues use up the limit while they wait for the archive. The caller has a deadline.
+            // Readers of other queues use up the limit while they wait for the archive. The caller has a
+            // deadline.
             case ResponseCode.POLLING_FULL -> caller.cluster().world().after(RETRY_NANOS, this::start);
             default -> retry("code " + frame.code() + " " + frame.remark());
         }

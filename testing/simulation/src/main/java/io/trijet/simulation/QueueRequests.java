@@ -39,7 +39,10 @@ record QueueRequests(ClientProcess process, String group, QueueId queue) {
 
     /// Sends a request that the broker may hold for up to `HOLD_MILLIS`.
     void poll(SimulatedClient.RequestSpec request, Consumer<Optional<Frame>> then) {
-        request(new SimulatedClient.RequestSpec(request.code(), request.fields(), request.body(), 2 * HOLD_MILLIS * RunPlan.MILLI), then);
+        request(
+                new SimulatedClient.RequestSpec(
+                        request.code(), request.fields(), request.body(), 2 * HOLD_MILLIS * RunPlan.MILLI),
+                then);
     }
 
     /// Reads the group's offset, retrying on failure. Passes 0 to `then` if the group has none.

@@ -49,8 +49,8 @@ final class RecoveringOperator {
                 new RecoveryRequest(true, false, true),
                 plan -> reached.stream()
                         .filter(member -> plan.founder().equals(Optional.of(member.id())))
-                        .forEach(founder -> world.after(
-                                chance.nextLong(20 * RunPlan.MILLI), () -> execute(founder, shard, plan))));
+                        .forEach(founder ->
+                                world.after(chance.nextLong(20 * RunPlan.MILLI), () -> execute(founder, shard, plan))));
     }
 
     /// Runs the planned recovery. Records any accepted loss first, because the response is lost if the node

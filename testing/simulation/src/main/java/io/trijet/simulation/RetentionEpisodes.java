@@ -125,7 +125,8 @@ final class RetentionEpisodes {
         var request = ClientRequests.of(frame.code(), frame.fields(), frame.body());
         // Stall the consumer, so that it cannot consume the message before the response arrives.
         subscriber.setStalled(true);
-        boolean isAccepted = applications.operator().call(queue.broker(), request).code() == ResponseCode.SUCCESS;
+        boolean isAccepted =
+                applications.operator().call(queue.broker(), request).code() == ResponseCode.SUCCESS;
         if (isAccepted) subscriber.ledger.redriven(letter.offsetMessageId(), ClientRequests.id(letter));
         subscriber.setStalled(false);
         return isAccepted;

@@ -149,9 +149,9 @@ final class SeedRunner implements AutoCloseable {
             }
         }
 
-        /// Returns the seed's stack trace if it is stuck in one event. Measures CPU time, so a busy machine fails
-        /// no seed. The event count is read without synchronization, since a change only needs to become visible
-        /// eventually.
+        /// Returns the seed's stack trace if it is stuck in one event. Measures CPU time, so a busy machine
+        /// fails no seed. The event count is read without synchronization, since a change only needs to become
+        /// visible eventually.
         Optional<Throwable> hang() {
             var now = running;
             if (now == null) return Optional.empty();

@@ -177,7 +177,8 @@ final class SessionDrill implements Drill {
 
     private JsonObject command(int code, GrpcClient consumer, String name, String value) {
         var request = ClientRequests.of(code, "consumerGroup", GROUP, "clientId", consumer.id, name, value);
-        // A client that spreads its calls has a session at every node, and only the node with its stream can reach it.
+        // A client that spreads its calls has a session at every node, and only the node with its stream can
+        // reach it.
         var node = consumer.sdk == GrpcClient.Sdk.RUST ? consumer.streamNode() : stage.any(stage.cluster.members());
         var response = remoting.call(node, request);
         stage.require(

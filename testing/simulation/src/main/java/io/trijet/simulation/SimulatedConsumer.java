@@ -210,7 +210,8 @@ final class SimulatedConsumer extends SimulatedApplication {
     }
 
     private void ask(SimulatedMember member, int code, Fields fields, Consumer<SimulatedClient.Reply> whenDone) {
-        caller.request(member, new SimulatedClient.RequestSpec(code, fields, Response.NO_BODY, TIMEOUT_NANOS), whenDone);
+        caller.request(
+                member, new SimulatedClient.RequestSpec(code, fields, Response.NO_BODY, TIMEOUT_NANOS), whenDone);
     }
 
     static Fields.Builder queueFields(String group, QueueId queue) {

@@ -156,7 +156,9 @@ final class SimulatedGrpcLoad {
         setup.start();
         ofDeadLetters.start();
         demands.await(
-                "what version 5 clients need is created", TIMEOUT_NANOS, () -> setup.isDone() && ofDeadLetters.isDone());
+                "what version 5 clients need is created",
+                TIMEOUT_NANOS,
+                () -> setup.isDone() && ofDeadLetters.isDone());
     }
 
     private GrpcClient client(NodeId machine, String name) {

@@ -252,7 +252,8 @@ final class SimulatedMirror {
             return answer;
         }
 
-        /// Hides the support for edits in one seed of three, so that the mirror writes as to an earlier version.
+        /// Hides the support for edits in one seed of three, so that the mirror writes as to an earlier
+        /// version.
         private Frame asReceived(MirrorLink.Call call, Frame frame) {
             if (call.code() != RequestCode.GET_BROKER_CLUSTER_INFO || world.seed() % 3 != 0) return frame;
             return frame.withFields(Fields.NONE);

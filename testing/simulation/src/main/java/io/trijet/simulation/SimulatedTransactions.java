@@ -50,7 +50,8 @@ final class SimulatedTransactions extends SimulatedApplication {
 
     private void sendHeartbeats() {
         var heartbeat = new Heartbeat(caller.self().name(), List.of(GROUP), List.of(), 0, false);
-        var ask = new SimulatedClient.RequestSpec(RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode(), TIMEOUT_NANOS);
+        var ask =
+                new SimulatedClient.RequestSpec(RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode(), TIMEOUT_NANOS);
         for (var member : caller.cluster().members()) caller.request(member, ask, _ -> {});
         world.after(HEARTBEAT_NANOS, this::sendHeartbeats);
     }

@@ -283,8 +283,8 @@ final class SimulationRun {
     }
 
     private void verify() {
-        // Heal the archive only now, because most files are archived while the load ends. Then wait out the nodes'
-        // backoff.
+        // Heal the archive only now, because most files are archived while the load ends. Then wait out the
+        // nodes' backoff.
         cluster.archive().ifPresent(SimulatedArchive::heal);
         if (cluster.archive().isPresent() && !plan.isLight()) world.runFor(ARCHIVE_NANOS);
         second.check();

@@ -95,7 +95,8 @@ final class TakenOverDeadLetters {
                 .add("j", chance.nextInt(20))
                 .add("n", broker);
         var body = MemorySegment.ofArray(id.getBytes(StandardCharsets.UTF_8));
-        return new SimulatedClient.RequestSpec(RequestCode.SEND_MESSAGE_V2, fields.build(), body, MirroredSite.TIMEOUT_NANOS);
+        return new SimulatedClient.RequestSpec(
+                RequestCode.SEND_MESSAGE_V2, fields.build(), body, MirroredSite.TIMEOUT_NANOS);
     }
 
     private void copyLater() {

@@ -36,7 +36,8 @@ final class HundredNodesTest {
         long events = scene.world().events();
         scene.pass(1_000);
         assertThat(suspected()).isEqualTo(suspected);
-        // From each other node ten heartbeats, a report for each shard, its disk and its clock: two events each.
+        // From each other node ten heartbeats, a report for each shard, its disk and its clock: two events
+        // each.
         assertThat((scene.world().events() - events) / NODES).isLessThan(35 * NODES);
 
         var before = route();
@@ -62,7 +63,8 @@ final class HundredNodesTest {
     /// That of every node that runs.
     private TopicRoute route() {
         var fields = Fields.of("topic", Scene.TOPIC, "acceptStandardJsonOnly", "true");
-        var ask = new SimulatedClient.RequestSpec(RequestCode.GET_ROUTEINFO_BY_TOPIC, fields, Response.NO_BODY, RunPlan.SECOND);
+        var ask = new SimulatedClient.RequestSpec(
+                RequestCode.GET_ROUTEINFO_BY_TOPIC, fields, Response.NO_BODY, RunPlan.SECOND);
         var serving =
                 cluster.members().stream().filter(SimulatedMember::isServing).toList();
         List<TopicRoute> routes = new ArrayList<>();

@@ -48,13 +48,15 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
         private Predicate<MirrorLink.Call> isReplaced = _ -> false;
         private Predicate<MirrorLink.Call> isLast = _ -> false;
 
-        /// From the first of these calls on, the mirror reaches the other cluster, after an outage that fails no call.
+        /// From the first of these calls on, the mirror reaches the other cluster, after an outage that fails
+        /// no call.
         void replaceAt(Predicate<MirrorLink.Call> calls, Site other) {
             successor = Optional.of(other);
             isReplaced = calls;
         }
 
-        /// Like `replaceAt`, but this cluster serves the first of these calls. Its response arrives after the outage.
+        /// Like `replaceAt`, but this cluster serves the first of these calls. Its response arrives after the
+        /// outage.
         void replaceAfter(Predicate<MirrorLink.Call> calls, Site other) {
             replaceAt(calls, other);
             isLast = calls;
@@ -97,7 +99,9 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
                     .toList();
             var replies = new ArrayList<SimulatedClient.Reply>();
             client.request(
-                    scene.leader(), SendProtocol.request(new SendProtocol.Load(Scene.QUEUE, drafts), 1, 0), replies::add);
+                    scene.leader(),
+                    SendProtocol.request(new SendProtocol.Load(Scene.QUEUE, drafts), 1, 0),
+                    replies::add);
             scene.until("the batch is stored", () -> !replies.isEmpty());
             assertThat(SendProtocol.outcome(replies.getFirst())).isEqualTo(SendOutcome.OK);
             return ids;

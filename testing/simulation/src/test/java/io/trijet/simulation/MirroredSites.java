@@ -45,8 +45,8 @@ final class MirroredSites {
 
     /// It has no topic yet.
     MirroredSite site(char letter, int shards) throws IOException {
-        var site =
-                new MirroredSite("" + letter, model.another(letter, "site-" + letter, plan.withoutFaults(1, shards)), List.of());
+        var site = new MirroredSite(
+                "" + letter, model.another(letter, "site-" + letter, plan.withoutFaults(1, shards)), List.of());
         site.form();
         return site;
     }

@@ -239,7 +239,8 @@ final class Scene {
     /// What a member answers to `caller`.
     Frame answer(SimulatedClient caller, SimulatedMember member, int code, Fields fields) {
         var ask = new SimulatedClient.RequestSpec(code, fields, Response.NO_BODY, 3 * RunPlan.SECOND);
-        SimulatedClient.Reply reply = await("an answer to code " + code, done -> caller.request(member, ask, done::add));
+        SimulatedClient.Reply reply =
+                await("an answer to code " + code, done -> caller.request(member, ask, done::add));
         if (reply instanceof SimulatedClient.Reply.Answered(var frame)) return frame;
         throw new AssertionError("code " + code + " at " + member.id() + ": " + reply);
     }

@@ -38,7 +38,8 @@ public final class OlderMember {
 
                     @Override
                     public void onReceive(String channel, Lane lane, Receiver receiver) {
-                        network.onReceive(channel, lane, shards.contains(channel) ? new OldVersionReceiver(receiver) : receiver);
+                        network.onReceive(
+                                channel, lane, shards.contains(channel) ? new OldVersionReceiver(receiver) : receiver);
                     }
 
                     @Override
@@ -79,7 +80,8 @@ public final class OlderMember {
         @Override
         public void received(NodeId from, MemorySegment message) {
             if (!isHello(message)) receiver.received(from, message);
-            else if (message.get(ValueLayout.JAVA_BYTE, MIN_VERSION) <= OLD) receiver.received(from, withOldVersion(message));
+            else if (message.get(ValueLayout.JAVA_BYTE, MIN_VERSION) <= OLD)
+                receiver.received(from, withOldVersion(message));
         }
 
         @Override

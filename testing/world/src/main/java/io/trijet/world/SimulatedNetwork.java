@@ -158,7 +158,8 @@ public final class SimulatedNetwork {
                 if (link.isCut() || !sender.wasAliveAt(sentNanos)) return;
                 var receiver = endpoint(to);
                 var first = reached.compareAndExchange(null, receiver);
-                // A duplicate is never delivered to a later process than the one that received the original.
+                // A duplicate is never delivered to a later process than the one that received the
+                // original.
                 if (first == null || first == receiver) arrive(link, sender.self(), receiver, channel, bytes);
             });
         }

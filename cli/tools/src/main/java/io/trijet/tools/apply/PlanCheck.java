@@ -53,8 +53,9 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
         else if (topic.readQueues() > max) faults.add(at.apply("read-queues"), tooMany);
         var hours = new TreeMap<>(topic.attributes());
         hours.keySet().retainAll(Set.of(Attributes.RESERVE_TIME));
-        if (Attributes.OF_TOPIC.validate(name, Collections.emptySortedMap(), hours).isPresent())
-            faults.add(at.apply("retention"), "retention can be at most 99 years");
+        if (Attributes.OF_TOPIC
+                .validate(name, Collections.emptySortedMap(), hours)
+                .isPresent()) faults.add(at.apply("retention"), "retention can be at most 99 years");
         if (!ReservedTime.of(topic).isEmpty())
             require(Gated.TOPIC_RETENTION, facts.limits(), at.apply("retention"), faults);
         if (!ReservedSize.of(topic).isEmpty())

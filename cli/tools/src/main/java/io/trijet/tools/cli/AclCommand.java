@@ -112,6 +112,7 @@ public final class AclCommand {
                     user + " has no policy" + resource.map(one -> " for " + one).orElse(""),
                     "trijet acl list");
         context.users().removeAcl(user, name);
-        return UserCommand.printUserState(context, user, name.isEmpty() ? "without policies" : "without the policy for " + name);
+        return UserCommand.printUserState(
+                context, user, name.isEmpty() ? "without policies" : "without the policy for " + name);
     }
 }

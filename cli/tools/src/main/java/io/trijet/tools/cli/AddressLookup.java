@@ -56,7 +56,8 @@ final class AddressLookup {
         var found = advertised.isPresent() ? advertisedNodes(advertised.get()) : List.<String>of();
         if (!found.isEmpty()) return found;
         var candidates = new LinkedHashSet<>(defaultUrls);
-        for (var nameServer : nameServers) for (var url : defaultUrls) candidates.add(Nodes.withHost(url, nameServer.host()));
+        for (var nameServer : nameServers)
+            for (var url : defaultUrls) candidates.add(Nodes.withHost(url, nameServer.host()));
         var answering = new LinkedHashMap<String, NodeStatus>();
         for (var url : candidates) status(url).ifPresent(status -> answering.put(url, status));
         var clusterId = advertised

@@ -190,7 +190,8 @@ record ClusterStatus(
         boolean isUnasked = leading.isEmpty()
                 && authoritative.leader().isPresent()
                 && answers.stream()
-                        .noneMatch(answer -> authoritative.leader()
+                        .noneMatch(answer -> authoritative
+                                        .leader()
                                         .equals(Optional.of(answer.node().node()))
                                 && answer.replication().isPresent());
         var replicas = new ArrayList<Replica>();
@@ -346,8 +347,8 @@ record ClusterStatus(
         var leadership = shard.leader().isEmpty()
                 ? "no leader: sends wait, and reads continue on nodes that accept clients; " + howToLead(shard)
                 : shard.leader() + " is the leader in term " + shard.term();
-        return shard.brokerName() + " (" + shard.mode() + "): " + leadership + ", safe up to " + shard.safeEnd() + " of "
-                + shard.end();
+        return shard.brokerName() + " (" + shard.mode() + "): " + leadership + ", safe up to " + shard.safeEnd()
+                + " of " + shard.end();
     }
 
     private static TextTable table(Shard shard) {

@@ -64,7 +64,8 @@ public final class CommandLineProgram {
 
     private static int explain(Exception e, CommandLine line) {
         if (e instanceof Failure failure) return printFailure(line, failure);
-        if (e instanceof InterruptedException) return printFailure(line, new Failure(ExitCode.TRY_AGAIN, "interrupted", "", e));
+        if (e instanceof InterruptedException)
+            return printFailure(line, new Failure(ExitCode.TRY_AGAIN, "interrupted", "", e));
         InternalFailure.print(e, System.getenv(), line.getErr());
         return ExitCode.INTERNAL;
     }

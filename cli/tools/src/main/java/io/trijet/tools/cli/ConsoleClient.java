@@ -32,7 +32,8 @@ record ConsoleClient(HttpApi node) implements AutoCloseable {
 
     /// Connects to the first configured node that accepts the user. This serves users who lack permission to view
     /// the cluster, and so cannot list its nodes.
-    private static Optional<ConsoleClient> forRestrictedUser(CommandContext context) throws Failure, InterruptedException {
+    private static Optional<ConsoleClient> forRestrictedUser(CommandContext context)
+            throws Failure, InterruptedException {
         for (var url : context.cluster().nodes().stream().flatMap(List::stream).toList()) {
             var node = new HttpApi(url);
             try {

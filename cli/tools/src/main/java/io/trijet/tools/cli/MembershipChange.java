@@ -68,8 +68,7 @@ final class MembershipChange {
                         "each broker name would be replicated on " + nodes(replicationFactor));
             awaitVoters(api, before.wanted(), List.of(), List.of());
             var kept = new StringBuilder("each broker name is replicated on " + nodes(replicationFactor));
-            for (var shard :
-                    api.get("/v1/voters", ClusterVoters.class, TIMEOUT).shards())
+            for (var shard : api.get("/v1/voters", ClusterVoters.class, TIMEOUT).shards())
                 kept.append("\nbroker name ")
                         .append(shard.brokerName())
                         .append(": ")
@@ -88,8 +87,7 @@ final class MembershipChange {
             api.post("/v1/voters", Map.of("nodes", before.wanted(), "racks", racks, "dryRun", isDry), TIMEOUT);
             if (!isDry) awaitVoters(api, before.wanted(), List.of(), List.of());
             var reported = new StringBuilder(isDry ? "current racks:" : "racks:");
-            for (var place :
-                    api.get("/v1/voters", ClusterVoters.class, TIMEOUT).racks())
+            for (var place : api.get("/v1/voters", ClusterVoters.class, TIMEOUT).racks())
                 reported.append("\n").append(place.node()).append(": ").append(place.rack());
             return context.done(new Outcome(!isDry, before.wanted()), reported.toString());
         }
@@ -141,8 +139,9 @@ final class MembershipChange {
             if (isDry) return context.done(new Outcome(false, voters), "voters would be: " + text(voters) + outlook);
             awaitVoters(api, voters, joining, leaving);
             if (!leaving.isEmpty()) completeRemoval(api, leaving);
-            var left =
-                    leaving.isEmpty() ? "" : "\n" + text(leaving) + " left the cluster and must be shut down permanently";
+            var left = leaving.isEmpty()
+                    ? ""
+                    : "\n" + text(leaving) + " left the cluster and must be shut down permanently";
             return context.done(new Outcome(true, voters), "voters: " + text(voters) + outlook + left);
         }
     }
@@ -166,8 +165,8 @@ final class MembershipChange {
     /// forwards no requests and clients refresh their routes only every 30 s.
     private void completeRemoval(HttpApi api, Collection<String> leaving) throws Failure, InterruptedException {
         if (!silent(api, leaving).containsAll(leaving)) {
-            context.output.report(
-                    "waiting " + linger.toSeconds() + " s, until clients have routes without " + text(leaving) + " ...");
+            context.output.report("waiting " + linger.toSeconds() + " s, until clients have routes without "
+                    + text(leaving) + " ...");
             Thread.sleep(linger);
         }
         api.post("/v1/voters", Map.of("left", leaving), TIMEOUT);

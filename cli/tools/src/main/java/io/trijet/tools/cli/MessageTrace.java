@@ -37,15 +37,15 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
                             .orElseGet(() -> stateFromLeader(reported, position)));
         }
 
-        /// Returns whether the node lacks the message because, according to the leader, it has no replica of the
-        /// shard.
+        /// Returns whether the node lacks the message because, according to the leader, it has no replica of
+        /// the shard.
         private static boolean isKeptElsewhere(
                 ShardReport own, long position, Optional<ShardReport> leader, Optional<ReplicaReport> reported) {
             return position >= own.end() && leader.isPresent() && reported.isEmpty();
         }
 
-        /// Describes the message's state on a responding node. A message below the leader's log start has outlived
-        /// the commit log, and is stored in separate files.
+        /// Describes the message's state on a responding node. A message below the leader's log start has
+        /// outlived the commit log, and is stored in separate files.
         private static String state(ShardReport own, long position, Optional<ShardReport> leader) {
             for (var damage : own.damage())
                 if (damage.position() <= position && position < damage.until()) return "damaged: " + damage.remedy();

@@ -172,8 +172,7 @@ record Nodes(Connections connections) {
     Optional<HttpApi> toLeader(ToIntFunction<ReplicationReport> level) throws Failure, InterruptedException {
         for (var node : all()) {
             var report = replication(node.http());
-            if (report.isPresent() && level.applyAsInt(report.get()) > 1)
-                return Optional.of(new HttpApi(node.http()));
+            if (report.isPresent() && level.applyAsInt(report.get()) > 1) return Optional.of(new HttpApi(node.http()));
         }
         return Optional.empty();
     }
@@ -198,8 +197,7 @@ record Nodes(Connections connections) {
     private List<ClusterStatus.Answer> answers(Optional<LabCluster> lab) throws Failure, InterruptedException {
         var answers = new ArrayList<ClusterStatus.Answer>();
         for (var node : all(lab)) {
-            var report =
-                    node.process().equals(SILENT) ? Optional.<ReplicationReport>empty() : replication(node.http());
+            var report = node.process().equals(SILENT) ? Optional.<ReplicationReport>empty() : replication(node.http());
             answers.add(new ClusterStatus.Answer(node, report));
         }
         return answers;

@@ -142,7 +142,8 @@ public final class QuotaCommand {
                 "Sets quotas, with immediate effect. Quotas that are not specified stay unchanged.",
                 "'unlimited' overrides a quota set for '*'."
             })
-    int set(@Mixin CommandContext context, @ArgGroup(multiplicity = "1") Entity who, @Mixin Values values) throws Failure {
+    int set(@Mixin CommandContext context, @ArgGroup(multiplicity = "1") Entity who, @Mixin Values values)
+            throws Failure {
         var scope = who.scope();
         var settings = values.settings();
         context.settings().change(scope, new SettingsChange(settings, List.of()));

@@ -23,7 +23,8 @@ final class RecoveryChoice {
         var chosen = new LinkedHashMap<String, NodePreview>();
         for (var answer : answers)
             for (var row : answer.brokerNames())
-                chosen.merge(row.brokerName(), new NodePreview(answer.node(), row), BinaryOperator.maxBy(NodePreview.ORDER));
+                chosen.merge(
+                        row.brokerName(), new NodePreview(answer.node(), row), BinaryOperator.maxBy(NodePreview.ORDER));
         return chosen.values().stream().map(NodePreview::row).toList();
     }
 

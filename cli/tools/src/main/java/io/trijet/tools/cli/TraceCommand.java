@@ -98,10 +98,7 @@ final class TraceCommand implements Callable<Integer> {
         var trace = node.get("trace", Map.of("id", message.id()), MessageDelivery.Trace.class);
         ConsolePages.missingGroups(trace.missingBrokerNames()).ifPresent(context.output::report);
         return new MessageTrace(
-                message,
-                MessageTrace.isSafe(known, message),
-                MessageTrace.copies(reports, message),
-                trace.consumers());
+                message, MessageTrace.isSafe(known, message), MessageTrace.copies(reports, message), trace.consumers());
     }
 
     private static boolean isId(FoundMessage message, String text) {

@@ -106,8 +106,8 @@ public final class UserCommand {
             }
         }
 
-        /// Prints a generated secret in the file format that clients, `mqadmin` and `TRIJET_CREDENTIALS` accept.
-        /// For a secret read from a file, prints only the path.
+        /// Prints a generated secret in the file format that clients, `mqadmin` and `TRIJET_CREDENTIALS`
+        /// accept. For a secret read from a file, prints only the path.
         private int report(CommandContext context, String user, String value) {
             var lines = new LinkedHashMap<String, String>();
             lines.put("accessKey", user);

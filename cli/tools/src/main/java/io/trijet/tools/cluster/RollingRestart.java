@@ -70,7 +70,8 @@ public record RollingRestart<E extends Exception>(
         long deadline = System.nanoTime() + SETTLES_WITHIN.toNanos();
         while (!isSettled()) {
             if (System.nanoTime() - deadline > 0)
-                throw nodes.timeoutException("not all nodes were in sync within " + SETTLES_WITHIN.toSeconds() + " s " + when);
+                throw nodes.timeoutException(
+                        "not all nodes were in sync within " + SETTLES_WITHIN.toSeconds() + " s " + when);
             Thread.sleep(POLL_MILLIS);
         }
     }

@@ -21,9 +21,8 @@ public final class SettledRule {
     }
 
     private static boolean isSettled(String shard, List<ReplicationReport> reports) {
-        var rows = reports.stream()
-                .flatMap(report -> report.shard(shard).stream())
-                .toList();
+        var rows =
+                reports.stream().flatMap(report -> report.shard(shard).stream()).toList();
         var leading = rows.stream().filter(ShardReport::leads).toList();
         if (rows.size() != reports.size() || leading.size() != 1) return false;
         var leader = leading.getFirst();

@@ -61,8 +61,8 @@ public record BrokerWatch(
                             ? "trijet takeover back closes it, except for topics that have moved or exist only in this cluster"
                             : "trijet takeover close " + gate.broker());
         long emptySince = System.nanoTime();
-        long settledAt =
-                emptySince + (isOwn ? 0 : gate.mayOpenWithin(reader).plus(POLL_INTERVAL).toNanos());
+        long settledAt = emptySince
+                + (isOwn ? 0 : gate.mayOpenWithin(reader).plus(POLL_INTERVAL).toNanos());
         while (true) {
             boolean isSettled = System.nanoTime() - settledAt >= 0;
             var empty = Optional.<Remainder>empty();

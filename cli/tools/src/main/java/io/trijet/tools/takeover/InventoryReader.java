@@ -306,8 +306,8 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         T ask() throws Failure;
     }
 
-    /// Runs a query that not every broker or client supports. Returns empty after an error response, unless the broker
-    /// is busy or denies permission: RocketMQ reports a missing feature with a general error code.
+    /// Runs a query that not every broker or client supports. Returns empty after an error response, unless the
+    /// broker is busy or denies permission: RocketMQ reports a missing feature with a general error code.
     static <T> Optional<T> ifSupported(Query<T> query) throws Failure {
         try {
             return Optional.of(query.ask());
@@ -317,8 +317,8 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         }
     }
 
-    /// Runs a query, and returns empty if the response code is `notFoundCode`. Any other error is thrown, because it does
-    /// not prove that the resource is absent.
+    /// Runs a query, and returns empty if the response code is `notFoundCode`. Any other error is thrown, because
+    /// it does not prove that the resource is absent.
     static <T> Optional<T> ifPresent(int notFoundCode, Query<T> query) throws Failure {
         try {
             return Optional.of(query.ask());

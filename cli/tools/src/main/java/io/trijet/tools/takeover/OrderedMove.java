@@ -115,8 +115,7 @@ public final class OrderedMove {
 
     private void changeOver(TopicConfig here) throws Failure {
         for (var nameServer : present()) configuration(nameServer).put(topic, queues(here));
-        progress.accept(
-                "producers of " + topic + " will switch to this cluster within " + routeTtl.toSeconds() + " s");
+        progress.accept("producers of " + topic + " will switch to this cluster within " + routeTtl.toSeconds() + " s");
     }
 
     private List<Address> present() throws Failure {

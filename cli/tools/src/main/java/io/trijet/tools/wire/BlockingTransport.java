@@ -53,8 +53,8 @@ record BlockingTransport(
         try {
             var known = leaders.get(brokerName);
             var leader = known == null ? cluster.leaderOf(brokerName) : known;
-            return completedFuture(Response.of(
-                    new Requests(cluster.caller(), TIMEOUT, 1).send(List.of(leader), code, fields, body)));
+            return completedFuture(
+                    Response.of(new Requests(cluster.caller(), TIMEOUT, 1).send(List.of(leader), code, fields, body)));
         } catch (Failure e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -308,8 +308,8 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         int code = isOffered ? RequestCode.ADD_WRITE_PERM_OF_BROKER : RequestCode.WIPE_WRITE_PERM_OF_BROKER;
         var fields = Fields.of("brokerName", broker);
         var answer = requests().success(nameServers, code, fields, Response.NO_BODY);
-        // The response counts the topics whose route changed. Every broker name has topics, so 0 means an unknown
-        // name.
+        // The response counts the topics whose route changed. Every broker name has topics, so 0 means an
+        // unknown name.
         if ("0".equals(answer.fields().get(isOffered ? "addTopicCount" : "wipeTopicCount")))
             throw new Failure(ExitCode.NO, "unknown broker name " + broker, "trijet broker list");
     }

@@ -34,8 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a dry run finds in a file for a small cluster: the topic `orders`, the group `readers` with its retry topic,
-/// and
-/// the super user `root`.
+/// and the super user `root`.
 final class PlanCheckTest {
     private static final Map<String, Integer> COUNTS = Map.of(
             CatalogLimits.MAX_QUEUES,

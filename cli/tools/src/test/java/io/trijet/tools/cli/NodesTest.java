@@ -88,7 +88,8 @@ class NodesTest {
 
     private static void answerInPlainText(Socket caller) {
         try (var connection = caller) {
-            // Answers what the caller said, and lets it hang up: a connection that is closed before is only reset.
+            // Answers what the caller said, and lets it hang up: a connection that is closed before is only
+            // reset.
             assertThat(connection.getInputStream().readNBytes(1)).isNotEmpty();
             connection.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             connection.getInputStream().readAllBytes();

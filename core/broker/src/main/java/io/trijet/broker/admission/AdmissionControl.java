@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /// Decides after each round of the failure detector whether this node accepts clients (`AdmissionRule`), and notifies
 /// its listener. In modes without elections a master may serve alone, so clients are always accepted.
 ///
-/// Owned by the failure detector's lane, except `rejectionReason`. Time during which this node was paused does not count
-/// against the other nodes.
+/// Owned by the failure detector's lane, except `rejectionReason`. Time during which this node was paused does not
+/// count against the other nodes.
 public final class AdmissionControl {
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionControl.class);
 
@@ -95,7 +95,11 @@ public final class AdmissionControl {
             LOG.info("clients=admitted shutMillis={} node={}", millis, config.self());
         } else {
             environment.meter().add(BrokerMetric.DOORS_SHUT, 1);
-            LOG.warn("clients=refused reason=\"{}\" openMillis={} node={}", state.rejectionReason(), millis, config.self());
+            LOG.warn(
+                    "clients=refused reason=\"{}\" openMillis={} node={}",
+                    state.rejectionReason(),
+                    millis,
+                    config.self());
         }
         listeners.forEach(listener -> listener.accept(rejectionReason));
     }

@@ -27,9 +27,9 @@ public final class AdmissionRule {
         }
     }
 
-    /// Whether the node accepts clients, which it does while `rejectionReason` is empty. `hasSeenMajority` is true once a
-    /// majority has been reachable. `contraryNanos` is how long the health checks have called for the opposite
-    /// decision.
+    /// Whether the node accepts clients, which it does while `rejectionReason` is empty. `hasSeenMajority` is true
+    /// once a majority has been reachable. `contraryNanos` is how long the health checks have called for the
+    /// opposite decision.
     record State(boolean hasSeenMajority, String rejectionReason, long contraryNanos) {
         static final State AT_START = new State(false, "", 0);
 
@@ -45,7 +45,9 @@ public final class AdmissionRule {
         if (reason.isEmpty() == before.areAdmitted()) return new State(hasSeenMajority, reason, 0);
         long contrary = before.contraryNanos + awakeNanos;
         boolean isLongEnough = contrary >= limit(before, delays).toNanos();
-        return isLongEnough ? new State(hasSeenMajority, reason, 0) : new State(hasSeenMajority, before.rejectionReason, contrary);
+        return isLongEnough
+                ? new State(hasSeenMajority, reason, 0)
+                : new State(hasSeenMajority, before.rejectionReason, contrary);
     }
 
     private static Duration limit(State before, AdmissionDelays delays) {

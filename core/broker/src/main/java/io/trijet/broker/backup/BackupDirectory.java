@@ -33,7 +33,8 @@ final class BackupDirectory {
     private static final String STATE = "state-";
 
     /// The advice appended to an error when the directory cannot take further backups.
-    static final String NEW_DIRECTORY_ADVICE = ": back up to an empty directory, and keep this one until that backup is complete";
+    static final String NEW_DIRECTORY_ADVICE =
+            ": back up to an empty directory, and keep this one until that backup is complete";
 
     private final Disk root;
     private final Cluster cluster;
@@ -94,7 +95,8 @@ final class BackupDirectory {
         try {
             return DataDirectory.identity(root);
         } catch (IOException e) {
-            throw new BackupRejectedException("this backup cannot be read (" + e.getMessage() + ")" + NEW_DIRECTORY_ADVICE, e);
+            throw new BackupRejectedException(
+                    "this backup cannot be read (" + e.getMessage() + ")" + NEW_DIRECTORY_ADVICE, e);
         }
     }
 
@@ -121,7 +123,8 @@ final class BackupDirectory {
         } catch (IOException e) {
             if (!(e.getCause() instanceof DamagedLogException damage)) throw e;
             throw new BackupRejectedException(
-                    "this backup of " + shard + " is corrupt from position " + damage.position() + " on" + NEW_DIRECTORY_ADVICE,
+                    "this backup of " + shard + " is corrupt from position " + damage.position() + " on"
+                            + NEW_DIRECTORY_ADVICE,
                     e);
         }
     }
@@ -135,7 +138,9 @@ final class BackupDirectory {
             return KeptBackup.open(DataDirectory.shard(root, number), named.orElse(List.of()));
         } catch (KeptBackup.DamagedFileException e) {
             throw new BackupRejectedException(
-                    "this backup of " + shardName(number) + " is corrupt (" + e.getMessage() + ")" + NEW_DIRECTORY_ADVICE, e);
+                    "this backup of " + shardName(number) + " is corrupt (" + e.getMessage() + ")"
+                            + NEW_DIRECTORY_ADVICE,
+                    e);
         }
     }
 

@@ -22,8 +22,9 @@ public interface ClusterSource {
     /// The available part of a shard's log. Its first record follows `start`, and it is immutable below `safeEnd`.
     /// `termBefore` is the term of the record that ends at the backup's end position.
     record Extent(LogPoint start, long safeEnd, long termBefore) {
-        /// Returns true if this log continues the backup, and false if the cluster has discarded messages that the
-        /// backup contains. Two logs that have the same term at the same position are identical up to there.
+        /// Returns true if this log continues the backup, and false if the cluster has discarded messages that
+        /// the backup contains. Two logs that have the same term at the same position are identical up to
+        /// there.
         boolean isContinuing(LogPoint backup) {
             return backup.position() <= start.position() || backup.term() == termBefore;
         }

@@ -189,7 +189,8 @@ final class ShardBackup {
     /// Restarts the copy at the start of the cluster's log, and returns that position. If this would destroy a
     /// complete backup, throws instead with `why`, the reason that the copy cannot continue.
     private long restartCopy(Extent extent, String why) throws BackupRejectedException, IOException {
-        if (directory.hasComplete(number)) throw new BackupRejectedException(why + BackupDirectory.NEW_DIRECTORY_ADVICE);
+        if (directory.hasComplete(number))
+            throw new BackupRejectedException(why + BackupDirectory.NEW_DIRECTORY_ADVICE);
         log.resetTo(extent.start());
         return extent.start().position();
     }

@@ -6,12 +6,12 @@ import io.trijet.broker.filter.Expression.Condition;
 import io.trijet.broker.filter.Expression.Constant;
 import io.trijet.broker.filter.Expression.Equal;
 import io.trijet.broker.filter.Expression.HasPart;
+import io.trijet.broker.filter.Expression.Junction;
 import io.trijet.broker.filter.Expression.Negated;
 import io.trijet.broker.filter.Expression.Not;
 import io.trijet.broker.filter.Expression.OneOf;
 import io.trijet.broker.filter.Expression.Part;
 import io.trijet.broker.filter.Expression.Property;
-import io.trijet.broker.filter.Expression.Junction;
 import io.trijet.broker.filter.Expression.Relational;
 import io.trijet.broker.filter.Tokens.Kind;
 import io.trijet.broker.filter.Tokens.Token;
@@ -119,7 +119,8 @@ final class Parser {
 
     private Expression compared(Expression left, Token operator) throws BadExpressionException {
         var holds = RELATIONS.get(operator.kind());
-        if (holds != null) return new Relational(relationalOperand(operator, left), relationalOperand(operator, signed()), holds);
+        if (holds != null)
+            return new Relational(relationalOperand(operator, left), relationalOperand(operator, signed()), holds);
         boolean wanted = operator.kind() != Kind.NOT;
         var test = wanted ? operator : take();
         var part = PARTS.get(test.kind());

@@ -190,8 +190,8 @@ public final class AccountQueries implements Feature {
             exchange.answer(Response.ok(body.encode()));
         }
 
-        /// Adds the pending offset resets of one group and topic. Returns false if the query was rejected for lack
-        /// of memory.
+        /// Adds the pending offset resets of one group and topic. Returns false if the query was rejected for
+        /// lack of memory.
         private boolean addResets(Subject subject, ProgressMemory.Reservation reservation) {
             var pending = parts.resets.pending(subject.group, subject.topic);
             resets.addAll(pending);

@@ -111,7 +111,11 @@ public final class ClientQueries implements Feature {
                 var known = connectionOf(connection);
                 long lastHeartbeatMillis = wallMillis - registry.silentNanos(connection, now) / 1_000_000;
                 members.add(new ProducerTable.Producer(
-                        known.clientId(), connection.remote().host(), known.language(), known.version(), lastHeartbeatMillis));
+                        known.clientId(),
+                        connection.remote().host(),
+                        known.language(),
+                        known.version(),
+                        lastHeartbeatMillis));
             }
             table.put(group, members);
         }

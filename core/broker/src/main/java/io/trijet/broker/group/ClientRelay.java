@@ -33,7 +33,8 @@ public final class ClientRelay implements Feature {
     enum Via {
         /// Prefers a connection to this node.
         NEAREST,
-        /// Picks a random connection, because an earlier push may have gone to a dead one that has not expired yet.
+        /// Picks a random connection, because an earlier push may have gone to a dead one that has not expired
+        /// yet.
         ANY,
         /// Uses only a connection to this node, because another node has forwarded the push.
         LOCAL

@@ -114,7 +114,8 @@ public final class GroupProgress implements Feature {
         respondWhenSafe(exchange, () -> read(exchange, request.group(), () -> reader.progress(request.group(), asked)));
     }
 
-    /// Runs the task that `prepare` returns. A leader first waits until the offsets that were read cannot be reverted.
+    /// Runs the task that `prepare` returns. A leader first waits until the offsets that were read cannot be
+    /// reverted.
     private void respondWhenSafe(Exchange exchange, Supplier<Runnable> prepare) {
         if (isLeading()) offsets.readCommitted(exchange, prepare, Runnable::run);
         else prepare.get().run();

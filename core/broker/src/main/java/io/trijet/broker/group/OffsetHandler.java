@@ -83,7 +83,8 @@ public final class OffsetHandler implements Feature {
     private void query(ConsumerRequest.QueryConsumerOffset request, Exchange exchange) {
         var requester = exchange.request().fields().get(GroupStarts.QUEUES_OF_SHARD);
         if (requester != null) {
-            if (requests.knowsEnds(exchange)) exchange.answer(starts.answer(request.group(), request.topic(), requester));
+            if (requests.knowsEnds(exchange))
+                exchange.answer(starts.answer(request.group(), request.topic(), requester));
             return;
         }
         if (!requests.exists(request.topic(), request.queueId(), exchange) || isForTheLeader(exchange)) return;

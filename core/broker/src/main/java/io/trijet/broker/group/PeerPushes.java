@@ -54,7 +54,8 @@ public record PeerPushes(ShardContext context, Forwarder forwarder, FeatureLevel
                 new InternalConnection(config.own().broker(), config.settings().protocol(), answer -> {
                     if (!isOneWay)
                         context.lane()
-                                .post(() -> then.accept(answer.map(Response::of).orElseGet(() -> timeoutResponse(node))));
+                                .post(() ->
+                                        then.accept(answer.map(Response::of).orElseGet(() -> timeoutResponse(node))));
                 });
         new RequestFrames(context.environment())
                 .read(frameOf(request), catcher)

@@ -30,7 +30,8 @@ final class ProgressCollector {
     private final SortedMap<String, List<ConsumeStats>> found = new TreeMap<>();
     private int queues;
 
-    /// Creates a collector. `stepExecutor` runs each step after the lane's other work, and `isWanted` selects the topics.
+    /// Creates a collector. `stepExecutor` runs each step after the lane's other work, and `isWanted` selects the
+    /// topics.
     ProgressCollector(
             ProgressReader reader,
             ProgressMemory.Reservation memory,

@@ -177,14 +177,15 @@ public final class QueueLocks implements Feature {
         return fitting;
     }
 
-    private void take(QueueLockRequest requested, List<MessageQueue> held, List<MessageQueue> wanted, Exchange exchange) {
+    private void take(
+            QueueLockRequest requested, List<MessageQueue> held, List<MessageQueue> wanted, Exchange exchange) {
         var change = new StateChange.QueuesLocked(
                 requested.group(),
                 requested.clientId(),
                 wanted.stream().map(QueueLocks::key).toList());
         long proposal = ++proposals;
-        boolean proposed =
-                machine.propose(change, outcome -> onLockOutcome(outcome, requested.group(), held, wanted, proposal, exchange));
+        boolean proposed = machine.propose(
+                change, outcome -> onLockOutcome(outcome, requested.group(), held, wanted, proposal, exchange));
         assert proposed : "a leader proposes";
         renew(requested.group(), wanted);
         for (var queue : wanted) uncommitted.put(new LockKey(requested.group(), key(queue)), proposal);

@@ -136,7 +136,8 @@ public final class RegistrationExchange implements Feature {
             boolean isMissed = state == MemberHealth.State.ALIVE || (isYoung && state != MemberHealth.State.DOWN);
             return isMissed && !entry.getValue().hasFullState;
         });
-        // Deferred, because new members are published at the end of this pass and other lanes must see them first.
+        // Deferred, because new members are published at the end of this pass and other lanes must see them
+        // first.
         context.lane().defer(() -> memberships.complete(complete));
     }
 
@@ -161,7 +162,8 @@ public final class RegistrationExchange implements Feature {
         peer.sequence = update.sequence();
         for (var entry : update.entries()) {
             if (entry.client().isPresent() && !fits(peer)) continue;
-            whenChanged.accept(remoteClients.put(from, entry.connection(), entry.client().orElse(null)));
+            whenChanged.accept(
+                    remoteClients.put(from, entry.connection(), entry.client().orElse(null)));
         }
     }
 

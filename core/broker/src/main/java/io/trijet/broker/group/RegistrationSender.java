@@ -115,7 +115,9 @@ final class RegistrationSender {
         var entries = takePart(unsent);
         int part = nextPart++;
         int partCount = unsent.isEmpty() ? nextPart : nextPart + 1;
-        send(requesters.getFirst(), new RegistrationMessage(Kind.WHOLE, boot, sequence, part, partCount, entries).encode());
+        send(
+                requesters.getFirst(),
+                new RegistrationMessage(Kind.WHOLE, boot, sequence, part, partCount, entries).encode());
         if (unsent.isEmpty()) requesters.removeFirst();
     }
 

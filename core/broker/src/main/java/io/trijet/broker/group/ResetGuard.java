@@ -33,8 +33,8 @@ public final class ResetGuard {
     /// The pulls and commits of one connection since the reset.
     public final class Reader {
         private final Address client;
-        /// The start of the inclusive range `[from, to]` of offsets that the reader has pulled. The range is empty
-        /// before its first accepted pull.
+        /// The start of the inclusive range `[from, to]` of offsets that the reader has pulled. The range is
+        /// empty before its first accepted pull.
         private long from = Long.MAX_VALUE;
 
         private long to = NONE;
@@ -44,8 +44,8 @@ public final class ResetGuard {
         private boolean isCurrent;
 
         private long ignoredOffset = NONE;
-        /// Whether the consumer is stuck at its pre-reset offset, judging by its last ignored commit. If so, the
-        /// absence of further commits must not be taken as progress.
+        /// Whether the consumer is stuck at its pre-reset offset, judging by its last ignored commit. If so,
+        /// the absence of further commits must not be taken as progress.
         private boolean hasStalled;
 
         private Reader(Address client) {
@@ -66,16 +66,16 @@ public final class ResetGuard {
             return from <= offset && offset <= to;
         }
 
-        /// Returns true if the reader repeats an ignored commit although it has fetched beyond that offset, which
-        /// means that its application is not polling.
+        /// Returns true if the reader repeats an ignored commit although it has fetched beyond that offset,
+        /// which means that its application is not polling.
         private boolean isStalledAt(long offset) {
             return isSettled && offset == ignoredOffset && offset < to;
         }
 
-        /// Returns true if committing `offset` proves that the consumer has consumed since the reset. Having pulled
-        /// the offset is not enough, because after a rewind prefetching soon reaches the pre-reset offset again.
-        /// The consumer must also be known to have dropped that offset, for example because its last ignored commit
-        /// was above `offset` or below the pulled range.
+        /// Returns true if committing `offset` proves that the consumer has consumed since the reset. Having
+        /// pulled the offset is not enough, because after a rewind prefetching soon reaches the pre-reset
+        /// offset again. The consumer must also be known to have dropped that offset, for example because its
+        /// last ignored commit was above `offset` or below the pulled range.
         private boolean provesProgress(long offset) {
             boolean hasJumped = ignoredOffset != NONE && (ignoredOffset < from || offset < ignoredOffset);
             return hasRead(offset) && (isCurrent || hasJumped);

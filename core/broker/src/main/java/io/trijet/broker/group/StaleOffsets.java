@@ -160,8 +160,8 @@ public final class StaleOffsets implements Feature {
         long resumed = Math.max(committed.orElse(0), queues.minOffset(reader.queue));
         if (queueOffset <= resumed || wasGiven(reader, queueOffset)) return OptionalLong.empty();
         long forked = firstFrom(reader.queue, fork.getAsLong());
-        // The retries of messages above the committed offset may be lost. A failover must not interrupt every consumer
-        // for the few that a lagging replica lacks.
+        // The retries of messages above the committed offset may be lost. A failover must not interrupt every
+        // consumer for the few that a lagging replica lacks.
         if (queueOffset <= forked && (committed.isEmpty() || forks.arePromotions())) return OptionalLong.empty();
         meter.add(BrokerMetric.OFFSETS_DISTRUSTED, 1);
         long movedTo = committed.isPresent() ? resumed : Math.max(resumed, forked - (isPush ? CACHE_SPAN : 0));

@@ -127,7 +127,8 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
             this.waits = waits;
         }
 
-        /// Adds the entry's message to the page. Returns false if the page is full or must wait for the archive.
+        /// Adds the entry's message to the page. Returns false if the page is full or must wait for the
+        /// archive.
         boolean add(Optional<QueueEntry> entry) {
             if (entry.isEmpty()) return true;
             var place = entry.get();

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.log;
 
+import io.trijet.broker.log.QueuePage.Range;
 import io.trijet.broker.log.QueuePage.Source;
 import io.trijet.broker.log.QueuePage.Start;
-import io.trijet.broker.log.QueuePage.Range;
 import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.ConsoleRequest.ReadQueue;
 import io.trijet.protocol.Response;

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// The state that a shard derives from its log: the broker state, the indexes and the checkpoints. Truncates, rewinds
 /// and rebuilds it when the log is truncated or replaced.
 ///
-/// Owned by the shard's lane. Every method except `truncate` leaves the state consistent at one position, from which the
-/// indexer continues up to the safe end.
+/// Owned by the shard's lane. Every method except `truncate` leaves the state consistent at one position, from which
+/// the indexer continues up to the safe end.
 final class DerivedState {
     /// The largest snapshot that is read in a single step, which takes a few milliseconds.
     private static final Tunable SMALL_BYTES = new Tunable("DerivedState.SMALL_BYTES", 64 << 10, 1);

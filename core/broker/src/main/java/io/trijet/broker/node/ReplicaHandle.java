@@ -246,7 +246,9 @@ public final class ReplicaHandle implements ShardEndpoint {
     private KeptFetchResponse kept(KeptFetchRequest fetch) {
         try {
             boolean leads = replication.leadership() instanceof Leadership.Leading;
-            return services.storage().kept().handleFetch(fetch, services.context().tuned(KEPT_BYTES), leads);
+            return services.storage()
+                    .kept()
+                    .handleFetch(fetch, services.context().tuned(KEPT_BYTES), leads);
         } catch (CorruptRecordException _) {
             // The corruption was counted and reported; another replica can supply the data.
             return new KeptFetchResponse.Whole(0);

@@ -108,7 +108,8 @@ final class ShardReplica implements Replication.Listener {
     }
 
     void start() {
-        // An index may have reached the disk before the records that it refers to, and outlived them in a crash.
+        // An index may have reached the disk before the records that it refers to, and outlived them in a
+        // crash.
         derived.truncate(services.storage().log().end());
         derived.rebuild();
         services.replication().start(this);

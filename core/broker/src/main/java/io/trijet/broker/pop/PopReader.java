@@ -43,8 +43,8 @@ final class PopReader {
         this.meter = meter;
     }
 
-    /// Visits the messages in `[from, end)` and returns the offset of the first that was not visited. The first one is
-    /// visited even if the budget is spent.
+    /// Visits the messages in `[from, end)` and returns the offset of the first that was not visited. The first one
+    /// is visited even if the budget is spent.
     long read(QueueKey queue, long from, long end, StepBudget budget, Visitor visitor) {
         var scan = new Scan(from, budget, visitor);
         while (scan.at < end && scan.mayContinue()) {

@@ -28,8 +28,8 @@ final class PopRules {
     enum Turn {
         /// The pop takes messages that have not been popped yet.
         NEW,
-        /// The pop takes the previously delivered messages again, because the response was lost or their invisible
-        /// time has expired.
+        /// The pop takes the previously delivered messages again, because the response was lost or their
+        /// invisible time has expired.
         AGAIN,
         /// The pop takes nothing, because another consumer holds messages of the queue.
         BLOCKED

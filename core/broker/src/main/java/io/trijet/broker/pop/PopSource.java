@@ -105,8 +105,8 @@ final class PopSource {
             return !batch.isFull() && !budget.isSpent();
         }
 
-        /// Returns true if the step may continue with another queue. An ordered pop takes from only one, because a
-        /// message that keeps failing would block all queues in its batch.
+        /// Returns true if the step may continue with another queue. An ordered pop takes from only one,
+        /// because a message that keeps failing would block all queues in its batch.
         private boolean mayVisitAnother() {
             return mayContinue() && (batch.count() == 0 || !pop.request().ordered());
         }

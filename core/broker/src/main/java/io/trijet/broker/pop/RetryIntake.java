@@ -108,7 +108,8 @@ final class RetryIntake {
         }
 
         /// Assigns a retry message to the virtual queue through which pops of its original topic receive it. If
-        /// that topic does not exist, the message stays pending in the retry queue itself, where it counts as lag.
+        /// that topic does not exist, the message stays pending in the retry queue itself, where it counts as
+        /// lag.
         @Override
         public void accept(long queueOffset, MemorySegment message) {
             var target = MessageCodec.properties(message, 0)

@@ -117,7 +117,8 @@ public final class SendRules {
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "no consumer group for retry topic " + send.topic());
         }
         int max = send.maxReconsumeTimes().orElse(group.maxRetries());
-        // An ordered consumer sends a message here only after its last attempt; older clients do not indicate that.
+        // An ordered consumer sends a message here only after its last attempt; older clients do not indicate
+        // that.
         boolean isGivenUp = facts.isConsumedInOrder() && !RedriveGuard.isRedrive(send);
         if (send.reconsumeTimes() > max || isGivenUp) return deadLetterTarget(group, facts);
         if (facts.topic() != null) return new Decision.Accept(facts.topic(), false, send.queueId());

@@ -73,7 +73,8 @@ final class TimerRoller {
     private void continueScan(TimerScan begun) {
         if (scan != begun || !log.isOpen()) return;
         try {
-            // Until all earlier terms are indexed, messages that were copied in them may still appear pending.
+            // Until all earlier terms are indexed, messages that were copied in them may still appear
+            // pending.
             boolean isStuck = !writer.isReady() || !copySome(begun);
             if (isStuck) forgetScan();
             else if (!begun.isOver() && !writer.isFull()) context.lane().yieldThen(() -> continueScan(begun));

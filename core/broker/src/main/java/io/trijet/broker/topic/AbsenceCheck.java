@@ -50,7 +50,8 @@ public record AbsenceCheck(ShardContext context, SharedCatalog catalog, FeatureL
     private void await(long end, Predicate<Catalog> isAbsent, Exchange exchange, Runnable then) {
         long deadline = context.clock().nanos() + context.config().limits().get(Limit.REQUEST_BUDGET) / 2;
         poll(
-                () -> catalog.hasReached(end) && isAbsent.test(catalog.published().of(context.name())),
+                () -> catalog.hasReached(end)
+                        && isAbsent.test(catalog.published().of(context.name())),
                 deadline,
                 exchange,
                 then);

@@ -71,7 +71,8 @@ public final class DeletedStateCleaner implements Feature {
         long changesBefore = leadershipChanges;
         absence.confirm(isAbsent, exchange, () -> {
             // The check does not cover what another leader has accepted since it began.
-            if (leadershipChanges == changesBefore) changes.proposeIgnoringBudget(List.of(change), exchange, Response.ok());
+            if (leadershipChanges == changesBefore)
+                changes.proposeIgnoringBudget(List.of(change), exchange, Response.ok());
             else exchange.reroute();
         });
     }

@@ -42,8 +42,8 @@ public final class TopicCreator {
 
     /// A topic creation in progress.
     private static final class PendingCreation {
-        /// The waiting requests by serial number. Timers refer only to the number, so they do not keep a message in
-        /// memory after its wait.
+        /// The waiting requests by serial number. Timers refer only to the number, so they do not keep a
+        /// message in memory after its wait.
         final Map<Long, Waiter> waiters = new LinkedHashMap<>();
 
         boolean isCreated;

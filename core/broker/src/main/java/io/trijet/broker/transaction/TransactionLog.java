@@ -84,8 +84,8 @@ final class TransactionLog {
         int bytes = (int) writer.payloadBytes(List.of(draft));
         var full = writer.rejection(bytes);
         if (full != null) return full;
-        // No consumer can read the message unless its topic is recreated. The drop record may use up the remaining
-        // append capacity.
+        // No consumer can read the message unless its topic is recreated. The drop record may use up the
+        // remaining append capacity.
         if (topic == null) parts.state().drop(Drop.of(Drop.ANY, draft.topic(), DropReason.DELETION, 1));
         writer.append(new QueueKey(draft.topic(), draft.queueId()), List.of(draft), bytes, waiter);
         pending.decided(MessageWriter.position(half.physicalOffset()));

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 
 /// A shard that was added after the cluster was formed.
 ///
-/// `initialVoters` are the data directories that may vote in it from the start, by node number; empty until every node has
-/// the shard. A directory that replaces one of them may have lost a vote, and starts as a learner.
+/// `initialVoters` are the data directories that may vote in it from the start, by node number; empty until every node
+/// has the shard. A directory that replaces one of them may have lost a vote, and starts as a learner.
 ///
 /// As text: `broker=stage,number:directory id/...,name`.
 public record AddedShard(String name, Stage stage, SortedMap<Integer, String> initialVoters) {
@@ -20,8 +20,8 @@ public record AddedShard(String name, Stage stage, SortedMap<Integer, String> in
     public enum Stage {
         /// The nodes are opening the shard's log. The shard is not yet advertised to clients.
         COMING,
-        /// The shard's queues are advertised to consumers but not yet to producers, so that no consumer misses the
-        /// first messages.
+        /// The shard's queues are advertised to consumers but not yet to producers, so that no consumer misses
+        /// the first messages.
         READABLE,
         OPEN
     }

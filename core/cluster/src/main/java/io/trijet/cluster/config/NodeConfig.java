@@ -188,8 +188,8 @@ public record NodeConfig(
             return changed(draft -> draft.limits = other);
         }
 
-        /// Replaces both components at once, because the queue count of auto-created topics is validated against
-        /// the limits.
+        /// Replaces both components at once, because the queue count of auto-created topics is validated
+        /// against the limits.
         public Settings with(BrokerLimits otherLimits, AutoCreation otherCreation) {
             return changed(draft -> {
                 draft.limits = otherLimits;

@@ -221,12 +221,13 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(number + 1, nodes, next, placed).fitted();
     }
 
-    /// Returns the next version of the list, in which `initialVoters` become the initial voters of each added shard that
-    /// has none yet.
+    /// Returns the next version of the list, in which `initialVoters` become the initial voters of each added shard
+    /// that has none yet.
     public NodeList withInitialVoters(SortedMap<Integer, String> initialVoters) {
         var next = added.stream()
-                .map(shard ->
-                        shard.initialVoters().isEmpty() ? new AddedShard(shard.name(), shard.stage(), initialVoters) : shard)
+                .map(shard -> shard.initialVoters().isEmpty()
+                        ? new AddedShard(shard.name(), shard.stage(), initialVoters)
+                        : shard)
                 .toList();
         return new NodeList(number + 1, nodes, next, placement);
     }

@@ -12,9 +12,8 @@ import java.util.stream.Collectors;
 /// The assignment of each shard's replicas to nodes, once not every node replicates every shard. Immutable.
 ///
 /// `replicationFactor` is the replication factor; 0 if every node replicates every shard. `byShard` has the nodes that
-/// replicate
-/// each shard. The first shard is on every node, because it also holds the cluster-wide state: its set names its
-/// voters, and an empty set means all nodes.
+/// replicate each shard. The first shard is on every node, because it also holds the cluster-wide state: its set names
+/// its voters, and an empty set means all nodes.
 ///
 /// In a cluster of up to `MAX_VOTERS` nodes, all vote in the first shard. When the cluster grows beyond that,
 /// `FIRST_SHARD_VOTERS` of them are chosen, and that number applies until the cluster has no more nodes than that.

@@ -114,7 +114,8 @@ final class PlacementFitting {
                     has(shard, from) && isNew(shard, from) && path.stream().noneMatch(move -> move.shard == passing);
             for (int i = 0; mayPass && i < nodes.size(); i++) {
                 int to = nodes.at(i);
-                if (visited.get(to) || has(shard, to) || replicasInRack(shard, to) > replicasInRack(shard, from)) continue;
+                if (visited.get(to) || has(shard, to) || replicasInRack(shard, to) > replicasInRack(shard, from))
+                    continue;
                 path.add(new Move(shard, from, to, 0, 0, true));
                 if (replicaCounts[to] <= max || findPath(to, max, path)) return true;
                 path.removeLast();
@@ -157,7 +158,12 @@ final class PlacementFitting {
         change(shard, from);
         int to = best(shard, replicas);
         var move = new Move(
-                shard, from, to, crowd - replicasInRack(shard, to), shard == 0 ? 0 : replicaCounts[from] - replicaCounts[to], isNew(shard, from));
+                shard,
+                from,
+                to,
+                crowd - replicasInRack(shard, to),
+                shard == 0 ? 0 : replicaCounts[from] - replicaCounts[to],
+                isNew(shard, from));
         change(shard, from);
         return Optional.of(move);
     }

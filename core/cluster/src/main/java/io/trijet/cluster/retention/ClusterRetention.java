@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.cluster.retention;
 
-import io.trijet.cluster.config.StoredSettings;
 import io.trijet.cluster.config.LiveSettings;
 import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.StoredSettings;
 import io.trijet.cluster.retention.RetentionAgreement.NodeValues;
 import io.trijet.environment.Clock;
 import io.trijet.environment.NodeId;

@@ -126,7 +126,8 @@ final class LargePlacementTest {
                 .sum();
     }
 
-    /// Whoever decides, and even without racks: those that are missing, and those that nodes keep beyond their share.
+    /// Whoever decides, and even without racks: those that are missing, and those that nodes keep beyond their
+    /// share.
     private int needed(Placement before) {
         int missing = IntStream.range(1, shards())
                 .map(shard -> COPIES - before.byShard().get(shard).countIn(nodes))

@@ -147,7 +147,8 @@ public final class SecretRotations implements Feature {
     /// Records when users last used their old and new secrets. Several nodes report the same user, so a record is
     /// appended only if a timestamp has advanced by at least `RotatedSecrets.STEP_MILLIS`.
     private void recordUses(UserRequest.ReportSecretUses request, Exchange exchange) {
-        var toRecord = request.uses().uses().stream().filter(this::needsRecording).toList();
+        var toRecord =
+                request.uses().uses().stream().filter(this::needsRecording).toList();
         if (toRecord.isEmpty()) exchange.answer(Response.ok());
         else parts.changes.propose(new StateChange.SecretsUsed(toRecord), exchange, Response.ok());
     }

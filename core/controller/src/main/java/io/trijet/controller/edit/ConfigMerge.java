@@ -23,7 +23,8 @@ final class ConfigMerge<C extends NamedConfig<C>> {
     interface Rules<C> {
         EditRejection notFound(String name);
 
-        /// Returns why a new or changed config is invalid. The attributes that it already had are not checked again.
+        /// Returns why a new or changed config is invalid. The attributes that it already had are not checked
+        /// again.
         Optional<String> validate(C config, SortedMap<String, String> attributesBefore, Edit.Mode mode);
     }
 

@@ -25,9 +25,8 @@ import java.util.List;
 /// Previews and applies edits (4080 to 4083), and applies those into which RocketMQ's requests are translated.
 ///
 /// Owned by the first shard's lane. Edits are planned and proposed in one step, against the state at the end of the
-/// log,
-/// so no other change can come between. That state may be uncommitted, so a response without a record waits until it
-/// is committed and the leadership is confirmed.
+/// log, so no other change can come between. That state may be uncommitted, so a response without a record waits until
+/// it is committed and the leadership is confirmed.
 public final class EditHandler implements Feature {
     /// The maximum response size, which keeps a response within the JSON parser's limit on the number of values.
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
@@ -62,8 +61,8 @@ public final class EditHandler implements Feature {
         }
     }
 
-    /// Returns the response to translated edits. Below feature level 5, it stops the router from repeating a deletion
-    /// on the other shards, which would reject it if a client has created the topic or group again.
+    /// Returns the response to translated edits. Below feature level 5, it stops the router from repeating a
+    /// deletion on the other shards, which would reject it if a client has created the topic or group again.
     private Response success(List<Edit> edits) {
         boolean deletes = edits.stream().anyMatch(edit -> edit instanceof Edit.Delete<?>);
         return deletes && log.level().current() < FeatureLevel.ACCOUNTS

@@ -90,8 +90,8 @@ record GroupEdits(EditContext context, PlanDraft draft) implements ConfigMerge.R
 
     @Override
     public Optional<String> validate(GroupConfig group, SortedMap<String, String> attributesBefore, Edit.Mode mode) {
-        var name =
-                NameRules.validateGroup(group.name(), context.config().settings().protocol());
+        var name = NameRules.validateGroup(
+                group.name(), context.config().settings().protocol());
         // A group that an earlier version stored under an invalid name can still be paused.
         if (name.isPresent() && mode != Edit.Mode.ALTER) return name;
         var attributes = Attributes.OF_GROUP.validate("group " + group.name(), attributesBefore, group.attributes());

@@ -55,8 +55,8 @@ public final class JoinRequests {
         /// Returns the current node list, on which the next change must be based.
         NodeList nodes();
 
-        /// Proposes a node list. `rejection` is called on any thread with the reason for a rejection, or with empty
-        /// once `next` is committed.
+        /// Proposes a node list. `rejection` is called on any thread with the reason for a rejection, or with
+        /// empty once `next` is committed.
         void change(NodeList next, Consumer<Optional<String>> rejection);
     }
 
@@ -87,7 +87,8 @@ public final class JoinRequests {
     private void onJoinRequest(NodeId node, Address address) {
         long now = environment.clock().nanos();
         applicants.values().removeIf(request -> now - request.atNanos() > REMEMBERED_NANOS);
-        if (applicants.size() < MAX_APPLICANTS || applicants.containsKey(node)) applicants.put(node, new Request(address, now));
+        if (applicants.size() < MAX_APPLICANTS || applicants.containsKey(node))
+            applicants.put(node, new Request(address, now));
         if (!isChanging) decide();
         network.send(node, Network.JOINING, HeapBytes.of(answer(node)), MemorySegment.NULL);
     }

@@ -23,8 +23,8 @@ final class JoinRule {
     /// `rejections` gives the reasons for the others.
     record Decision(Optional<NodeList> next, SortedMap<NodeId, String> rejections) {}
 
-    /// Decides on the nodes in `applicants`, which maps each to the address at which members reach it. Nodes that are
-    /// already listed are skipped. `shards` is the number of shards in the cluster.
+    /// Decides on the nodes in `applicants`, which maps each to the address at which members reach it. Nodes that
+    /// are already listed are skipped. `shards` is the number of shards in the cluster.
     static Decision of(NodeList before, SortedMap<NodeId, Address> applicants, int shards) {
         var rejections = new TreeMap<NodeId, String>();
         var coming = new TreeMap<>(applicants);

@@ -121,7 +121,8 @@ public final class NewShards implements Feature {
 
     /// Returns a topic's or group's config adjusted for the new shards, or empty if it is unchanged. The new shards
     /// get it only if `mayExtend` is set and all existing shards have it.
-    private <C extends NamedConfig<C>> Optional<C> with(List<String> coming, SortedMap<String, C> each, boolean mayExtend) {
+    private <C extends NamedConfig<C>> Optional<C> with(
+            List<String> coming, SortedMap<String, C> each, boolean mayExtend) {
         var shards = context.config().shards();
         var next = new TreeMap<>(each);
         next.keySet().removeAll(coming);

@@ -64,7 +64,8 @@ public final class NodeListRule {
             var was = before.get(i);
             boolean isKept = i < next.size()
                     && next.get(i).name().equals(was.name())
-                    && (was.initialVoters().isEmpty() || next.get(i).initialVoters().equals(was.initialVoters()))
+                    && (was.initialVoters().isEmpty()
+                            || next.get(i).initialVoters().equals(was.initialVoters()))
                     && next.get(i).stage().compareTo(was.stage()) >= 0;
             if (!isKept) return Optional.of("the cluster has broker name " + was.name() + ", which cannot be removed");
         }

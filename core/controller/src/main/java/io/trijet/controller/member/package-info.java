@@ -3,8 +3,7 @@
 /// `NodeListRule`; `replication.election.VoterChange` then applies the change in each shard. New nodes may request to
 /// join: `ClusterJoining` runs on the new node, `JoinRequests` on the members. The first shard's leader also acts
 /// without an operator: `ReplicaRepair`, `NodeRemovals`, `DiskBalance`, `NewShards`. It learns the nodes' disk usage
-/// from
-/// `DiskExchange`.
+/// from `DiskExchange`.
 @NullMarked
 package io.trijet.controller.member;
 

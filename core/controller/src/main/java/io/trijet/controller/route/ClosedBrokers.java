@@ -78,7 +78,8 @@ final class ClosedBrokers {
         boolean isKnown = isOwn || foreign.names().contains(broker) || names().contains(broker);
         int count = isOwn ? topics.of(broker).all().size() : foreign.topicCount(broker);
         var answer = Response.ok(Fields.of(countName, Integer.toString(count)));
-        if (isKnown) changes.propose(new FifoQueues(config, machine.state()).guarded(List.of(change)), exchange, answer);
+        if (isKnown)
+            changes.propose(new FifoQueues(config, machine.state()).guarded(List.of(change)), exchange, answer);
         else exchange.answer(answer);
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.settings;
 
-import io.trijet.shard.state.StateChange;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.cluster.retention.NodeReport;
@@ -14,6 +13,7 @@ import io.trijet.replication.detector.FailureDetector;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.state.StateChange;
 import java.lang.foreign.MemorySegment;
 import java.util.Map;
 
@@ -71,7 +71,11 @@ public final class RetentionExchange implements Feature {
         var table = log.machine().state().catalog().settings();
         if (context.config().members().size() == 1
                 && table.of(ClusterRetention.FILES_SCOPE).isEmpty()) return;
-        retention.unrecorded(table).map(files -> new StateChange.SettingsChanged(table.version() + 1, ClusterRetention.FILES_SCOPE, files.set(), files.removed())).ifPresent(change -> log.machine().propose(change, AppendListener.NOBODY));
+        retention
+                .unrecorded(table)
+                .map(files -> new StateChange.SettingsChanged(
+                        table.version() + 1, ClusterRetention.FILES_SCOPE, files.set(), files.removed()))
+                .ifPresent(change -> log.machine().propose(change, AppendListener.NOBODY));
     }
 
     private boolean isUpgraded() {

@@ -143,8 +143,8 @@ public final class Forwarder {
         long deadlineNanos = request.arrivedNanos() + budgetNanos;
         int leftMillis = (int) (Math.max(0, deadlineNanos - clock.nanos()) / 1_000_000);
         long id = nextId++;
-        var head =
-                new ForwardedMessage.Request(boot, id, outgoing.shard, leftMillis, request.remote(), MemorySegment.NULL);
+        var head = new ForwardedMessage.Request(
+                boot, id, outgoing.shard, leftMillis, request.remote(), MemorySegment.NULL);
         if (request.isOneWay()) release(outgoing);
         else await(id, outgoing, deadlineNanos);
         network.send(outgoing.leader, CHANNEL, head.head(), bytes);
@@ -200,7 +200,8 @@ public final class Forwarder {
         lane.post(() -> {
             long end = clock.nanos() + FORMER_LEADER_NANOS;
             waiting.replaceAll((id, one) -> {
-                boolean isUnaffected = one.outgoing.shard != shard || !one.outgoing.isForLeader || one.wasSentTo(leader);
+                boolean isUnaffected =
+                        one.outgoing.shard != shard || !one.outgoing.isForLeader || one.wasSentTo(leader);
                 if (isUnaffected || one.endNanos - end <= 0) return one;
                 one.timer.cancel();
                 return new Waiting(one.outgoing, end, giveUpAt(end, id));

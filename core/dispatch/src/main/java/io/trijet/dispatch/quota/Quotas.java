@@ -148,7 +148,8 @@ public final class Quotas {
             // Checks the pull against the current quotas, as if it had just arrived.
             @Override
             public void recheck() {
-                var again = new Candidate(candidate.request.heldUntil(clock.nanos()), candidate.topic, candidate.group, candidate.shard);
+                var again = new Candidate(
+                        candidate.request.heldUntil(clock.nanos()), candidate.topic, candidate.group, candidate.shard);
                 pull(again, deadlineNanos, later, later);
             }
 

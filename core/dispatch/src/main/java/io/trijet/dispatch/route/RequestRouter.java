@@ -38,7 +38,8 @@ import java.util.function.Consumer;
 
 /// Routes each authorized request to its shard. Thread-safe.
 public final class RequestRouter {
-    /// A response header field with which the first shard reports that the other shards have completed a deletion too.
+    /// A response header field with which the first shard reports that the other shards have completed a deletion
+    /// too.
     public static final String DELETION_COMPLETE = "trijetDeletionComplete";
 
     private static final String NOT_YET = "this node has not opened that broker name yet: use another node";

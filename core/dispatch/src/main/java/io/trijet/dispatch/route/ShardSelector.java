@@ -40,8 +40,8 @@ public final class ShardSelector {
     /// arrived.
     int shardOf(ArrivedRequest request, int address) {
         if (config.shards().size() == 1) return FIRST;
-        // A producer responds to a transaction check on its existing connection, which may be to another shard's
-        // address.
+        // A producer responds to a transaction check on its existing connection, which may be to another
+        // shard's address.
         if (request.content() instanceof Request.OfMessage message) return shardAt(message.physicalOffset(), address);
         if (address != FIRST || request.submission() != null) return address;
         if (request.content() instanceof ConsumerRequest.LockQueues(var wanted)) return ofQueues(wanted);

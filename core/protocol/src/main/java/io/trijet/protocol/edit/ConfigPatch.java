@@ -94,7 +94,8 @@ public record ConfigPatch(SortedMap<String, JsonValue> fields, SettingsChange at
         return new ConfigPatch(fields, new SettingsChange(set, removed.toList()));
     }
 
-    /// Returns why the patch cannot be applied to this kind of config: an unknown field, or a value of the wrong type.
+    /// Returns why the patch cannot be applied to this kind of config: an unknown field, or a value of the wrong
+    /// type.
     public <C extends NamedConfig<C>> Optional<String> validate(C config) {
         var known = new TreeSet<>(fieldsOf(config).keySet());
         if (config instanceof TopicConfig) known.addAll(List.of(QUEUES, READ_WRITE));

@@ -115,8 +115,8 @@ final class ClockExchange implements Network.Receiver {
             meter.add(ReplicationMetric.MALFORMED, 1);
         } else if (message.get().isRequest()) {
             send(from, false, message.get().requestNanos());
-            // The member supports this protocol; it may have missed earlier requests while it was starved of CPU
-            // time.
+            // The member supports this protocol; it may have missed earlier requests while it was starved
+            // of CPU time.
             connected.computeIfPresent(from, (_, peer) -> peer.responsive());
         } else {
             onResponse(from, message.get());

@@ -14,8 +14,8 @@ public final class HealthRule {
 
     public record Judgement(State state, String reason) {}
 
-    /// Returns the member's health. `timeoutFactor` multiplies the configured timeouts for silence, but not the timeout
-    /// for a lost connection.
+    /// Returns the member's health. `timeoutFactor` multiplies the configured timeouts for silence, but not the
+    /// timeout for a lost connection.
     public static Judgement evaluate(Signs signs, DetectorConfig config, int timeoutFactor) {
         if (signs.left()) return new Judgement(State.DOWN, "left");
         var silence = bySilence(signs, config, timeoutFactor);

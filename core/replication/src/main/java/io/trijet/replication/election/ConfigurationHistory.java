@@ -69,7 +69,8 @@ public final class ConfigurationHistory {
         var names = members.stream().map(NodeId::name).toList();
         var all = VotingConfiguration.ofFirst(members.size()).endingAt(end);
         var to = new BigEndianWriter(DuplicatedValue.MAX_BYTES).putByte(1);
-        // This configuration is newer than any record in the restored log, and older than all of this cluster's.
+        // This configuration is newer than any record in the restored log, and older than all of this
+        // cluster's.
         new LoggedConfiguration(term + 1, all, names).write(to);
         DuplicatedValue.open(memory, FILE).write(to.written().toArray(ValueLayout.JAVA_BYTE));
     }

@@ -11,11 +11,11 @@ import io.trijet.replication.wire.MemberMessage.Align;
 import io.trijet.replication.wire.MemberMessage.Aligned;
 import io.trijet.replication.wire.MemberMessage.Append;
 import io.trijet.replication.wire.MemberMessage.Appended;
+import io.trijet.replication.wire.MemberMessage.CorruptionReport;
 import io.trijet.replication.wire.MemberMessage.DeleteReplica;
 import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.replication.wire.MemberMessage.Outcome;
 import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
-import io.trijet.replication.wire.MemberMessage.CorruptionReport;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.Spool;
@@ -222,7 +222,8 @@ public final class AppendReceiver {
         long here = log.end() - start;
         if (here < 0) {
             parts.meter().add(ReplicationMetric.GAPS, 1);
-            // Do not report a gap that a full disk caused: the leader would retransmit immediately, over and over.
+            // Do not report a gap that a full disk caused: the leader would retransmit immediately, over
+            // and over.
             report(!isFull);
         } else if (size == 0) {
             report(false);
@@ -249,7 +250,8 @@ public final class AppendReceiver {
             long end = parts.local().log().appendCopy(records);
             context.copied(end - records.byteSize(), records);
         } catch (CorruptRecordException e) {
-            // The network verifies checksums, so the records are corrupt in the sender's log. Nothing was appended.
+            // The network verifies checksums, so the records are corrupt in the sender's log. Nothing was
+            // appended.
             parts.meter().add(ReplicationMetric.DAMAGED_APPENDS, 1);
             if (!isCorruptReported)
                 logger.error("broker={} from={} damaged=\"{}\" term={}", parts.shard(), from, e.getMessage(), term);
@@ -335,7 +337,8 @@ public final class AppendReceiver {
                 }
                 if (!mayDiscard(whole.at().position(), piece.lossy())) return;
                 if (!keepsUnshared(whole.at())) {
-                    // The received chunks were discarded, so the leader's retransmission restarts the snapshot.
+                    // The received chunks were discarded, so the leader's retransmission restarts
+                    // the snapshot.
                     awaitsSnapshot = true;
                     return;
                 }

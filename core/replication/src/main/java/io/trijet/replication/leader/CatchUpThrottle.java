@@ -40,8 +40,8 @@ final class CatchUpThrottle {
             sampledEnd = end;
             hasWholeSecond = true;
         } else if (!hasWholeSecond && passed >= MIN_SAMPLE_NANOS) {
-            // Estimate the rate early: retention could overtake the replica in its first second, and each new
-            // attempt gets a new throttle.
+            // Estimate the rate early: retention could overtake the replica in its first second, and each
+            // new attempt gets a new throttle.
             newPerSecond = Math.max(QUIET_PER_SECOND, writeRate(end, passed));
         }
         return nowNanos < pausedUntil;

@@ -115,7 +115,8 @@ public final class FollowerReplicator {
             case Handshaking greeting -> retryHandshake(greeting, nowNanos);
             case Aligning aligning -> alignAgain(aligning, nowNanos);
             case SendingSnapshot installing -> installing.snapshot().tick(nowNanos);
-            case Streaming streaming when streaming.stream().isBehindLogStart() || hasOtherDirectory() -> startHandshake();
+            case Streaming streaming
+            when streaming.stream().isBehindLogStart() || hasOtherDirectory() -> startHandshake();
             case Streaming streaming -> streaming.stream().tick(nowNanos);
         }
     }
@@ -204,7 +205,8 @@ public final class FollowerReplicator {
             if (!isEmpty && context.canDeleteReplica(to)) context.send(to, new DeleteReplica(term, context.nextLink()));
             return;
         }
-        if (progress instanceof Handshaking(long nonce) && hello.isResponse() && hello.link() >= nonce) align(hello.state());
+        if (progress instanceof Handshaking(long nonce) && hello.isResponse() && hello.link() >= nonce)
+            align(hello.state());
     }
 
     private void align(MemberMessage.State state) throws IOException {
@@ -363,7 +365,9 @@ public final class FollowerReplicator {
     /// may have acknowledged. That is the log as of the start of this replication session, when the old directory
     /// was already gone. Later records are not required, because writes may never pause.
     public boolean hasAllOwed() {
-        return progress instanceof Streaming(var stream) && stream.onDisk() >= logEndAtStreamStart && !hasOtherDirectory();
+        return progress instanceof Streaming(var stream)
+                && stream.onDisk() >= logEndAtStreamStart
+                && !hasOtherDirectory();
     }
 
     /// Returns true if the follower's directory id has changed, so that the tracked progress is that of its

@@ -270,7 +270,8 @@ final class ReplicationProgress {
     void appended(Appended appended, long nowNanos) throws IOException {
         boolean isPossible = appended.progress() <= appended.written() && appended.written() <= sentEnd;
         if (!isPossible) {
-            // The response is inconsistent, or covers data that was never sent in this session, so ignore it.
+            // The response is inconsistent, or covers data that was never sent in this session, so ignore
+            // it.
             parts.meter().add(ReplicationMetric.MALFORMED, 1);
             return;
         }

@@ -145,8 +145,8 @@ public final class ReplicatedState {
     }
 
     private final class Installed implements SnapshotInstall.Listener {
-        /// Lowers the saved high watermark before the log is reset to `position`, so that it is valid for both the
-        /// old and the new log throughout the reset.
+        /// Lowers the saved high watermark before the log is reset to `position`, so that it is valid for both
+        /// the old and the new log throughout the reset.
         @Override
         public void beforeReset(long position) throws IOException {
             owner.lowerMark(position);

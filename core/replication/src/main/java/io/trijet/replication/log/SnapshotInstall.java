@@ -37,8 +37,8 @@ public final class SnapshotInstall {
 
     /// Receives the steps of a snapshot install.
     public interface Listener {
-        /// Called before the log is reset to `position`. All metadata on disk must then be valid for both the old
-        /// and the new log.
+        /// Called before the log is reset to `position`. All metadata on disk must then be valid for both the
+        /// old and the new log.
         void beforeReset(long position) throws IOException;
 
         /// Called when the broker state becomes unavailable. If `isKept`, the log is unchanged; otherwise it is

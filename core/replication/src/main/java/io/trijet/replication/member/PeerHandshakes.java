@@ -41,8 +41,8 @@ public final class PeerHandshakes {
 
     /// The state of this member that handshakes report to the others.
     public interface Self {
-        /// Returns true if this member counts toward a quorum: it has lost no hard state, and its log and broker
-        /// state are intact.
+        /// Returns true if this member counts toward a quorum: it has lost no hard state, and its log and
+        /// broker state are intact.
         boolean confirms();
 
         boolean leads();
@@ -86,7 +86,8 @@ public final class PeerHandshakes {
     public Optional<LogPoint> furthestStart() {
         return received.values().stream()
                 .filter(hello -> hello.identity().mode() == ReplicationMode.RAFT)
-                // A log that a forced recovery has superseded may begin in records that no longer count.
+                // A log that a forced recovery has superseded may begin in records that no longer
+                // count.
                 .filter(hello ->
                         hello.state().last().term() >= store.remembered().lossy())
                 .map(hello -> hello.state().start())

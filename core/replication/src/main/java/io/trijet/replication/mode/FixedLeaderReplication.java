@@ -163,7 +163,8 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         if (isEnded() || isDraining()) return membership.self() + " is shutting down";
         if (role() instanceof TermTakeover opening && opening.cause() != Cause.RESTART)
             return "a promotion is already in progress";
-        if (!local.state().isAvailable()) return "this node has not received its broker state yet: promote another node";
+        if (!local.state().isAvailable())
+            return "this node has not received its broker state yet: promote another node";
         if (!local.isIntact()) return "this node's log is damaged and not repaired yet: promote another node";
         if (!store.remembered().isConfirmed() && !acceptDataLoss)
             return "this node's disk was replaced or rolled back, and it has not caught up with"

@@ -199,7 +199,8 @@ final class ForcedRecovery {
                 mayLose,
                 membership.self());
         member.meter.add(ReplicationMetric.FORCED_RECOVERIES, 1);
-        // Check consumers even if nothing seems lost: other nodes may have relaxed the zone requirement unnoticed.
+        // Check consumers even if nothing seems lost: other nodes may have relaxed the zone requirement
+        // unnoticed.
         store.enter(newer, true, OptionalLong.of(newer.fork()));
         enter();
     }
@@ -248,8 +249,8 @@ final class ForcedRecovery {
         var rivals = exchange.rivals().keySet();
         if (rivals.isEmpty() && !exchange.conflict().isEmpty()) return rejected(exchange.conflict());
         responses.put(membership.self(), localState());
-        var planner =
-                new RecoveryPlanner(member, responses, rivals, store.generation().number());
+        var planner = new RecoveryPlanner(
+                member, responses, rivals, store.generation().number());
         if (!rivals.isEmpty() && !request.keepsThisSide())
             return planner.without(RecoveryOutcome.Verdict.CONTESTED, exchange.conflict());
         var survivors = List.copyOf(responses.values());

@@ -197,8 +197,8 @@ final class RaftDriver {
 
     void step(Event event) throws IOException {
         if (isClosed) return;
-        // Keep time monotonic: a lane that was charged for disk time may read a slightly earlier time in its next
-        // task.
+        // Keep time monotonic: a lane that was charged for disk time may read a slightly earlier time in its
+        // next task.
         steppedNanos = Math.max(steppedNanos, clock.nanos());
         due.addAll(core.step(steppedNanos, event));
         if (isCarryingOut) return;

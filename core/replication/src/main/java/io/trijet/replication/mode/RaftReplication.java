@@ -166,7 +166,9 @@ final class RaftReplication extends ReplicatedMember {
     private boolean changeVoters(LeaderRole leading) throws IOException {
         if (level.current() < FeatureLevel.VOTERS) return false;
         var now = configurations.voting();
-        var target = recovery().isRestored() ? voterChange.target(leading, now) : voterChange.targetAfterRecovery(leading, now);
+        var target = recovery().isRestored()
+                ? voterChange.target(leading, now)
+                : voterChange.targetAfterRecovery(leading, now);
         boolean isChanged = raft.changeVoters(configurations.withoutReassigned().orElse(target));
         if (isChanged) updateEligibility();
         return isChanged;

@@ -14,7 +14,10 @@ import java.util.SortedMap;
 
 /// Explains a forced recovery verdict to an operator. On the shard's lane; stateless.
 record RecoveryPlanner(
-        RaftReplication member, SortedMap<NodeId, RecoveryRule.Survivor> responses, Set<NodeId> rivals, long generation) {
+        RaftReplication member,
+        SortedMap<NodeId, RecoveryRule.Survivor> responses,
+        Set<NodeId> rivals,
+        long generation) {
     RecoveryOutcome plan(RecoveryRule.Verdict verdict) {
         var silent = member.membership.others().stream()
                 .filter(other -> !responses.containsKey(other) && !rivals.contains(other))

@@ -33,6 +33,7 @@ import io.trijet.replication.wire.LoggedConfiguration;
 import io.trijet.replication.wire.MemberChannel;
 import io.trijet.replication.wire.MemberMessage;
 import io.trijet.replication.wire.MemberMessage.ConfigurationReport;
+import io.trijet.replication.wire.MemberMessage.CorruptionReport;
 import io.trijet.replication.wire.MemberMessage.DirectoryReport;
 import io.trijet.replication.wire.MemberMessage.Election;
 import io.trijet.replication.wire.MemberMessage.FetchKept;
@@ -43,7 +44,6 @@ import io.trijet.replication.wire.MemberMessage.Range;
 import io.trijet.replication.wire.MemberMessage.Takeover;
 import io.trijet.replication.wire.MemberMessage.ToFollower;
 import io.trijet.replication.wire.MemberMessage.ToLeader;
-import io.trijet.replication.wire.MemberMessage.CorruptionReport;
 import io.trijet.replication.wire.Voters;
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
@@ -63,7 +63,11 @@ import org.slf4j.LoggerFactory;
 /// Owned by the shard's lane. Each mode extends it, and decides on the leader, the term, and which members count. The
 /// hooks for a mode have names that begin with `on`.
 abstract class ReplicatedMember
-        implements Replication, ReplicaContext, MemberChannel.Receiver, PeerHandshakes.Self, RollbackDetector.RollbackListener {
+        implements Replication,
+                ReplicaContext,
+                MemberChannel.Receiver,
+                PeerHandshakes.Self,
+                RollbackDetector.RollbackListener {
     private static final Logger logger = LoggerFactory.getLogger(ReplicatedMember.class);
 
     final String shard;

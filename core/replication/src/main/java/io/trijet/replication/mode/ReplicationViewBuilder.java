@@ -46,7 +46,8 @@ record ReplicationViewBuilder(
         var replicas = new ArrayList<ReplicaView>();
         for (var member : membership.members()) {
             if (member.equals(membership.self())) replicas.add(own(role, leader, roleName));
-            else if (context.replicatesTo(member)) replicas.add(other(member, role, roleOf(member, leader, voters), known));
+            else if (context.replicatesTo(member))
+                replicas.add(other(member, role, roleOf(member, leader, voters), known));
         }
         var log = local.log();
         return new ReplicationView(

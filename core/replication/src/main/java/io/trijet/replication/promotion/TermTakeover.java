@@ -231,7 +231,8 @@ public final class TermTakeover implements ReplicaRole {
         var log = parts.local().log();
         log.write();
         var best = log.lastPoint();
-        // An earlier round may have brought the whole log, but not yet the kept messages that its state waits for.
+        // An earlier round may have brought the whole log, but not yet the kept messages that its state waits
+        // for.
         boolean hasState = parts.local().state().isAvailable();
         Optional<NodeId> donor = Optional.empty();
         for (var entry : answers.entrySet()) {

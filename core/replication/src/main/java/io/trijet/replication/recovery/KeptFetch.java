@@ -224,7 +224,9 @@ public final class KeptFetch {
                 continue;
             fetch.turn = turn;
             long term = parts.store().remembered().term();
-            context.send(fetch.source, new FetchKept(term, fetch.link, kept.nextRequest(requestedPoint(fetch), fetch.range.to())));
+            context.send(
+                    fetch.source,
+                    new FetchKept(term, fetch.link, kept.nextRequest(requestedPoint(fetch), fetch.range.to())));
             return;
         }
         if (fetch.isRepair()) backOff(fetch, nowNanos);
@@ -378,7 +380,10 @@ public final class KeptFetch {
         fetch.requestedNanos = nextNanos;
         long link = fetch.link;
         parts.lane().at(nextNanos, () -> {
-            if (current != fetch || fetch.link != link || fetch.isBusy || parts.local().isDead()) return;
+            if (current != fetch
+                    || fetch.link != link
+                    || fetch.isBusy
+                    || parts.local().isDead()) return;
             try {
                 sendRequest(fetch, parts.clock().nanos());
             } catch (IOException e) {

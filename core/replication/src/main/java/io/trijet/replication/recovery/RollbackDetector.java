@@ -47,7 +47,8 @@ public final class RollbackDetector {
 
     /// Notified that this directory has lost state and now has a new directory id.
     public interface RollbackListener {
-        /// Returns true if this member has lost no vote or acknowledged record, so that it counts toward a quorum.
+        /// Returns true if this member has lost no vote or acknowledged record, so that it counts toward a
+        /// quorum.
         boolean remembersAll();
 
         void directoryIdChanged() throws IOException;
@@ -121,7 +122,8 @@ public final class RollbackDetector {
 
     private DirectoryState ownState() {
         // A follower's safe end may be ahead of its own persisted end.
-        long position = Math.min(parts.local().advertisedSafeEnd(), parts.local().log().persistedEnd());
+        long position =
+                Math.min(parts.local().advertisedSafeEnd(), parts.local().log().persistedEnd());
         return new DirectoryState(
                 runs.directoryId(),
                 runs.run(),
@@ -151,7 +153,8 @@ public final class RollbackDetector {
                 remembered.position(),
                 membership.self());
         boolean hasCounted = listener.remembersAll();
-        // Save this flag first: under the new id, nothing that the others have stored would reveal the rollback.
+        // Save this flag first: under the new id, nothing that the others have stored would reveal the
+        // rollback.
         parts.store().save(parts.store().remembered().unconfirmed());
         runs.rename(Long.toHexString(randomness.nextLong()), hasCounted, randomness);
         parts.channel().setDirectoryId(runs.directoryId());

@@ -167,7 +167,8 @@ public final class NodeSite implements Sites {
         for (var member : detector.all().entrySet()) {
             var zone = zoneOf(member.getKey());
             boolean isReachable = member.getValue().state() != MemberHealth.State.DOWN;
-            if (isReachable && !zone.isEmpty() && !zone.equals(own) && keeps.test(member.getKey())) return Optional.empty();
+            if (isReachable && !zone.isEmpty() && !zone.equals(own) && keeps.test(member.getKey()))
+                return Optional.empty();
         }
         return Optional.of("ack-zones = 2, but no replica outside zone " + own
                 + " is reachable: bring one back, or continue with one zone by running 'trijet zone relax'");

@@ -63,7 +63,8 @@ final class SlowNodeWatch {
         var peers = received.stream().map(one -> peer(one, settings.zone())).toList();
         var reading = SlowRule.read(new SlowRule.Facts(disk.median(), loop.median(), peers, members));
         costNanos = reading.costNanos();
-        long excused = received.stream().filter(one -> one.standing().isExcused()).count();
+        long excused =
+                received.stream().filter(one -> one.standing().isExcused()).count();
         var before = verdict.state();
         if (settings.yieldsWhenSlow())
             verdict.next(

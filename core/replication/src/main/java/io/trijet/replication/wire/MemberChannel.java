@@ -49,7 +49,8 @@ public final class MemberChannel {
 
     /// Callbacks for received messages, on the lane.
     public interface Receiver {
-        /// Handles a message from a member whose handshake was accepted. Its bytes are valid only during the call.
+        /// Handles a message from a member whose handshake was accepted. Its bytes are valid only during the
+        /// call.
         void received(NodeId from, MemberMessage message);
 
         /// Called when a message arrives from a member that has not completed a handshake.
@@ -60,8 +61,8 @@ public final class MemberChannel {
         /// Called when a message's sender appears to have a different log history because of a forced recovery.
         default void generationMismatch(NodeId from) {}
 
-        /// Called when the connection to `member` is lost. The failure detector is notified too, and decides on its
-        /// health.
+        /// Called when the connection to `member` is lost. The failure detector is notified too, and decides on
+        /// its health.
         void lost(NodeId member);
     }
 

@@ -12,20 +12,20 @@ import io.trijet.replication.wire.MemberMessage.Aligned;
 import io.trijet.replication.wire.MemberMessage.Append;
 import io.trijet.replication.wire.MemberMessage.Appended;
 import io.trijet.replication.wire.MemberMessage.ConfigurationReport;
+import io.trijet.replication.wire.MemberMessage.CorruptionReport;
+import io.trijet.replication.wire.MemberMessage.DeleteReplica;
 import io.trijet.replication.wire.MemberMessage.DirectoryReport;
-import io.trijet.replication.wire.MemberMessage.FetchTail;
 import io.trijet.replication.wire.MemberMessage.Election;
 import io.trijet.replication.wire.MemberMessage.FetchKept;
 import io.trijet.replication.wire.MemberMessage.FetchRange;
-import io.trijet.replication.wire.MemberMessage.DeleteReplica;
+import io.trijet.replication.wire.MemberMessage.FetchTail;
 import io.trijet.replication.wire.MemberMessage.Hello;
 import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.replication.wire.MemberMessage.Kept;
 import io.trijet.replication.wire.MemberMessage.OpenTerm;
+import io.trijet.replication.wire.MemberMessage.OpenTermResponse;
 import io.trijet.replication.wire.MemberMessage.Range;
 import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
-import io.trijet.replication.wire.MemberMessage.OpenTermResponse;
-import io.trijet.replication.wire.MemberMessage.CorruptionReport;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.TermStart;
 import io.trijet.storage.kept.KeptFetchRequest;
@@ -182,7 +182,8 @@ public final class MemberCodec {
                     Appended _,
                     SnapshotReceived _,
                     DeleteReplica _ -> NOTHING;
-            case FetchRange _, FetchKept _, CorruptionReport _, Election _, DirectoryReport _, ConfigurationReport _ -> NOTHING;
+            case FetchRange _, FetchKept _, CorruptionReport _, Election _, DirectoryReport _, ConfigurationReport _ ->
+                NOTHING;
             case MemberMessage.Recovery _ -> NOTHING;
         };
     }

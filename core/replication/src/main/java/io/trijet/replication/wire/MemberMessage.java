@@ -114,7 +114,8 @@ public sealed interface MemberMessage {
 
     /// The response to `OpenTerm`. A granted promise is on disk before it is sent. `known` is the highest term that
     /// the responder knows.
-    record OpenTermResponse(long term, boolean isGranted, boolean confirms, long known, LogPoint last) implements Takeover {}
+    record OpenTermResponse(long term, boolean isGranted, boolean confirms, long known, LogPoint last)
+            implements Takeover {}
 
     /// An election message between the consensus cores of two members (`raft`).
     record Election(RaftMessage message) implements MemberMessage {
@@ -141,8 +142,8 @@ public sealed interface MemberMessage {
     enum Outcome {
         /// The session is established, and records above the common point were truncated.
         DONE,
-        /// The receiver's log has changed, or it does not know the replication session. The sender must repeat the
-        /// handshake.
+        /// The receiver's log has changed, or it does not know the replication session. The sender must repeat
+        /// the handshake.
         AGAIN,
         /// The receiver cannot rebuild its state at the common point, and needs a snapshot.
         SEED

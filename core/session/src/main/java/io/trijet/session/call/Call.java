@@ -47,7 +47,9 @@ public final class Call {
         this.caller = caller;
         this.responder = responder;
         beganNanos = lane.nanos();
-        deadlineNanos = beganNanos + Math.min(timeoutNanos.orElse(DEFAULT_TIMEOUT_NANOS), MAX_TIMEOUT_NANOS) - RESPONSE_MARGIN_NANOS;
+        deadlineNanos = beganNanos
+                + Math.min(timeoutNanos.orElse(DEFAULT_TIMEOUT_NANOS), MAX_TIMEOUT_NANOS)
+                - RESPONSE_MARGIN_NANOS;
     }
 
     public Method method() {

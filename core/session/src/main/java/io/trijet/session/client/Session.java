@@ -169,7 +169,8 @@ final class Session implements SessionConnection {
         return Optional.ofNullable(streams.lastEntry()).map(Map.Entry::getValue);
     }
 
-    /// Registers the client, as a remoting client's heartbeat does. This creates its group. `then` runs on the lane.
+    /// Registers the client, as a remoting client's heartbeat does. This creates its group. `then` runs on the
+    /// lane.
     void register(BrokerRequests broker, Caller latest, Consumer<Result> then) {
         caller = latest;
         registeredNanos = lane.nanos();
@@ -255,7 +256,10 @@ final class Session implements SessionConnection {
 
     @Override
     public void threadStacks(Consumer<Reply> then) {
-        sendCommand((command, nonce) -> command.getPrintThreadStackTraceCommandBuilder().setNonce(nonce), then);
+        sendCommand(
+                (command, nonce) ->
+                        command.getPrintThreadStackTraceCommandBuilder().setNonce(nonce),
+                then);
     }
 
     private void sendCommand(BiConsumer<TelemetryCommand.Builder, String> fill, Consumer<Reply> then) {

@@ -212,8 +212,8 @@ public final class Sessions {
             return;
         }
         if (!memory.hasRoom(FilterSizes.of(request.getFilterExpression()))) {
-            // Serve the consumer without registering it, unless its subscriptions decide whether a new group is
-            // ordered.
+            // Serve the consumer without registering it, unless its subscriptions decide whether a new
+            // group is ordered.
             if (catalog.get().whole().group(request.getGroup().getName()) != null) then.run();
             else call.reject(Code.TOO_MANY_REQUESTS, memory.reject());
             return;

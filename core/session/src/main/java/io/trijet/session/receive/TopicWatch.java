@@ -27,8 +27,8 @@ final class TopicWatch {
     /// The backoff after a shard rejects a notification request.
     private static final long REJECTED_MILLIS = 1000;
 
-    /// The watch state of one shard. While `isNotificationPending` is set, a notification request is pending and the shard is
-    /// assumed to have no messages.
+    /// The watch state of one shard. While `isNotificationPending` is set, a notification request is pending and
+    /// the shard is assumed to have no messages.
     private static final class ShardWatch {
         private boolean isNotificationPending;
         private int misses;
@@ -119,6 +119,7 @@ final class TopicWatch {
                     name,
                     waiting.firstEntry().getValue());
         }
-        if (waiting.isEmpty() && places.values().stream().noneMatch(each -> each.isNotificationPending)) whenEmpty.accept(this);
+        if (waiting.isEmpty() && places.values().stream().noneMatch(each -> each.isNotificationPending))
+            whenEmpty.accept(this);
     }
 }

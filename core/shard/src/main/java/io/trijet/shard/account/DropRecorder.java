@@ -68,7 +68,8 @@ public final class DropRecorder {
     /// Called when the leader corrects a pull's out-of-range offset. This is the only information that it gets
     /// about a broadcasting consumer's progress.
     public void pullMoved(GroupOffset requested, boolean isBroadcasting) {
-        if (isBroadcasting || machine.offset(requested.group(), requested.queue()).isEmpty())
+        if (isBroadcasting
+                || machine.offset(requested.group(), requested.queue()).isEmpty())
             propose(tally -> tally.missed(requested));
     }
 

@@ -269,7 +269,8 @@ public final class Archiver {
         var covered = sources.machine.state().archived().tailMap(file.from() + 1).values().stream()
                 .filter(file::covers);
         release(covered.toList());
-        // Posted, because the committed state advances only after the listeners of its records have been notified.
+        // Posted, because the committed state advances only after the listeners of its records have been
+        // notified.
         boolean isProposed = sources.machine.propose(
                 new StateChange.FileArchived(file),
                 _ -> context.lane().post(() -> {

@@ -252,7 +252,8 @@ public final class Housekeeping {
         try {
             deleteUnneeded();
         } catch (CorruptRecordException e) {
-            // Deletion reads the record at the new log start, which is corrupt. It is retried after the repair.
+            // Deletion reads the record at the new log start, which is corrupt. It is retried after the
+            // repair.
             logger.warn("retention is blocked by a corrupt record: {} node={}", e.getMessage(), config.self());
         }
     }

@@ -147,7 +147,8 @@ public final class TopicRetention {
         var known = new TreeMap<>(sources.queues.topicStarts());
         known.putAll(logged);
         known.forEach((topic, start) -> {
-            // Each leader logs all topic starts again once, because a replica may have lost one in a truncation.
+            // Each leader logs all topic starts again once, because a replica may have lost one in a
+            // truncation.
             if (loggedBegin == 0 && start != TopicStarts.OF_THE_LOG) found.put(topic, start);
             boolean isOver =
                     start != TopicStarts.OF_THE_LOG && start < position && !isKeptOutsideLog(topic, start, before);
@@ -314,8 +315,8 @@ public final class TopicRetention {
                 end = Math.max(end, endOfExpired(queue, keepMillis));
             end = Math.min(pastExpiredFile(end, keepMillis), inherited.expiresBelow(topic));
             if (end <= begin(topic)) return;
-            // A topic with inherited retention is known to be empty, and can drop its start, only if it starts
-            // within the log.
+            // A topic with inherited retention is known to be empty, and can drop its start, only if it
+            // starts within the log.
             boolean isOver = inherits(topic) && inherited.endsBelow(topic, end);
             found.put(topic, isOver ? Math.max(end, logStart()) : end);
         } catch (CorruptRecordException e) {

@@ -71,7 +71,8 @@ public final class MessageFinder {
         /// A found message, with a copy of its stored bytes.
         record Message(MemorySegment bytes) implements Found {}
 
-        /// A failed lookup: there is no such committed message, or access is denied. The response gives the reason.
+        /// A failed lookup: there is no such committed message, or access is denied. The response gives the
+        /// reason.
         record Rejected(Response response) implements Found {}
     }
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
-import java.util.List;
-import io.trijet.cluster.config.StoredSettings;
 import io.trijet.cluster.config.LiveSettings;
+import io.trijet.cluster.config.StoredSettings;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.name.SettingScope;
 import java.util.Collection;
+import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 

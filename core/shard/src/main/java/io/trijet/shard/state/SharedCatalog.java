@@ -80,8 +80,9 @@ public final class SharedCatalog implements StoredSettings.Source {
         return staleCount;
     }
 
-    /// Marks the catalog as up to date once all changes below the log position `end` are published. `asOfStaleCount` is
-    /// an earlier result of `staleCount`; the call is ignored if the catalog has been marked stale since then.
+    /// Marks the catalog as up to date once all changes below the log position `end` are published.
+    /// `asOfStaleCount` is an earlier result of `staleCount`; the call is ignored if the catalog has been marked
+    /// stale since then.
     public void require(long end, int asOfStaleCount) {
         if (asOfStaleCount != staleCount) return;
         requiredEnd = Math.min(requiredEnd, end);

@@ -88,8 +88,8 @@ public final class StateProposals {
         if (!proposed) exchange.answer(leadership.notLeader());
     }
 
-    /// Runs `respond` once the current catalog is committed and the leadership confirmed. In modes without elections,
-    /// also runs it if the catalog is stored on this node only.
+    /// Runs `respond` once the current catalog is committed and the leadership confirmed. In modes without
+    /// elections, also runs it if the catalog is stored on this node only.
     public void confirmRead(Exchange exchange, Runnable respond) {
         confirmCatalog(exchange, outcome -> exchange.endStored(outcome, "this node is no longer the leader", respond));
     }

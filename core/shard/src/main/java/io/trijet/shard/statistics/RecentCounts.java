@@ -8,8 +8,7 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Rolling counts of recent traffic by key. Keys without traffic for a day are dropped and, beyond the limits of a
-/// `RecentTable`,
-/// the least recently used ones. Owned by the shard's lane.
+/// `RecentTable`, the least recently used ones. Owned by the shard's lane.
 final class RecentCounts<K> {
     /// The heap size of a key and a day of samples, excluding the characters of the key's names.
     private static final int ENTRY_BYTES = 560;

@@ -40,8 +40,8 @@ public final class DelayRules {
                 nowMillis + limits.levels().of(level).toMillis());
     }
 
-    /// Returns the delay level for a message that has already failed `tries` times. `requestedLevel` is the level that the
-    /// consumer requested; 0 lets the broker choose.
+    /// Returns the delay level for a message that has already failed `tries` times. `requestedLevel` is the level
+    /// that the consumer requested; 0 lets the broker choose.
     public static int retryLevel(int requestedLevel, int tries) {
         return requestedLevel > 0 ? requestedLevel : FIRST_RETRY_LEVEL + tries;
     }

@@ -14,8 +14,7 @@ import java.util.function.LongSupplier;
 ///
 /// Owned by the shard's lane, and exact as of the timer index's position on every replica. An empty result means "not
 /// known": the timers are being counted, one is corrupt, or they have more destinations than fit into memory. The total
-/// needs no
-/// memory. Timers for a deleted topic do not count, because they are never delivered.
+/// needs no memory. Timers for a deleted topic do not count, because they are never delivered.
 public final class TimerTally {
     /// The heap size of a map entry, excluding the characters of its names.
     private static final int ENTRY_HEAP_BYTES = 192;
@@ -49,13 +48,15 @@ public final class TimerTally {
 
     /// The counts and sizes of pending delayed messages by destination at one moment. Immutable and thread-safe.
     public record Snapshot(PersistentMap<Destination, Amount> amounts, boolean isKnown) {
-        /// Returns the amount of delayed messages for a topic; for a retry topic, all pending retries of its group.
+        /// Returns the amount of delayed messages for a topic; for a retry topic, all pending retries of its
+        /// group.
         public Optional<Amount> to(String topic) {
             if (!isKnown) return Optional.empty();
             return Optional.of(of(topic).values().stream().reduce(Amount.NONE, Amount::plus));
         }
 
-        /// Returns a group's pending retries by original topic, which is an empty string if a message names none.
+        /// Returns a group's pending retries by original topic, which is an empty string if a message names
+        /// none.
         public Optional<SortedMap<String, Amount>> retries(String group) {
             if (!isKnown) return Optional.empty();
             var byOrigin = new TreeMap<String, Amount>();

@@ -247,8 +247,8 @@ public final class ConsumeQueues extends RunIndex {
                 deleted.forgetDeletions(queue.key().topic(), before);
                 continue;
             }
-            // Raise the floor even if the queue is retained: older versions drop it here, and all replicas must
-            // have the same floor.
+            // Raise the floor even if the queue is retained: older versions drop it here, and all replicas
+            // must have the same floor.
             deleted.raiseFloor(queue);
             if (isKept.test(queue.key().topic())) continue;
 

@@ -27,7 +27,8 @@ public final class KeySearch {
     /// Performs the next step, and returns false when the search is complete. A step that throws
     /// `ArchivedRecordException` can be retried.
     public boolean step() throws IOException {
-        searchedFrom = searchedFrom == Long.MAX_VALUE ? keys.query(query, found) : older.find(query, searchedFrom, found);
+        searchedFrom =
+                searchedFrom == Long.MAX_VALUE ? keys.query(query, found) : older.find(query, searchedFrom, found);
         return searchedFrom > query.startPosition() && found.size() < query.maxCount();
     }
 

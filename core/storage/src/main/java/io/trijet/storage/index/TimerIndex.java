@@ -294,7 +294,8 @@ public final class TimerIndex extends RunIndex {
 
     /// Returns true if the timer is in the index and not done, whether or not it is taken for delivery.
     public boolean isPending(TimerKey key) throws IOException {
-        return taken.contains(key) || (key.position() >= files.position() ? inMemory.contains(key) : isLeftInFiles(key));
+        return taken.contains(key)
+                || (key.position() >= files.position() ? inMemory.contains(key) : isLeftInFiles(key));
     }
 
     /// Returns the first timer above `key` that is taken for delivery or only in memory, or `LAST` if there is
@@ -358,8 +359,8 @@ public final class TimerIndex extends RunIndex {
     @Override
     public void deleteBelow(long below) throws IOException {
         keptFrom = Math.max(keptFrom, below);
-        // Timers between `position` and `below` will never be added, so their completion marks must not lower the
-        // count.
+        // Timers between `position` and `below` will never be added, so their completion marks must not lower
+        // the count.
         if (position < below) resetTo(below);
         if (files.wouldDeleteBelow(below)) merger.abort();
         files.deleteBelow(below);

@@ -84,7 +84,8 @@ final class ArchiveBlockCache {
         this.archive = archive;
         this.log = log;
         this.kept = kept;
-        // Archived files are at most about as large as a segment, and each takes at least one block of the cache.
+        // Archived files are at most about as large as a segment, and each takes at least one block of the
+        // cache.
         this.blockBytes = (int) Math.min(context.tuned(MAX_BLOCK_BYTES), segmentBytes / 4);
         this.whenReported = whenReported;
     }

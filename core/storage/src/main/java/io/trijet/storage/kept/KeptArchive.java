@@ -61,8 +61,8 @@ public final class KeptArchive implements ArchivedRecords {
         /// archived copy.
         void moved(Set<String> topics);
 
-        /// Called when a download from the archive has completed or failed, so that waiting readers of the queue
-        /// can retry.
+        /// Called when a download from the archive has completed or failed, so that waiting readers of the
+        /// queue can retry.
         void readable(QueueKey queue);
 
         /// Called when the disk has failed. The node must stop.

@@ -121,7 +121,8 @@ public final class KeptBackup {
                 case KeptFetchResponse.Whole _ -> {
                     return;
                 }
-                // The cluster no longer has the backup's last message, so its files replace all existing ones.
+                // The cluster no longer has the backup's last message, so its files replace all
+                // existing ones.
                 case KeptFetchResponse.Unknown _ -> {
                     clear();
                     point = KeptPoint.NOTHING;
@@ -168,7 +169,8 @@ public final class KeptBackup {
 
     /// Downloads one file and adds it to the backup. Returns false if it is corrupt or the source switched to
     /// another file.
-    private boolean download(Source source, KeptFetchRequest request, KeptFetchResponse.Piece first, LongConsumer copied)
+    private boolean download(
+            Source source, KeptFetchRequest request, KeptFetchResponse.Piece first, LongConsumer copied)
             throws IOException {
         if (disk.usableBytes() < first.total())
             throw new IOException("the destination disk is full: free up space on it");

@@ -156,8 +156,8 @@ final class KeptCopy {
             cursors.remove();
             var entry = next.entry();
             if (entry.record() < from) {
-                // A file that was trimmed among corrupt entries still lists them, but they belong to the previous
-                // file.
+                // A file that was trimmed among corrupt entries still lists them, but they belong to
+                // the previous file.
                 advance(next);
                 continue;
             }

@@ -39,17 +39,18 @@ public final class KeptExchange {
 
     /// Callbacks to the shard whose files are being sent or received.
     public interface Shard {
-        /// Called when files with messages of the given topics were received from another replica, or deleted in
-        /// order to be refetched.
+        /// Called when files with messages of the given topics were received from another replica, or deleted
+        /// in order to be refetched.
         void keptMessagesChanged(Set<String> topics);
 
         /// Returns true if all messages below `position` that must outlive the commit log have been copied to
         /// `kept/`, even if they are also still in the log. Otherwise starts copying them if possible, and the
-        /// caller should retry later. `isCurrent` is true if this replica is the leader and its log is complete.
+        /// caller should retry later. `isCurrent` is true if this replica is the leader and its log is
+        /// complete.
         boolean isFetchableBelow(long position, boolean isCurrent) throws IOException;
 
-        /// Returns the position of a log record that must be copied to `kept/` for longer retention but cannot be
-        /// read, if any. Other replicas may have already copied it and deleted it from their logs.
+        /// Returns the position of a log record that must be copied to `kept/` for longer retention but cannot
+        /// be read, if any. Other replicas may have already copied it and deleted it from their logs.
         Optional<Long> unreadable();
     }
 
@@ -119,17 +120,22 @@ public final class KeptExchange {
     }
 
     /// Handles a fetch request from a follower that replicates this log and knows no later term. If the follower's
-    /// last record lies beyond this log's end, its history has diverged. `handleFetch`, which serves other requesters,
-    /// cannot conclude that.
+    /// last record lies beyond this log's end, its history has diverged. `handleFetch`, which serves other
+    /// requesters, cannot conclude that.
     public KeptFetchResponse handleFollowerFetch(KeptFetchRequest request, int maxBytes) throws IOException {
-        return request.until() <= log.writtenEnd() ? next(request, maxBytes, true) : handleFetch(request, maxBytes, true);
+        return request.until() <= log.writtenEnd()
+                ? next(request, maxBytes, true)
+                : handleFetch(request, maxBytes, true);
     }
 
     private KeptFetchResponse next(KeptFetchRequest request, int maxBytes, boolean isCurrent) throws IOException {
         if (isIncomplete()) return new KeptFetchResponse.Whole(0);
-        if (request.point().record() >= 0 && kept.isAwaited(request.point().record())) return new KeptFetchResponse.Whole(0);
+        if (request.point().record() >= 0 && kept.isAwaited(request.point().record()))
+            return new KeptFetchResponse.Whole(0);
         if (!isKnown(request.point()))
-            return isDamagedAt(request.point().record()) ? new KeptFetchResponse.Whole(0) : new KeptFetchResponse.Unknown();
+            return isDamagedAt(request.point().record())
+                    ? new KeptFetchResponse.Whole(0)
+                    : new KeptFetchResponse.Unknown();
         for (var next : kept.files()) {
             if (next.to() <= request.point().end() || isReplaced(next)) continue;
             boolean isSame = next.sequence() == request.file() && request.offset() < next.bytes();
@@ -184,7 +190,8 @@ public final class KeptExchange {
 
     /// Receives a chunk of another replica's file for the repair of `range`. The file is accepted even if it is
     /// damaged, because it may hold the records that are unreadable locally.
-    public void receiveCopy(KeptFetchResponse.Piece piece, Damaged range, Consumer<ReceiveResult> outcome) throws IOException {
+    public void receiveCopy(KeptFetchResponse.Piece piece, Damaged range, Consumer<ReceiveResult> outcome)
+            throws IOException {
         receive(piece, new Purpose.Repair(range), outcome);
     }
 
@@ -293,7 +300,8 @@ public final class KeptExchange {
         receive(piece, new Purpose.Replace(from, isLastChance), outcome);
     }
 
-    private void receive(KeptFetchResponse.Piece piece, Purpose purpose, Consumer<ReceiveResult> outcome) throws IOException {
+    private void receive(KeptFetchResponse.Piece piece, Purpose purpose, Consumer<ReceiveResult> outcome)
+            throws IOException {
         var now = incoming;
         if (now == null || !now.isNext(piece)) {
             abortTransfer();
@@ -329,7 +337,8 @@ public final class KeptExchange {
                         failed));
     }
 
-    private void use(KeptFile file, KeptCheck check, Purpose purpose, Consumer<ReceiveResult> outcome) throws IOException {
+    private void use(KeptFile file, KeptCheck check, Purpose purpose, Consumer<ReceiveResult> outcome)
+            throws IOException {
         var fault = check.fault(file.shape(), kept.indexChecksum(file));
         switch (purpose) {
             case Purpose.Replace(long from, boolean isLastChance) -> {

@@ -34,7 +34,8 @@ final class KeptQueues implements OlderMessages {
     /// when a file is trimmed where its index entries are corrupt: the exact boundary is unknown, so the file
     /// retains all of those entries.
     private void resolveOverlaps(List<KeptExtent> all, KeptExtent exact) {
-        for (var other : all) if (other.file().isTrimmed() && kept.damage().has(other.file())) other.trimOverlapWith(exact);
+        for (var other : all)
+            if (other.file().isTrimmed() && kept.damage().has(other.file())) other.trimOverlapWith(exact);
     }
 
     void remove(KeptFile file) {

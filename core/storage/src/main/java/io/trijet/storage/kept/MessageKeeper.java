@@ -228,7 +228,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// Rewrites a damaged file from its intact parts and from the copies of other replicas.
     private void repair() throws IOException {
         if (copying != null || !mayRepair || !knowsTopics()) return;
-        // A file from another replica may extend beyond the consume queues, which determine the messages to copy.
+        // A file from another replica may extend beyond the consume queues, which determine the messages to
+        // copy.
         var damaged = kept.damage().nextToRewrite(queues.position());
         if (damaged.isEmpty()) return;
         repairing = damaged.get();
@@ -330,8 +331,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                         Fsynced.then(
                                 () -> {
                                     if (copying == copy) named(copy, name, whenDone);
-                                    // An aborted copy's file would otherwise stay unchecked and be loaded at the
-                                    // next startup.
+                                    // An aborted copy's file would otherwise stay
+                                    // unchecked and be loaded at the next startup.
                                     else kept.disk().delete(name);
                                 },
                                 failed));

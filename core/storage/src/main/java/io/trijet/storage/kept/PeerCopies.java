@@ -61,7 +61,8 @@ final class PeerCopies {
         for (var copy : copies) {
             for (var extent : copy.extents()) {
                 if (!extent.queue().equals(queue) || !extent.has(queueOffset)) continue;
-                // A topic that was deleted and created again may have the same offset elsewhere in the log.
+                // A topic that was deleted and created again may have the same offset elsewhere in the
+                // log.
                 var found = read(copy, () -> extent.entry(queueOffset))
                         .filter(entry -> shape.from() <= entry.record() && entry.record() < shape.to());
                 if (found.isPresent()) return found;

@@ -82,7 +82,8 @@ interface BackgroundLoad extends AutoCloseable {
         private final RepeatedTask asking = RepeatedTask.withFixedDelay(PAUSE, "slow-readers", this::askAll);
         private List<Map.Entry<String, Address>> leaders = List.of();
 
-        /// An open connection. `questions` holds the request bytes of the current round that are not written yet.
+        /// An open connection. `questions` holds the request bytes of the current round that are not written
+        /// yet.
         private record Connected(SocketChannel channel, ByteBuffer questions) {}
 
         SlowReaders(ClusterAdmin admin, LoadPlan plan, int count) {
@@ -122,8 +123,8 @@ interface BackgroundLoad extends AutoCloseable {
             for (int i = 0; i < count; i++) ask(i);
         }
 
-        /// Writes a round of pull requests to one connection. Bytes that do not fit into the socket are written by
-        /// the next call.
+        /// Writes a round of pull requests to one connection. Bytes that do not fit into the socket are written
+        /// by the next call.
         private void ask(int number) {
             var reader = readers.get(number);
             try {
@@ -132,7 +133,8 @@ interface BackgroundLoad extends AutoCloseable {
                 reader.questions.rewind();
                 requestCount.addAndGet(REQUESTS_AT_A_TIME);
             } catch (IOException e) {
-                // The channel is closed only after a failed reconnect, which must not count as another disconnect.
+                // The channel is closed only after a failed reconnect, which must not count as another
+                // disconnect.
                 if (reader.channel.isOpen()) disconnectCount.incrementAndGet();
                 reconnect(number);
             }
@@ -149,8 +151,8 @@ interface BackgroundLoad extends AutoCloseable {
 
         @Override
         public String summary() {
-            return requestCount + " requests were sent without reading the responses; the brokers closed " + disconnectCount
-                    + " connections";
+            return requestCount + " requests were sent without reading the responses; the brokers closed "
+                    + disconnectCount + " connections";
         }
 
         @Override
@@ -181,7 +183,8 @@ interface BackgroundLoad extends AutoCloseable {
             for (int i = 0; i < count; i++) {
                 var leader = leaders.get(i % leaders.size());
                 var pull = new Pull(leader.getKey(), TOPIC, i / leaders.size() % QUEUES);
-                consumers.start(consumers.connect(leader.getValue()), pull, 0, Pull.LONG_POLL_TIMEOUT, (_, offset) -> offset);
+                consumers.start(
+                        consumers.connect(leader.getValue()), pull, 0, Pull.LONG_POLL_TIMEOUT, (_, offset) -> offset);
             }
         }
 

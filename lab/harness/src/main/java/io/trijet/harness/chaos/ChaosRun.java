@@ -115,7 +115,9 @@ final class ChaosRun {
         var setup = new Trial.Setup(
                 ClusterShape.of(mode, Flush.SYNC), directory, settings, scenario.breaksLinks(), command());
         return Trial.run(setup, progress, trial -> {
-            trial.cluster().keepLogsIn(parentDirectory.resolve("trijet-chaos-logs").resolve(scenario.name() + "-" + mode.word()));
+            trial.cluster()
+                    .keepLogsIn(
+                            parentDirectory.resolve("trijet-chaos-logs").resolve(scenario.name() + "-" + mode.word()));
             return on(trial);
         });
     }
@@ -140,8 +142,10 @@ final class ChaosRun {
                 var tagged = consumer(nameServers, TOPIC, groups.getLast(), tagA, false);
                 var producers = trial.useLoad(SendingApplication.startWithKeys(nameServers, TOPIC, run, PACE));
                 var popping = PoppingApplication.start(grpc(cluster), POPPED, run);
-                var offsetPoller = ConsumerProgress.start(nameServers, new ConsumerProgress.Targets(TOPIC, QUEUES, groups));
-                var leaderPoller = RepeatedTask.withFixedDelay(LEADER_POLL_INTERVAL, "leaders", cluster.leaders()::all)) {
+                var offsetPoller =
+                        ConsumerProgress.start(nameServers, new ConsumerProgress.Targets(TOPIC, QUEUES, groups));
+                var leaderPoller =
+                        RepeatedTask.withFixedDelay(LEADER_POLL_INTERVAL, "leaders", cluster.leaders()::all)) {
             leaderPoller.start();
             awaitStarted(List.of(all, tagged, selecting), producers);
             trial.hold(WARM_UP);

@@ -28,8 +28,8 @@ final class RunJudgement {
 
     private RunJudgement() {}
 
-    /// The events of a run that are not part of the history that `HistoryChecker` checks. `noTopicCreated` is true if the
-    /// run tried to create topics and never succeeded.
+    /// The events of a run that are not part of the history that `HistoryChecker` checks. `noTopicCreated` is true
+    /// if the run tried to create topics and never succeeded.
     record RunCourse(RunLog runLog, List<FaultSpan> faults, FaultScene stage, boolean noTopicCreated) {
         boolean isVoid(boolean mayMiss) {
             if (mayMiss) return faults.stream().noneMatch(FaultSpan::bit);

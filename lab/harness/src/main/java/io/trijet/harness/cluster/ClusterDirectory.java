@@ -52,8 +52,8 @@ public final class ClusterDirectory {
         this(directory, PeerAddresses.direct(), Map.of());
     }
 
-    /// Creates a handle for a cluster's directory. `peerAddresses` gives the addresses at which members reach each other,
-    /// and `settings` override the nodes' default configuration.
+    /// Creates a handle for a cluster's directory. `peerAddresses` gives the addresses at which members reach each
+    /// other, and `settings` override the nodes' default configuration.
     public ClusterDirectory(Path directory, PeerAddresses peerAddresses, Map<String, String> settings) {
         this.directory = directory.toAbsolutePath().normalize();
         this.peerAddresses = peerAddresses;

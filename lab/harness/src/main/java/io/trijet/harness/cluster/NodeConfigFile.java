@@ -17,7 +17,11 @@ final class NodeConfigFile {
     /// Returns the file's text. `members` lists the addresses at which this node reaches the members. The settings
     /// in `overrides` override or follow the defaults; a key such as `zone@n2` applies only to that node.
     static String text(
-            ClusterPlan plan, NodePlan node, String members, ClusterDirectory.Keys keys, Map<String, String> overrides) {
+            ClusterPlan plan,
+            NodePlan node,
+            String members,
+            ClusterDirectory.Keys keys,
+            Map<String, String> overrides) {
         var settings = new LinkedHashMap<String, Object>();
         settings.put("cluster", plan.cluster());
         settings.put("cluster-id", keys.clusterId());

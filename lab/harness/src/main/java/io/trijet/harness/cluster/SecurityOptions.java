@@ -29,8 +29,8 @@ public final class SecurityOptions {
         }
     }
 
-    /// Creates the security files in a new subdirectory of `parentDirectory`. From then on, this process authenticates as the
-    /// clusters' first user.
+    /// Creates the security files in a new subdirectory of `parentDirectory`. From then on, this process
+    /// authenticates as the clusters' first user.
     public Temporary open(Path parentDirectory) throws ClusterException, InterruptedException {
         var place = TemporaryCluster.place(parentDirectory, "trijet-security-");
         var cleanUp = CleanUp.of("remove-security", () -> remove(place));

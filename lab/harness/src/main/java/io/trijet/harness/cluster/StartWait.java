@@ -32,8 +32,9 @@ public final class StartWait {
     private final NodeApiClient http;
     private final WaitPolicy policy;
 
-    /// The policy for waiting until nodes have started. `stallTimeout` is the longest time allowed without progress;
-    /// if it is empty, only a node's exit aborts the wait. `progress` receives a progress message once a second.
+    /// The policy for waiting until nodes have started. `stallTimeout` is the longest time allowed without
+    /// progress; if it is empty, only a node's exit aborts the wait. `progress` receives a progress message once a
+    /// second.
     public record WaitPolicy(Optional<Duration> stallTimeout, Consumer<String> progress) {
         /// Returns the policy for unattended commands and tests: the default timeout, and no progress messages.
         public static WaitPolicy usual() {
@@ -114,7 +115,8 @@ public final class StartWait {
                 .isPresent();
     }
 
-    private StartProgress updateProgress(StartProgress before, List<NodePlan> nodes, long nowNanos) throws InterruptedException {
+    private StartProgress updateProgress(StartProgress before, List<NodePlan> nodes, long nowNanos)
+            throws InterruptedException {
         var signs = new TreeMap<String, Observation>();
         for (var node : nodes) signs.put(node.name(), observe(node));
         return before.next(signs, nowNanos);

@@ -44,7 +44,11 @@ public final class TemporaryCluster implements AutoCloseable {
     /// The options of a cluster: its shape, its directory, how members reach each other, configuration overrides,
     /// and the nodes' hosts if they are not on loopback. The directory may hold a stopped cluster.
     public record Options(
-            ClusterShape shape, Path directory, PeerAddresses peerAddresses, Map<String, String> settings, List<String> hosts) {
+            ClusterShape shape,
+            Path directory,
+            PeerAddresses peerAddresses,
+            Map<String, String> settings,
+            List<String> hosts) {
         public Options {
             settings = Map.copyOf(settings);
             hosts = List.copyOf(hosts);
@@ -57,7 +61,8 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     /// Starts a cluster with the default node command, no relays, and the given configuration overrides.
-    public static TemporaryCluster start(ClusterShape shape, Path parentDirectory, String prefix, Map<String, String> settings)
+    public static TemporaryCluster start(
+            ClusterShape shape, Path parentDirectory, String prefix, Map<String, String> settings)
             throws ClusterException, InterruptedException {
         var options = new Options(shape, place(parentDirectory, prefix), PeerAddresses.direct(), settings);
         return start(options, NodeCommand.ofThisProcess());
@@ -89,8 +94,8 @@ public final class TemporaryCluster implements AutoCloseable {
         }
     }
 
-    /// Returns a unique path in `parentDirectory` without creating it. Register its cleanup before calling `create`, because
-    /// this process may be terminated at any time.
+    /// Returns a unique path in `parentDirectory` without creating it. Register its cleanup before calling
+    /// `create`, because this process may be terminated at any time.
     public static Path place(Path parentDirectory, String prefix) {
         return parentDirectory.toAbsolutePath().resolve(prefix + UUID.randomUUID());
     }

@@ -39,7 +39,8 @@ final class ComparisonTable {
     private static final List<RowDefinition> TOPICS = List.of(
             new RowDefinition("write TPS", result -> Figure.THROUGHPUT.text(result.tps()), Figure.THROUGHPUT),
             new RowDefinition("latency P50 / P99 / P99.9 ms", ComparisonTable::latency, Figure.P99),
-            new RowDefinition("broker CPU s per million", result -> Figure.CPU.text(result.cpuSecondsPerMillion()), Figure.CPU),
+            new RowDefinition(
+                    "broker CPU s per million", result -> Figure.CPU.text(result.cpuSecondsPerMillion()), Figure.CPU),
             new RowDefinition("not acknowledged, without faults", ComparisonTable::notAcknowledged),
             new RowDefinition(
                     "acknowledged, leader killed midway", result -> crash(result, crash -> "" + crash.acknowledged())),

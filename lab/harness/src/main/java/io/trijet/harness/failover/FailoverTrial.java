@@ -134,7 +134,8 @@ final class FailoverTrial {
 
     // ---- Fault on a leader
 
-    private TrialResult runWithFault(RunningTrial runningTrial) throws ClusterException, IOException, InterruptedException {
+    private TrialResult runWithFault(RunningTrial runningTrial)
+            throws ClusterException, IOException, InterruptedException {
         trial.play(settings.fault().steps());
         var fault = trial.last();
         var name = fault.node().name();
@@ -167,13 +168,15 @@ final class FailoverTrial {
                     runningTrial,
                     name,
                     watch,
-                    new FailoverMeasurements(shards(fault, probes), change.phases(probes.firstNanos(busiest)), failedInFlight));
+                    new FailoverMeasurements(
+                            shards(fault, probes), change.phases(probes.firstNanos(busiest)), failedInFlight));
         }
     }
 
     /// Waits until the minimum observation time has passed and every affected shard has acknowledged a send and
     /// delivered to the consumer. Returns false if that times out.
-    private boolean awaitRecovery(InjectedFault fault, LeaderProbes probes, SwitchWatch change, RunningTrial runningTrial)
+    private boolean awaitRecovery(
+            InjectedFault fault, LeaderProbes probes, SwitchWatch change, RunningTrial runningTrial)
             throws ClusterException, IOException, InterruptedException {
         boolean isPaused = settings.fault() == FailoverFault.PAUSE && !settings.watchdog();
         var min = isPaused ? settings.pause().plus(AFTER_THE_PAUSE) : settings.observe();
@@ -225,11 +228,13 @@ final class FailoverTrial {
     /// The measurements of the leader change itself.
     private record FailoverMeasurements(List<ShardResult> shards, Map<String, Long> phases, long failedUnderWay) {}
 
-    private TrialResult result(RunningTrial runningTrial, String struck, ConsumerResult.Watch watch, FailoverMeasurements account)
+    private TrialResult result(
+            RunningTrial runningTrial, String struck, ConsumerResult.Watch watch, FailoverMeasurements account)
             throws ClusterException, IOException, InterruptedException {
         var traffic = runningTrial.traffic();
         var acknowledged = traffic.acknowledged();
-        runningTrial.consumption()
+        runningTrial
+                .consumption()
                 .awaitAll(acknowledged.stream().map(Acknowledged::place).toList(), CONSUMER_CATCH_UP_TIMEOUT);
         var proof = runningTrial.others().prove(trial.verify(runningTrial.topic(), acknowledged));
         return new TrialResult(

@@ -193,8 +193,11 @@ final class NodeDiskFaults {
     private static void transferBack(FaultScene stage, NodePlan node, String brokerName)
             throws IOException, InterruptedException {
         if (!stage.cluster().plan().mode().electsLeaders()) return;
-        var leader =
-                stage.cluster().leaders().of(brokerName).map(Leaders.Leader::node).orElse(node);
+        var leader = stage.cluster()
+                .leaders()
+                .of(brokerName)
+                .map(Leaders.Leader::node)
+                .orElse(node);
         if (leader.equals(node)) return;
         try {
             stage.cluster().http().transfer(leader, brokerName, node.name(), TRANSFERS_WITHIN);

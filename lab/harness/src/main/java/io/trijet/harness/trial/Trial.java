@@ -55,7 +55,12 @@ public final class Trial {
             ClusterShape shape, Path directory, Map<String, String> settings, boolean isRelayed, NodeCommand command) {
         /// Returns a setup with relays and default nodes, in a new subdirectory of `parentDirectory`.
         public static Setup relayed(ClusterShape shape, Path parentDirectory, String prefix) {
-            return new Setup(shape, TemporaryCluster.place(parentDirectory, prefix), Map.of(), true, NodeCommand.ofThisProcess());
+            return new Setup(
+                    shape,
+                    TemporaryCluster.place(parentDirectory, prefix),
+                    Map.of(),
+                    true,
+                    NodeCommand.ofThisProcess());
         }
     }
 

@@ -123,7 +123,8 @@ public final class SendingApplication implements AutoCloseable {
     /// Waits until `wanted` sends are acknowledged. Returns false if no new acknowledgement arrives within the
     /// timeout.
     public boolean awaitAcknowledged(long wanted, Duration stallTimeout) throws InterruptedException {
-        return Polling.whileProgressing(stallTimeout, POLL, this::acknowledgedCount, () -> acknowledgedCount() >= wanted);
+        return Polling.whileProgressing(
+                stallTimeout, POLL, this::acknowledgedCount, () -> acknowledgedCount() >= wanted);
     }
 
     /// Returns the sends that were not acknowledged.

@@ -75,7 +75,8 @@ final class StartProgressTest {
     @Test
     void people_read_which_nodes_wait_for_what() {
         var recovering = new Observation(1, "the log is being recovered", NO_LOG, 0);
-        var progress = after(Map.of("n0", recovering, "n1", recovering, "n2", new Observation(3, "", OptionalLong.of(0), 0)));
+        var progress =
+                after(Map.of("n0", recovering, "n1", recovering, "n2", new Observation(3, "", OptionalLong.of(0), 0)));
         assertThat(progress.describe(2 * SECOND)).isEqualTo("n0, n1: the log is being recovered; n2: ready");
         assertThat(progress.describe(21 * SECOND))
                 .isEqualTo("no progress for 20 s; n0, n1: the log is being recovered; n2: ready");

@@ -40,7 +40,8 @@ final class RepeatedTaskTest {
     @Test
     void what_never_began_is_closed_at_once() {
         var hasRun = new AtomicBoolean();
-        RepeatedTask.withFixedDelay(Duration.ZERO, "test", () -> hasRun.set(true)).close();
+        RepeatedTask.withFixedDelay(Duration.ZERO, "test", () -> hasRun.set(true))
+                .close();
         assertThat(hasRun).isFalse();
     }
 }

@@ -22,8 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The endpoints of level 14, all GET. Validates their parameters and delegates to `Challenge`.
-public record ChallengeEndpoints(
-        Challenge challenge, ClusterObserver observer, Operations operations, ToolRunner tools)
+public record ChallengeEndpoints(Challenge challenge, ClusterObserver observer, Operations operations, ToolRunner tools)
         implements LabServer.Endpoints {
     public static final String PREFIX = "/challenge/level14/";
 

@@ -49,7 +49,8 @@ public final class ClusterGrowth {
     /// The result of adding nodes. `mayFail` is the number of voter failures that the cluster now tolerates.
     public record Grown(List<String> added, List<String> voters, int mayFail) {}
 
-    public ClusterGrowth(Supervisor supervisor, NodeProcesses processes, PeerAddresses peerAddresses, LabHistory history) {
+    public ClusterGrowth(
+            Supervisor supervisor, NodeProcesses processes, PeerAddresses peerAddresses, LabHistory history) {
         this.supervisor = supervisor;
         this.processes = processes;
         this.peerAddresses = peerAddresses;
@@ -169,7 +170,8 @@ public final class ClusterGrowth {
 
     /// Retries the idempotent join request until a member responds, waiting indefinitely for a leader. Only a
     /// repeated rejection is final: the first may be a timeout on a leader that added the nodes anyway.
-    private void requestJoin(List<NodePlan> joining) throws ClusterException, InterruptedException, NodeApiClient.Rejected {
+    private void requestJoin(List<NodePlan> joining)
+            throws ClusterException, InterruptedException, NodeApiClient.Rejected {
         int rejections = 0;
         while (true) {
             supervisor.requireOpen();

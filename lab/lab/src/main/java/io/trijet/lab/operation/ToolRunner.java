@@ -216,8 +216,8 @@ public final class ToolRunner {
             return !AnswerJson.MAPPER.readTree(json).has("type");
         }
 
-        /// Returns the current step: the mode being measured, or the variant of a bug being run. Empty if the line
-        /// reports something else.
+        /// Returns the current step: the mode being measured, or the variant of a bug being run. Empty if the
+        /// line reports something else.
         public static Optional<String> step(String json) {
             var line = AnswerJson.MAPPER.readTree(json);
             if (!line.path("type").asString("").equals("step")) return Optional.empty();

@@ -167,8 +167,8 @@ public final class Evidence implements AutoCloseable {
             toRead = (long) expectation.count() * answering.size();
             var leaderless = leaderless(view);
             var tallies = readAll(answering, expectation, leaderless);
-            boolean areIdentical =
-                    areCaughtUp(first, view) && VerificationResult.areIdentical(http, view.brokerNames(), view.reported());
+            boolean areIdentical = areCaughtUp(first, view)
+                    && VerificationResult.areIdentical(http, view.brokerNames(), view.reported());
             var leader = view.leader(view.plan().firstBrokerName()).map(NodeView::name);
             return VerificationRule.evaluate(expectation.count(), tallies, leader, areIdentical);
         } finally {
@@ -305,8 +305,8 @@ public final class Evidence implements AutoCloseable {
     record UnservedRead(NodeApiClient http, String brokerName, String topic) {
         private static final Duration WITHIN = Duration.ofSeconds(10);
 
-        /// Passes to `reader` the messages that the node stores but cannot serve without a leader. There are none
-        /// if the node has found a leader in the meantime.
+        /// Passes to `reader` the messages that the node stores but cannot serve without a leader. There are
+        /// none if the node has found a leader in the meantime.
         void read(NodePlan node, ReadBack.Reader reader) throws IOException, InterruptedException {
             long from = 0;
             while (true) {

@@ -56,8 +56,8 @@ public final class Sender implements AutoCloseable {
             return perSecond == 0 ? Duration.ZERO : Duration.ofSeconds(1).dividedBy(perSecond);
         }
 
-        /// Returns the time at which the next message is due, given that the previous one was due at `lastNanos`. A
-        /// late sender skips the missed time slots instead of catching up in a burst.
+        /// Returns the time at which the next message is due, given that the previous one was due at
+        /// `lastNanos`. A late sender skips the missed time slots instead of catching up in a burst.
         long nextNanos(long lastNanos, long nowNanos) {
             long next = lastNanos + interval().toNanos();
             return next - nowNanos < 0 ? nowNanos : next;
@@ -171,7 +171,8 @@ public final class Sender implements AutoCloseable {
             acknowledged = keepLedger(run, threads);
         } finally {
             run.isStopped.set(true);
-            // The queue is no longer drained, so clear it: late acknowledgements must not block the streams.
+            // The queue is no longer drained, so clear it: late acknowledgements must not block the
+            // streams.
             run.acknowledged.clear();
             meter.ended();
         }

@@ -58,8 +58,8 @@ public record ClusterSnapshot(
             return answers(nowMillis) ? 0 : Math.max(0, nowMillis - answeredMillis.orElse(sinceMillis));
         }
 
-        /// Returns whether the node last reported being drained. A drained node neither leads nor counts towards a
-        /// quorum until it is restarted.
+        /// Returns whether the node last reported being drained. A drained node neither leads nor counts
+        /// towards a quorum until it is restarted.
         boolean isDrained() {
             return account.filter(ReplicationReport::drained).isPresent();
         }
@@ -88,7 +88,8 @@ public record ClusterSnapshot(
             for (var shard : node.account().map(ReplicationReport::shards).orElse(List.of()))
                 highestTerms.merge(shard.brokerName(), shard.term(), Math::max);
         boolean ran = nodes.stream().anyMatch(node -> node.seen().isRunning());
-        var next = new ClusterSnapshot(view.atMillis(), Optional.of(view.plan()), now, highestTerms, isStarting || !ran);
+        var next =
+                new ClusterSnapshot(view.atMillis(), Optional.of(view.plan()), now, highestTerms, isStarting || !ran);
         return next.isLed() ? new ClusterSnapshot(next.atMillis, next.plan, now, highestTerms, false) : next;
     }
 
@@ -104,8 +105,8 @@ public record ClusterSnapshot(
                 .isPresent();
         long since = isSameState ? before.get().sinceMillis() : atMillis;
         if (seen.account().isPresent()) return new Node(seen, since, Optional.of(atMillis), seen.account());
-        // Keep the last report and its time, even from an earlier process: nothing newer is known about the node's
-        // log.
+        // Keep the last report and its time, even from an earlier process: nothing newer is known about the
+        // node's log.
         return new Node(seen, since, before.flatMap(Node::answeredMillis), before.flatMap(Node::account));
     }
 

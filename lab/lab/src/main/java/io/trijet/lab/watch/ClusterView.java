@@ -106,8 +106,7 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
     }
 
     public boolean isPreparing() {
-        return reported().values().stream()
-                .anyMatch(report -> report.unready().contains(ReplicationReport.PREPARING));
+        return reported().values().stream().anyMatch(report -> report.unready().contains(ReplicationReport.PREPARING));
     }
 
     /// Returns whether every shard has a leader.
@@ -142,8 +141,8 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
     /// Returns the responding nodes' reports on the shard.
     public List<SwitchTimes.NodeShardReport> reports(String brokerName) {
         return nodes.stream()
-                .flatMap(node ->
-                        node.shard(brokerName).stream().map(reported -> new SwitchTimes.NodeShardReport(node.name(), reported)))
+                .flatMap(node -> node.shard(brokerName).stream()
+                        .map(reported -> new SwitchTimes.NodeShardReport(node.name(), reported)))
                 .toList();
     }
 

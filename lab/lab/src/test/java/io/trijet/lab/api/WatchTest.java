@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 final class WatchTest {
     @Test
     void what_the_producer_suffered_is_reported_once_a_second_and_outages_with_their_length() {
-        var meter =
-                new SendMeter.IntervalStats(3, 2, Optional.empty(), Optional.empty(), List.of(new SendMeter.Outage(5_700, 700)));
+        var meter = new SendMeter.IntervalStats(
+                3, 2, Optional.empty(), Optional.empty(), List.of(new SendMeter.Outage(5_700, 700)));
         assertThat(Watch.events(meter, 6_000))
                 .extracting(Draft::kind, Draft::atMillis, Draft::durationMillis)
                 .containsExactly(tuple(Kind.SEND_FAILED, 6_000L, 0L), tuple(Kind.OUTAGE, 5_700L, 700L));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab.api;
 
-import io.trijet.api.answer.DeletionPreview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.trijet.api.answer.AccessPages;
 import io.trijet.api.answer.ConsolePages;
+import io.trijet.api.answer.DeletionPreview;
 import io.trijet.api.answer.HistoryPage;
 import io.trijet.api.answer.MessageDelivery;
 import io.trijet.api.answer.MessagePage;

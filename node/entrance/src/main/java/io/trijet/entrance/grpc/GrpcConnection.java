@@ -90,9 +90,9 @@ final class GrpcConnection extends Http2ConnectionHandler {
         private final GrpcConnections loop;
         private final GrpcClientConnection client;
 
-        /// Configures HTTP/2 without limits on concurrent streams or resets. At a stream limit, clients silently
-        /// queue calls, so sends would wait behind long polls. And in a failover, a client resets every call whose
-        /// deadline passes.
+        /// Configures HTTP/2 without limits on concurrent streams or resets. At a stream limit, clients
+        /// silently queue calls, so sends would wait behind long polls. And in a failover, a client resets
+        /// every call whose deadline passes.
         Builder(GrpcConnections loop, GrpcClientConnection client) {
             this.loop = loop;
             this.client = client;
@@ -108,7 +108,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
             decoderEnforceMaxRstFramesPerWindow(0, 0);
             encoderEnforceMaxRstFramesPerWindow(0, 0);
             validateHeaders(false);
-            // Keep error texts out of our header table: the client chooses its size, and they could fill any size.
+            // Keep error texts out of our header table: the client chooses its size, and they could fill
+            // any size.
             headerSensitivityDetector((name, _) -> GrpcHeaders.isErrorText(name));
             gracefulShutdownTimeoutMillis(-1);
         }
@@ -280,8 +281,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
             countAcknowledgement(ctx);
         }
 
-        /// Charges the acknowledgement that Netty has just written to the connection's memory. Netty alone would
-        /// queue up to 10,000 per connection.
+        /// Charges the acknowledgement that Netty has just written to the connection's memory. Netty alone
+        /// would queue up to 10,000 per connection.
         private void countAcknowledgement(ChannelHandlerContext ctx) {
             limits.countUntil(ctx.write(Unpooled.EMPTY_BUFFER));
         }
@@ -307,8 +308,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
             if (isLast) call.reader().received(Unpooled.EMPTY_BUFFER, true);
         }
 
-        /// Passes a DATA frame to its call, and returns the number of bytes to credit to the flow-control window
-        /// immediately.
+        /// Passes a DATA frame to its call, and returns the number of bytes to credit to the flow-control
+        /// window immediately.
         @Override
         public int onDataRead(ChannelHandlerContext ctx, int streamId, ByteBuf data, int padding, boolean isLast) {
             GrpcCall call = connection().stream(streamId).getProperty(callKey);

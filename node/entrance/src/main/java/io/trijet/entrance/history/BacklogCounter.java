@@ -77,7 +77,8 @@ public final class BacklogCounter {
         }
 
         void add(NodeView.Lag lag) {
-            if (lag.messages() == 0 || !isSubscribed.test(lag.group(), lag.queue().topic())) return;
+            if (lag.messages() == 0
+                    || !isSubscribed.test(lag.group(), lag.queue().topic())) return;
             sum += lag.messages();
             if (isPaused.test(lag.group())) return;
             var earlier = before.getOrDefault(lag.group(), Map.of()).get(lag.queue());

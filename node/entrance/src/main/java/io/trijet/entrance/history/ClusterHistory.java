@@ -30,7 +30,8 @@ public final class ClusterHistory {
 
     /// An event with its origin: the node, the start time of the node's process, and the event's sequence number in
     /// that process.
-    record RecordedEvent(String node, long startedMillis, long number, long atMillis, String kind, String text, String who) {}
+    record RecordedEvent(
+            String node, long startedMillis, long number, long atMillis, String kind, String text, String who) {}
 
     /// Identifies the latest event received from a node.
     public record Cursor(long startedMillis, long number) {}

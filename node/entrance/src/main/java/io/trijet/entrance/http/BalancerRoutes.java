@@ -75,8 +75,8 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
         for (var name : List.of("namesrv", "grpc"))
             Optional.ofNullable(facts.get().addresses().get(name))
                     .map(Address::parse)
-                    .ifPresent(listen ->
-                            ports.add(new BalancerTargets.Port(name, "", listen.port(), reachableAddress(listen, node))));
+                    .ifPresent(listen -> ports.add(
+                            new BalancerTargets.Port(name, "", listen.port(), reachableAddress(listen, node))));
         for (int number = 0; number < Math.max(1, node.addresses().size()); number++) addBroker(number, node, ports);
         removeConflictingVipPorts(ports);
         return new BalancerTargets(

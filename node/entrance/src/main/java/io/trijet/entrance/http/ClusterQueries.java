@@ -88,8 +88,8 @@ record ClusterQueries(NodeQueries node) {
         return submit(node.requiredNode().config().shards().getFirst(), call);
     }
 
-    /// Returns the stored messages that a shard finds. If the lookup fails, the list is empty and `whenUnknown` gets
-    /// the reason.
+    /// Returns the stored messages that a shard finds. If the lookup fails, the list is empty and `whenUnknown`
+    /// gets the reason.
     List<StoredMessage> messages(
             String shard, OperatorCall<List<StoredMessage>> lookup, Consumer<Problem> whenUnknown) {
         var outcome = query(shard, lookup).awaitOutcome();

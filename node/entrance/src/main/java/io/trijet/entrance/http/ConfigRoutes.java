@@ -76,8 +76,8 @@ final class ConfigRoutes {
         send(response, page());
     }
 
-    /// Sets or removes quotas, with the keys of the command line: `{"who":"group:billing","limits":{"out":"50/s"}}`. An
-    /// empty value removes one.
+    /// Sets or removes quotas, with the keys of the command line:
+    /// `{"who":"group:billing","limits":{"out":"50/s"}}`. An empty value removes one.
     private void quota(ServerRequest request, ServerResponse response) {
         var body = ControlChanges.body(access, request);
         ControlChanges.requireKnown(body, "who", "limits");

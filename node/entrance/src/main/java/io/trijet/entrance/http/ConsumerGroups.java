@@ -134,7 +134,8 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
         var topic = Names.deadLetterTopic(group);
         boolean hasDeadLetters = view.shards().getFirst().state().catalog().topic(topic) != null;
         var deadLetters = new LinkedHashMap<String, Pending<SortedMap<QueueKey, QueueRange>>>();
-        if (hasDeadLetters) for (var each : view.shards()) deadLetters.put(each.name(), cluster.queryQueues(each, topic));
+        if (hasDeadLetters)
+            for (var each : view.shards()) deadLetters.put(each.name(), cluster.queryQueues(each, topic));
         return new Queries(group, members, account, progress, deadLetters);
     }
 
@@ -192,8 +193,8 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                     .sum();
             account = broadcasts() ? Optional.empty() : asked.account.await();
             var stats = broadcasts() ? List.<ConsumeStats>of() : await(asked.progress);
-            // A partial sum would be mistaken for the total. An unknown lag marks the dead-letter count as a lower
-            // bound.
+            // A partial sum would be mistaken for the total. An unknown lag marks the dead-letter count as
+            // a lower bound.
             progress = broadcasts() || !missing.isEmpty() ? Optional.empty() : Optional.of(progress(stats));
             oldestMillis = progress.stream()
                     .flatMap(List::stream)

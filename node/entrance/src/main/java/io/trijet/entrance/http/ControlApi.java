@@ -83,8 +83,7 @@ public final class ControlApi implements AutoCloseable {
         this.facts = facts;
         this.metrics = metrics;
         history = new HistoryRecorder(queries, data);
-        checksums =
-                new ChecksumRoute(queries::checksum, queries::isAlive, HttpAnswers::encode, ChecksumRoute.INTERVAL);
+        checksums = new ChecksumRoute(queries::checksum, queries::isAlive, HttpAnswers::encode, ChecksumRoute.INTERVAL);
         var listen = facts.get().config().listening().http();
         var address = resolved(listen, "http-listen");
         boolean isReachable = !address.isLoopbackAddress();
@@ -186,7 +185,8 @@ public final class ControlApi implements AutoCloseable {
 
     private void serve(ServerRequest request, ServerResponse response, Runnable route) {
         largeAnswers.serve(request.path().path(), route);
-        if (request.prologue().method().equals(Method.POST)) new ChangeLog(queries, access).recordIfApplied(request, response);
+        if (request.prologue().method().equals(Method.POST))
+            new ChangeLog(queries, access).recordIfApplied(request, response);
     }
 
     private void failed(ServerRequest request, ServerResponse response, Throwable fault) {

@@ -181,7 +181,9 @@ final class GroupRoutes {
     }
 
     private void setPausedOnEachShard(String group, boolean isPaused) {
-        var configs = node.requiredNode().catalog().groupOnEach(node.requiredNode().config().shards(), group);
+        var configs = node.requiredNode()
+                .catalog()
+                .groupOnEach(node.requiredNode().config().shards(), group);
         var asked = new LinkedHashMap<String, ClusterQueries.PendingCall<?>>();
         configs.forEach((shard, config) ->
                 asked.put(shard, cluster.submitToController(new PauseGroupCall(shard, config, isPaused))));

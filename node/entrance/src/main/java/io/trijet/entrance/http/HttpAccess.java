@@ -138,7 +138,10 @@ final class HttpAccess {
         var host = request.remotePeer().host();
         return Credentials.ofBasic(authorization)
                 .filter(given -> node.rejection(
-                                given, OperatorAccess.AUTHENTICATED, request.path().path(), host)
+                                given,
+                                OperatorAccess.AUTHENTICATED,
+                                request.path().path(),
+                                host)
                         .isEmpty())
                 .map(Credentials::user)
                 .or(() -> personOf(request).map(person -> "person:" + person.name()))

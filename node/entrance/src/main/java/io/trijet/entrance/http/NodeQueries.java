@@ -190,7 +190,8 @@ public final class NodeQueries implements MessageLocator {
     /// nothing, if no other node could take over this node's shards within that time.
     boolean drain(Duration linger) {
         boolean mayLeave = linger.isZero()
-                || NodeQueries.<Boolean>required(LONG_TIMEOUT.plus(linger), answer -> requiredNode().stepDown(linger, answer));
+                || NodeQueries.<Boolean>required(
+                        LONG_TIMEOUT.plus(linger), answer -> requiredNode().stepDown(linger, answer));
         if (mayLeave) required(LONG_TIMEOUT, answer -> requiredNode().drain(() -> answer.accept(true)));
         return mayLeave;
     }
@@ -240,7 +241,8 @@ public final class NodeQueries implements MessageLocator {
     /// Returns the reason why a logged-in person is denied the needed access, or empty if the person's roles grant
     /// it.
     Optional<String> rejection(Person person, OperatorAccess needed, String what, String host) {
-        return requiredNode().access()
+        return requiredNode()
+                .access()
                 .rejection(person.name(), person.roles(), needed, what, host)
                 .map(why -> why + " " + person.explanation());
     }
@@ -265,14 +267,16 @@ public final class NodeQueries implements MessageLocator {
 
     @Override
     public List<Long> positions(String shard, List<QueuePlace> places) {
-        return NodeQueries.<List<Long>>ask(SHORT_TIMEOUT, answer -> requiredNode().positions(shard, places, answer::accept))
+        return NodeQueries.<List<Long>>ask(
+                        SHORT_TIMEOUT, answer -> requiredNode().positions(shard, places, answer::accept))
                 .orElse(List.of());
     }
 
     @Override
     public Optional<Long> storedMillis(String shard, QueuePlace place) {
         var wanted = new QueuePage.Range(place.queue(), new QueuePage.Start.Offset(place.queueOffset()), false, 1);
-        return NodeQueries.<QueuePage>ask(SHORT_TIMEOUT, answer -> requiredNode().queuePage(shard, wanted, answer::accept))
+        return NodeQueries.<QueuePage>ask(
+                        SHORT_TIMEOUT, answer -> requiredNode().queuePage(shard, wanted, answer::accept))
                 .flatMap(page -> page.messages().stream().findFirst())
                 .map(message -> MessageCodec.storeTimestamp(message, 0));
     }

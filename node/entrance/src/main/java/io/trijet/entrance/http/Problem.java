@@ -46,7 +46,8 @@ final class Problem extends RuntimeException {
         return new Problem(500, "Internal error", "the node failed to run the query", "see the node's log");
     }
 
-    /// Throws unless the change was made: 409 with this title if it was rejected, and 504 if it may still take effect.
+    /// Throws unless the change was made: 409 with this title if it was rejected, and 504 if it may still take
+    /// effect.
     static void requireApplied(CallOutcome<?> outcome, String title, String hint) {
         if (outcome instanceof CallOutcome.Rejected<?> rejected)
             throw new Problem(409, title, rejected.message(), hint);

@@ -53,7 +53,8 @@ record RecoveryRoute(NodeQueries queries, HttpAccess access) {
                                 request,
                                 (outcome, newestMillis) -> answer.accept(row(shard, outcome, newestMillis))));
         HttpAnswers.send(
-                response, new RecoveryAnswer(queries.requiredNode().config().self().name(), rows));
+                response,
+                new RecoveryAnswer(queries.requiredNode().config().self().name(), rows));
     }
 
     private static boolean flag(JsonNode body, String field) {

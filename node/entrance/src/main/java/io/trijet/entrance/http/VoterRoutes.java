@@ -103,11 +103,13 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
                 .withLeaving(nodes(body, "leaving"))
                 .withRacks(racks)
                 .withReplicationFactor(
-                        replicationFactor, queries.requiredNode().config().added().count(before));
+                        replicationFactor,
+                        queries.requiredNode().config().added().count(before));
         boolean isNew =
                 !next.nodes().equals(before.nodes()) || !next.placement().equals(before.placement());
         if (isNew) {
-            reject(NodeListRule.needsDown(before, next, queries.requiredNode().config().shards(), down()));
+            reject(NodeListRule.needsDown(
+                    before, next, queries.requiredNode().config().shards(), down()));
             if (ControlChanges.isDryRun(body)) reject(queries.validateNodes(next));
             else change(next, request);
         }

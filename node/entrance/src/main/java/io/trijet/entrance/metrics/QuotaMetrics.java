@@ -13,8 +13,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /// Metrics labelled by quota entity and quota. Cardinality stays low because `QuotaViolations` tracks a bounded number
-/// of
-/// entities.
+/// of entities.
 public final class QuotaMetrics implements MultiCollector {
     private final Supplier<List<QuotaViolations.Total>> violations;
 

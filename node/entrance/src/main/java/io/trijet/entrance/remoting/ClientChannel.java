@@ -369,7 +369,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         boolean hasRoom = clients.unfinishedBytes() <= limits.unfinishedBytes() / 2
                 && !connection.memory().isShort();
         if (isQueued && !closing && !connection.isLeaving()) {
-            if (hasRoom) new UnreadRequests(internalBuffer(), connection, clients, this::dispatch, outbox::onLoop).resume();
+            if (hasRoom)
+                new UnreadRequests(internalBuffer(), connection, clients, this::dispatch, outbox::onLoop).resume();
             else
                 reject(
                         ServerMetric.CLIENT_INBOUND_FULL,

@@ -39,7 +39,8 @@ final class ClientChannels {
         open.add(client);
         if (isCheckScheduled) return;
         isCheckScheduled = true;
-        var _ = loop.scheduleWithFixedDelay(this::checkTimeouts, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = loop.scheduleWithFixedDelay(
+                this::checkTimeouts, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     void closed(ClientChannel client) {

@@ -222,7 +222,10 @@ public final class Listener implements AutoCloseable {
 
     /// Returns the reason if a port should be open but could not be reopened. Thread-safe.
     public Optional<String> trouble() {
-        return ports.stream().map(ClientPort::bindError).flatMap(Optional::stream).findFirst();
+        return ports.stream()
+                .map(ClientPort::bindError)
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     /// Counts a connection of any protocol. Returns false, and closes it, if there are too many or clients are

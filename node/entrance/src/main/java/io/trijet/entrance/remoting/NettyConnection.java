@@ -167,8 +167,9 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         });
     }
 
-    /// Disconnects like `closeGracefully`, but notifies the client immediately even if the socket's loop is blocked. The
-    /// loop closes the socket when it runs again, and drops what the client has sent meanwhile. Thread-safe.
+    /// Disconnects like `closeGracefully`, but notifies the client immediately even if the socket's loop is
+    /// blocked. The loop closes the socket when it runs again, and drops what the client has sent meanwhile.
+    /// Thread-safe.
     void cutOff() {
         closeGracefully();
         SocketShutdown.ofOutput(channel);

@@ -69,10 +69,10 @@ final class HttpNode implements SourceNode {
     @Override
     public KeptFetchResponse kept(String shard, KeptFetchRequest request) throws IOException {
         var point = request.point();
-        var answer = node.get(
-                "/v1/backup/kept?group=" + encoded(shard) + "&after=" + point.end() + "&record=" + point.record()
-                        + "&checksum=" + point.crc() + "&until=" + request.until() + "&file=" + request.file() + "&offset="
-                        + request.offset());
+        var answer = node.get("/v1/backup/kept?group=" + encoded(shard) + "&after=" + point.end() + "&record="
+                + point.record()
+                + "&checksum=" + point.crc() + "&until=" + request.until() + "&file=" + request.file() + "&offset="
+                + request.offset());
         // Version 0.1.0 has no kept messages.
         if (answer.status() == NOT_FOUND) return new KeptFetchResponse.Whole(request.until());
         if (answer.status() == GONE) return new KeptFetchResponse.Unknown();

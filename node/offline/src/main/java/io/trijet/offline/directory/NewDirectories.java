@@ -49,7 +49,8 @@ final class NewDirectories {
                 .containsAll(configs.getFirst().memberAddresses().members().keySet());
         var directoryIds = new TreeMap<NodeId, String>();
         for (var entry : disks.entrySet()) {
-            // Write this marker first: without it, the directory would be mistaken for a replacement of a lost one.
+            // Write this marker first: without it, the directory would be mistaken for a replacement of a
+            // lost one.
             if (!isWhole) ClusterForming.postpone(entry.getValue());
             var contents = source.of(entry.getKey(), entry.getValue());
             directoryIds.put(self(entry.getKey()), format(entry.getKey(), entry.getValue(), contents));

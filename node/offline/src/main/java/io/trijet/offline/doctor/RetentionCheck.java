@@ -89,7 +89,8 @@ final class RetentionCheck {
 
     /// Fetches a response from a node and evaluates it. Returns no findings if the node does not respond, which
     /// `MemberCheck` reports.
-    static <T> List<CheckResult> query(String url, String path, Class<T> type, Function<T, List<CheckResult>> evaluator) {
+    static <T> List<CheckResult> query(
+            String url, String path, Class<T> type, Function<T, List<CheckResult>> evaluator) {
         try (var node = new NodeHttp(url, TIMEOUT, NodeHttp.Access.ofProcess())) {
             var answer = node.get(path);
             if (!DENIALS.contains(answer.status())) return evaluator.apply(answer.read(type));

@@ -61,8 +61,8 @@ public final class Issuer {
                         "CN=Trijet issuer",
                         "-ext",
                         "bc:c=ca:true",
-                        // Strict implementations of RFC 5280, such as Python 3.13 and later, reject a CA without
-                        // the key usage extension.
+                        // Strict implementations of RFC 5280, such as Python 3.13 and later,
+                        // reject a CA without the key usage extension.
                         "-ext",
                         "ku:c=keyCertSign,cRLSign",
                         "-validity",

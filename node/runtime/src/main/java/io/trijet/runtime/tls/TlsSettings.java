@@ -14,7 +14,8 @@ public record TlsSettings(
     /// The client certificate policy of each kind of port. They are separate because HTTP probes and monitoring
     /// rarely have a certificate, and some gRPC clients cannot present one.
     public record ClientAuthPolicy(ClientAuth clients, ClientAuth grpc, ClientAuth http) {
-        public static final ClientAuthPolicy NOBODY = new ClientAuthPolicy(ClientAuth.NONE, ClientAuth.NONE, ClientAuth.NONE);
+        public static final ClientAuthPolicy NOBODY =
+                new ClientAuthPolicy(ClientAuth.NONE, ClientAuth.NONE, ClientAuth.NONE);
 
         private boolean isAnybody() {
             return clients != ClientAuth.NONE || grpc != ClientAuth.NONE || http != ClientAuth.NONE;

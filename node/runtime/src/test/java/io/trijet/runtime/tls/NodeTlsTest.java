@@ -94,7 +94,11 @@ final class NodeTlsTest {
     @Test
     void settings_that_need_a_certificate_say_so() {
         assertThatThrownBy(() -> new TlsSettings(
-                        TlsMode.ENFORCING, TlsMode.DISABLED, false, TlsSettings.ClientAuthPolicy.NOBODY, Optional.empty()))
+                        TlsMode.ENFORCING,
+                        TlsMode.DISABLED,
+                        false,
+                        TlsSettings.ClientAuthPolicy.NOBODY,
+                        Optional.empty()))
                 .hasMessageContaining("tls-certificate");
         var untrusting = new CertificateFiles(
                 TestCertificates.NODE.certificate(), TestCertificates.NODE.key(), Optional.empty(), Optional.empty());

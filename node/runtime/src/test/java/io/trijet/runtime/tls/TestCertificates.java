@@ -73,7 +73,8 @@ public final class TestCertificates {
     /// TLS between members. `whoCloses` gets what must be closed.
     public static PortTls members(TlsMode mode, Consumer<AutoCloseable> whoCloses) throws IOException {
         if (mode == TlsMode.DISABLED) return PortTls.OFF;
-        var settings = new TlsSettings(TlsMode.DISABLED, mode, false, TlsSettings.ClientAuthPolicy.NOBODY, Optional.of(NODE));
+        var settings =
+                new TlsSettings(TlsMode.DISABLED, mode, false, TlsSettings.ClientAuthPolicy.NOBODY, Optional.of(NODE));
         var tls = NodeTls.open(settings, new CountingMeter());
         whoCloses.accept(tls);
         return tls.members();

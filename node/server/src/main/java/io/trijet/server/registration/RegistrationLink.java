@@ -133,7 +133,8 @@ final class RegistrationLink implements Runnable {
             versionMillis = System.currentTimeMillis();
         }
         var answer = client.call(RequestCode.REGISTER_BROKER, wanted.fields(), wanted.body(version, versionMillis));
-        // A name server that rejects registrations but lists this broker name at our addresses is one of our nodes.
+        // A name server that rejects registrations but lists this broker name at our addresses is one of our
+        // nodes.
         if (answer.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED
                 && seen.ownBrokers().stream()
                         .anyMatch(known -> known.brokerName().equals(broker())))

@@ -22,7 +22,8 @@ public final class RegistrationMessageAttack implements FuzzTarget {
         var message = RegistrationMessage.decode(MemorySegment.ofArray(input));
         if (message.isEmpty()) return;
         var again = RegistrationMessage.decode(message.get().encode());
-        if (!again.equals(message)) throw new AssertionError("decoded " + message + ", but the round trip gave " + again);
+        if (!again.equals(message))
+            throw new AssertionError("decoded " + message + ", but the round trip gave " + again);
     }
 
     @Override

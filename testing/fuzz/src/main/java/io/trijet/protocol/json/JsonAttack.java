@@ -30,8 +30,8 @@ public final class JsonAttack implements FuzzTarget {
     }
 
     private static void checkAccessors(JsonObject object) {
-        for (var member :
-                object.members().subList(0, Math.min(MAX_MEMBERS, object.members().size()))) {
+        for (var member : object.members()
+                .subList(0, Math.min(MAX_MEMBERS, object.members().size()))) {
             if (!(member.key() instanceof JsonValue.Text(var name))) continue;
             checkAccessor(() -> object.text(name, ""));
             checkAccessor(() -> object.number(name, 0));

@@ -31,7 +31,8 @@ public final class MemberMessageAttack implements FuzzTarget {
             var header = MemberCodec.header(from);
             var message = MemberCodec.decode(header, from);
             var again = written(header.sender(), header.fingerprint(), message);
-            // Compare the second round trip: the first replaces invalid UTF-8 and writes this build's version.
+            // Compare the second round trip: the first replaces invalid UTF-8 and writes this build's
+            // version.
             var second = new BigEndianReader(MemorySegment.ofArray(again));
             var third = MemberCodec.decode(MemberCodec.header(second), second);
             if (!Arrays.equals(again, written(header.sender(), header.fingerprint(), third)))

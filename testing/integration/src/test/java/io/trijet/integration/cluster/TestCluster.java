@@ -111,7 +111,8 @@ public final class TestCluster implements AutoCloseable {
         Connections.admin(namesrv()).createTopic(topic, queues, Permission.READ_WRITE);
     }
 
-    /// Sends without a break, with a patient client that knows these nodes' name servers; without any, those of all.
+    /// Sends without a break, with a patient client that knows these nodes' name servers; without any, those of
+    /// all.
     public SendingApplication send(String topic, SendingApplication.Pace pace, NodePlan... nodes)
             throws MQClientException {
         var known = Stream.of(nodes).map(NodePlan::namesrvAddress).collect(Collectors.joining(";"));
@@ -125,7 +126,8 @@ public final class TestCluster implements AutoCloseable {
         return Programs.run(Programs.line("tools", completed(arguments)));
     }
 
-    /// Like `trijet`, but in this process, which saves the start of a JVM. The command must not read standard input.
+    /// Like `trijet`, but in this process, which saves the start of a JVM. The command must not read standard
+    /// input.
     public String trijetHere(String... arguments) {
         return Programs.runHere(Main.class, completed(arguments)).replaceFirst("\n", " ");
     }
@@ -336,8 +338,8 @@ public final class TestCluster implements AutoCloseable {
 
     // ---- The proof
 
-    /// Nothing acknowledged is lost, misplaced or out of order on these nodes, or without names on any; they hold the
-    /// same bytes, and no term had two leaders.
+    /// Nothing acknowledged is lost, misplaced or out of order on these nodes, or without names on any; they hold
+    /// the same bytes, and no term had two leaders.
     public VerificationResult requireSound(String topic, List<Acknowledged> acknowledged, String... names)
             throws Exception {
         assertThat(acknowledged).isNotEmpty();

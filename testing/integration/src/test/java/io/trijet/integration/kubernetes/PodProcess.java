@@ -105,7 +105,8 @@ final class PodProcess {
         Files.setPosixFilePermissions(Files.writeString(file, text), PosixFilePermissions.fromString("rw-r--r--"));
     }
 
-    /// The command `trijet`, for which `-c` stands in for /etc/trijet/trijet.conf, and the names of pods and Service.
+    /// The command `trijet`, for which `-c` stands in for /etc/trijet/trijet.conf, and the names of pods and
+    /// Service.
     private void writeImage() throws IOException {
         var launcher = Files.createDirectories(directory.resolve("bin")).resolve("trijet");
         Files.writeString(launcher, """

@@ -222,8 +222,8 @@ final class AlertsTest {
                 directory.resolve("watchdog.log"), Programs.node().line("server", "--watchdog", "-c", configuration));
     }
 
-    /// The node is killed, then its disk fails. Each time the watchdog starts it again, and the new process tells why
-    /// the last one ended.
+    /// The node is killed, then its disk fails. Each time the watchdog starts it again, and the new process tells
+    /// why the last one ended.
     private void failTwice(BackgroundCommand watchdog, Prometheus prometheus, DefaultMQProducer producer)
             throws Exception {
         awaitUp(prometheus, 3);
@@ -261,8 +261,8 @@ final class AlertsTest {
                 "fallocate", "-l", Long.toString(bytes), volume.resolve("fill").toString());
     }
 
-    /// A node alone has an old certificate and an archive whose directory is missing. It is started with its clock two
-    /// days ahead, and then the clock is put right.
+    /// A node alone has an old certificate and an archive whose directory is missing. It is started with its clock
+    /// two days ahead, and then the clock is put right.
     private void misleadNode() throws Exception {
         var certificates = directory.resolve("certificates");
         issue(certificates);

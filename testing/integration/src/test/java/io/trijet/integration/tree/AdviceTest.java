@@ -49,7 +49,10 @@ final class AdviceTest {
     void nodes_name_commands_that_servers_have() {
         var nodes = List.of(
                 "api",
-                "broker", "cluster", "controller", "dispatch",
+                "broker",
+                "cluster",
+                "controller",
+                "dispatch",
                 "session",
                 "http",
                 "protocol",

@@ -42,7 +42,8 @@ public final class BurstSends {
         return sends.stream().filter(send -> send.outcome == SendOutcome.OK).count();
     }
 
-    public void check(ReplicaContents replica, Map<String, Long> starts, Guarantee guarantee, Consumer<String> violated) {
+    public void check(
+            ReplicaContents replica, Map<String, Long> starts, Guarantee guarantee, Consumer<String> violated) {
         var stored = new ReplicaMessages(replica);
         for (var send : sends) {
             boolean isOwed =

@@ -97,8 +97,8 @@ public final class EditHistory {
         return new Linearization<>(operations).firstUnexplained(Map.of());
     }
 
-    /// Returns whether an earlier state already had the edit's result. Without elections, a replaced leader may still
-    /// have that state, and acknowledges the edit without writing a record.
+    /// Returns whether an earlier state already had the edit's result. Without elections, a replaced leader may
+    /// still have that state, and acknowledges the edit without writing a record.
     private boolean wasInEffectEarlier(Attempt attempt) {
         return shown.entrySet().stream()
                 .anyMatch(state -> state.getValue() <= attempt.startNanos && attempt.edit.isInEffect(state.getKey()));
@@ -114,7 +114,8 @@ public final class EditHistory {
                 "the state " + seen);
     }
 
-    /// Models an attempt. An edit that is already in effect succeeds whatever it expects, so that it can be repeated.
+    /// Models an attempt. An edit that is already in effect succeeds whatever it expects, so that it can be
+    /// repeated.
     private static Linearization.Operation<Map<String, String>> write(
             Attempt attempt, Optional<Map<String, String>> expected, boolean mayBeSkipped) {
         return new Linearization.Operation<>(

@@ -33,7 +33,8 @@ public final class PoppedMessages {
         @Override
         public String toString() {
             var given = deliveries.stream()
-                    .map(delivery -> delivery.given.attempt() + " by " + delivery.pop.node() + " in " + delivery.pop.span())
+                    .map(delivery ->
+                            delivery.given.attempt() + " by " + delivery.pop.node() + " in " + delivery.pop.span())
                     .toList();
             return "attempts " + given + ", " + acknowledged + ", " + postponed;
         }
@@ -73,7 +74,8 @@ public final class PoppedMessages {
         history.of(ClientCall.Postpone.class)
                 .filter(call -> call.group().equals(group))
                 .forEach(call -> of(call.queue(), call.queueOffset()).postponed.add(call));
-        timelines.values()
+        timelines
+                .values()
                 .forEach(timeline -> timeline.deliveries.sort(
                         Comparator.comparingInt(delivery -> delivery.given().attempt())));
     }
@@ -147,7 +149,8 @@ public final class PoppedMessages {
         Set<String> ids = ids(dead);
         Map<String, Integer> given = new TreeMap<>();
         for (var timeline : timelines.values())
-            for (var delivery : timeline.deliveries) given.merge(delivery.given.message().id(), delivery.given.attempt(), Math::max);
+            for (var delivery : timeline.deliveries)
+                given.merge(delivery.given.message().id(), delivery.given.attempt(), Math::max);
         for (var id : ids) {
             int known = given.getOrDefault(id, 0);
             if (known + lost.size() < attempts)

@@ -50,8 +50,7 @@ public final class RecoveriesKeepTheRest {
         if (!isThere) violated.accept(new Violation("acknowledged after a recovery survives", send + " is missing"));
         given.forEach((group, ids) -> {
             if (isThere && !ids.contains(send.id()))
-                violated.accept(
-                        new Violation("no consumer skips after a recovery", group + " never received " + send));
+                violated.accept(new Violation("no consumer skips after a recovery", group + " never received " + send));
         });
     }
 

@@ -84,8 +84,8 @@ final class LegacyEdits {
                 && patch.equals(ConfigPatch.allOf(patch.applyTo(initial)));
     }
 
-    /// Writes groups without downloading the list of all groups. The result has no differences, because the previous
-    /// configs are unknown.
+    /// Writes groups without downloading the list of all groups. The result has no differences, because the
+    /// previous configs are unknown.
     private CompletableFuture<EditResult> overwrite(List<Edit> edits) {
         return calls.result(LegacyCalls.done()
                 .thenRun(() -> edits.forEach(this::merge))

@@ -40,7 +40,8 @@ record LegacyWrites(LegacyCalls calls) {
                 .toList();
         return LegacyCalls.sequentially(calls.brokers(), broker -> putGroups(broker, groups))
                 .thenCompose(_ -> LegacyCalls.sequentially(atOnce, this::createAtOnce))
-                .thenCompose(_ -> LegacyCalls.sequentially(calls.brokers(), broker -> putTopics(broker, topics, atOnce)))
+                .thenCompose(
+                        _ -> LegacyCalls.sequentially(calls.brokers(), broker -> putTopics(broker, topics, atOnce)))
                 .thenCompose(_ -> LegacyCalls.sequentially(edits, this::send));
     }
 
@@ -112,7 +113,8 @@ record LegacyWrites(LegacyCalls calls) {
         var body = Json.writeBytes(
                 JsonObject.builder().put(member, configs, JsonBody::toJson).build());
         return calls.send(broker, listCode, Fields.builder(), body).thenCompose(response -> {
-            if (response.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) return LegacyCalls.sequentially(configs, putOne);
+            if (response.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED)
+                return LegacyCalls.sequentially(configs, putOne);
             calls.requireWritten(response);
             return LegacyCalls.done();
         });

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The violation counts of the checks, with the first few examples of each. Owned by one `HistoryChecker` until it is returned.
+/// The violation counts of the checks, with the first few examples of each. Owned by one `HistoryChecker` until it is
+/// returned.
 public final class Findings {
     private static final int MAX_EXAMPLES = 5;
 
@@ -53,9 +54,9 @@ public final class Findings {
                 ViolationKind.GAPS,
                 ViolationKind.NEVER_ASKED);
 
-        /// Returns the guarantee that applies to a run. `isMasterReplaced` means that an operator promoted another
-        /// node or that the master's disk was replaced; `wasMasterAlone`, that a master was observed without a
-        /// replica.
+        /// Returns the guarantee that applies to a run. `isMasterReplaced` means that an operator promoted
+        /// another node or that the master's disk was replaced; `wasMasterAlone`, that a master was observed
+        /// without a replica.
         public static Guarantee of(ClusterMode mode, boolean isMasterReplaced, boolean wasMasterAlone) {
             if (mode == ClusterMode.ASYNC && isMasterReplaced)
                 return new Guarantee(LOST_WITH_THE_MASTER, "loss of what only the replaced master had");

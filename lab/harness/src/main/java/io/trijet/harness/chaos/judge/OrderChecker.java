@@ -85,7 +85,8 @@ public final class OrderChecker {
         var ids = new HashSet<SentMessageId>();
         for (var delivery : first.values()) {
             var message = delivery.id().flatMap(id -> Optional.ofNullable(messages.get(id)));
-            if (message.isEmpty()) findings.add(ViolationKind.UNSTABLE_READS, delivery.group() + " got " + delivery.place());
+            if (message.isEmpty())
+                findings.add(ViolationKind.UNSTABLE_READS, delivery.group() + " got " + delivery.place());
             else {
                 ids.add(message.get().id());
                 checkWanted(delivery, message.get());

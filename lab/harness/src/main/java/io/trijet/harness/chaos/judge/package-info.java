@@ -2,8 +2,8 @@
 /// The checks of a chaos run, applied to the history recorded during the run and the data read back after it. All are
 /// pure.
 ///
-/// Start with `HistoryChecker` (the recorded history, and the checks) and `Findings` (the violations counted, and which of them
-/// a mode allows).
+/// Start with `HistoryChecker` (the recorded history, and the checks) and `Findings` (the violations counted, and which
+/// of them a mode allows).
 @NullMarked
 package io.trijet.harness.chaos.judge;
 

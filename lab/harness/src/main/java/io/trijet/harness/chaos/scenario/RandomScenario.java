@@ -57,7 +57,11 @@ public final class RandomScenario {
             steps.add(new Step.Inject(kind, target));
             if (isPromoted && target == FaultTarget.LEADER) steps.add(new Step.Promote());
             steps.add(new Step.Hold(hold));
-            if (isDouble && !kind.destroysReplica() && !second.destroysReplica() && mayJoin(kind, second) && isPossible(second)) {
+            if (isDouble
+                    && !kind.destroysReplica()
+                    && !second.destroysReplica()
+                    && mayJoin(kind, second)
+                    && isPossible(second)) {
                 steps.add(new Step.Inject(second, secondTarget));
                 steps.add(new Step.Hold(secondHold));
             }

@@ -321,8 +321,10 @@ final class HistoryCheckerTest {
         first.removeLast();
         var findings = judged();
 
-        assertThat(Guarantee.of(ClusterMode.ASYNC, true, false).isKept(findings)).isTrue();
-        assertThat(Guarantee.of(ClusterMode.ASYNC, false, true).isKept(findings)).isFalse();
+        assertThat(Guarantee.of(ClusterMode.ASYNC, true, false).isKept(findings))
+                .isTrue();
+        assertThat(Guarantee.of(ClusterMode.ASYNC, false, true).isKept(findings))
+                .isFalse();
         assertThat(Guarantee.of(ClusterMode.SYNC, true, true).isKept(findings)).isFalse();
         assertThat(Guarantee.of(ClusterMode.RAFT, true, true).isKept(findings)).isFalse();
     }
@@ -344,6 +346,7 @@ final class HistoryCheckerTest {
         sent.add(without(4, AckStatus.FAILED));
         store(4, 4);
 
-        assertThat(Guarantee.of(ClusterMode.ASYNC, true, false).isKept(judged())).isFalse();
+        assertThat(Guarantee.of(ClusterMode.ASYNC, true, false).isKept(judged()))
+                .isFalse();
     }
 }

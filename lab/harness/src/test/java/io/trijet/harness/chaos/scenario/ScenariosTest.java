@@ -37,7 +37,8 @@ final class ScenariosTest {
             for (var step : steps) {
                 switch (step) {
                     case Step.Inject strike -> {
-                        if (strike.kind().destroysReplica()) assertThat(isSettled).isTrue();
+                        if (strike.kind().destroysReplica())
+                            assertThat(isSettled).isTrue();
                         assertThat(broken).noneMatch(earlier -> earlier.kind().destroysReplica());
                         broken.add(strike);
                         isSettled = false;
