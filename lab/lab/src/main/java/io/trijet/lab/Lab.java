@@ -96,7 +96,7 @@ public final class Lab implements AutoCloseable {
     /// through relays that can inject network faults.
     public record Supervision(boolean watchdog, boolean restarts, boolean relays) {}
 
-    /// Parts of the lab that serve callers, or that observe the cluster on threads of their own.
+    /// The lab's HTTP server and background services, which are stopped first at shutdown.
     private record Front(
             LabServer server, Watch watch, EventStream events, ToolRunner tools, Optional<Watchdog> watchdog) {
         /// Stops the lab's server and background threads, so that no new work starts.

@@ -181,8 +181,9 @@ public final class Main {
             return 0;
         }
 
-        /// Returns the load balancer's ports; empty if it is disabled or the mode has no elections. With
-        /// `--first-port`, claims a second block, because the cluster's block has no spare ports.
+        /// Returns the load balancer's ports; empty if it is disabled or the mode is not raft. With
+        /// `--first-port`, the ports come from a separate free range, because the cluster's range has none to
+        /// spare.
         private Optional<OneAddress> oneAddress(ClusterPlan plan) throws ClusterException {
             if (noBalancer || !plan.mode().electsLeaders()) return Optional.empty();
             if (place.firstPort.isEmpty()) return Optional.of(OneAddress.standard());
@@ -215,8 +216,8 @@ public final class Main {
             }
         }
 
-        /// Starts the cluster, and returns the leader of each shard that has one. There is no timeout: only a
-        /// node's exit or Ctrl-C aborts the wait.
+        /// Starts the cluster, and returns the leader of each shard that has one. Waits for the nodes without a
+        /// timeout, unless one exits or the user presses Ctrl-C.
         private static Map<String, String> start(Lab lab, ClusterPlan plan)
                 throws ClusterException, InterruptedException {
             try (var line = StartLine.onError()) {

@@ -37,9 +37,11 @@ public record ApiAccess(Optional<String> token, List<Path> tokenFiles, User user
         return token.map(ApiAccess::bearer);
     }
 
-    /// Returns the `Authorization` headers to try, in order, after a server has rejected a request and named its
-    /// `tokenFile`. The user's credentials come before the token in the local file of that name, so that changes
-    /// are attributed to the user, and because that file holds a different token on every machine.
+    /// Returns the `Authorization` headers to try after a 401 response, in order: the configured token files, the
+    /// user's credentials, and the server's own token if the server is on this machine. `tokenFile` is that token's
+    /// path, taken from the response.
+    ///
+    /// The server's token comes last, because it does not identify the user and is valid on only one machine.
     List<String> authorizations(String host, String tokenFile) throws IOException {
         if (token.isPresent()) return List.of();
         var found = new ArrayList<String>();
@@ -57,8 +59,8 @@ public record ApiAccess(Optional<String> token, List<Path> tokenFiles, User user
         return "Bearer " + token;
     }
 
-    /// Reads the local node's token from the path that a server named. The server is not trusted: only a file
-    /// called `http-token` is read, and only a well-formed token is returned.
+    /// Reads a local node's API token from the path given in its 401 response. A malicious server could name any
+    /// file, so the file must be called `http-token` and contain a well-formed token.
     private static Optional<String> ownToken(String named) {
         try {
             var file = Path.of(named);

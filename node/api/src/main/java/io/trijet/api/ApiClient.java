@@ -28,7 +28,7 @@ import javax.net.ssl.SSLException;
 /// If a server requires authentication, the request is retried with the credentials that `ApiAccess` has for it.
 ///
 /// Throws `HttpTimeoutException` if a response is not complete in time, `TlsFailure` if the TLS handshake fails, and
-/// `ConnectException` if no connection can be established.
+/// `ConnectException` if the connection cannot be established or breaks.
 public final class ApiClient implements AutoCloseable {
     /// Extra time for the first TLS connection of a process, which loads hundreds of classes and can take seconds
     /// on a busy machine. The JDK counts the handshake towards the connect timeout.

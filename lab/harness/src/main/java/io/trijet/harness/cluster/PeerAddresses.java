@@ -9,12 +9,13 @@ public interface PeerAddresses {
     /// Returns the address at which `from` reaches `to`. Called whenever the configuration files are written.
     String address(NodePlan from, NodePlan to) throws IOException;
 
-    /// Returns the single address at which all running members reach a new member.
+    /// Returns the address to advertise for a node that joins a running cluster. All existing members connect to
+    /// this one address.
     default String addressForAll(NodePlan to, NodeProcesses running) throws IOException {
         return to.memberAddress();
     }
 
-    /// Returns the mapping without relays: each node is reached at its own address.
+    /// Returns an instance that connects the nodes directly, without fault-injecting proxies between them.
     static PeerAddresses direct() {
         return (_, to) -> to.memberAddress();
     }

@@ -27,8 +27,8 @@ public record PortBlock(int first, ServerSocket socket) implements AutoCloseable
         return claimOutside(0);
     }
 
-    /// Claims a free block that does not overlap the `SIZE` ports from `taken` on, which may be reserved but not
-    /// bound yet.
+    /// Claims a free block of ports, avoiding the block that starts at port `taken`. That block belongs to a
+    /// cluster whose ports may look free because it has not started yet.
     public static PortBlock claimOutside(int taken) throws ClusterException {
         var random = new Random();
         for (int i = 1; ; i++) {

@@ -8,7 +8,8 @@ import java.util.stream.IntStream;
 /// older clients use by default. `isDense`: the ports are consecutive, in a `PortBlock`.
 public record PortPlan(
         int lab, int firstHttp, int firstNamesrv, int firstGrpc, int firstMember, int firstBroker, boolean isDense) {
-    /// The offset of the first gRPC port in a block, after the ports of all shards.
+    /// The offset of the first gRPC port within a cluster's `PortBlock`. The gRPC ports come after all broker
+    /// ports.
     private static final int GRPC_IN_BLOCK = PortBlock.SIZE - 10;
 
     private static final int NODE_STEP = 10;
@@ -54,8 +55,8 @@ public record PortPlan(
                 .toList();
     }
 
-    /// Returns the client port with the given index in a port block. Two of every four ports are skipped, because
-    /// RocketMQ's VIP channel uses the client port minus 2.
+    /// Returns the n-th broker port in a `PortBlock`, at offsets 0, 1, 4, 5, 8 and so on. The gaps are for
+    /// RocketMQ's VIP channel, which uses the broker port minus 2.
     private int dense(int number) {
         return firstBroker + number / 2 * 4 + number % 2;
     }

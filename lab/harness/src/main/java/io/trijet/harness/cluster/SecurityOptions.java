@@ -21,7 +21,7 @@ public final class SecurityOptions {
         return users || tls;
     }
 
-    /// The security files of temporary clusters. Closing deletes them.
+    /// The credentials and TLS certificates generated for temporary clusters. Closing this deletes their files.
     public record Temporary(ClusterSecurity security, CleanUp cleanUp) implements AutoCloseable {
         @Override
         public void close() {
@@ -29,8 +29,8 @@ public final class SecurityOptions {
         }
     }
 
-    /// Creates the security files in a new subdirectory of `parentDirectory`. From then on, this process
-    /// authenticates as the clusters' first user.
+    /// Generates the requested credentials and TLS certificates in a new subdirectory of `parentDirectory`, and
+    /// configures this process's clients to use them.
     public Temporary open(Path parentDirectory) throws ClusterException, InterruptedException {
         var place = TemporaryCluster.place(parentDirectory, "trijet-security-");
         var cleanUp = CleanUp.of("remove-security", () -> remove(place));

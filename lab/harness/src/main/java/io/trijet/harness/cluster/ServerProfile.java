@@ -24,7 +24,8 @@ public final class ServerProfile {
         return command.with(String.join(" ", JVM_OPTIONS));
     }
 
-    /// Throws unless the running node's thread names show four event loops and G1.
+    /// Verifies that a running node really uses this profile's four event loops and the G1 collector, and throws
+    /// otherwise. Both are detected from the process's thread names.
     public static void require(NodeProcess node) throws ClusterException, IOException {
         List<String> names;
         try (var threads = Files.list(Path.of("/proc/" + node.pid() + "/task"))) {

@@ -14,8 +14,8 @@ public record ShortProcess(boolean succeeded, String output) {
     private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(1);
     private static final long POLL_MILLIS = 200;
 
-    /// Runs a command; the result's `succeeded` is true if it exited with code 0. The timeout limits only the time
-    /// without CPU use, because work takes longer on a busy machine.
+    /// Runs a command, and returns its output and whether it exited with code 0. The command is killed if it uses
+    /// no CPU for `idleTimeout`. There is no overall timeout, because a command can be slow on a busy machine.
     public static ShortProcess run(List<String> line, Duration idleTimeout) throws IOException, InterruptedException {
         var process = new ProcessBuilder(line).redirectErrorStream(true).start();
         process.getOutputStream().close();

@@ -41,8 +41,8 @@ public final class SilentConnection implements Closeable {
         }
     }
 
-    /// Returns whether the connection is still open. A node sends nothing unsolicited, so a read can only find the
-    /// end of the stream.
+    /// Returns whether the connection is still open, by trying a non-blocking read. The read cannot swallow data,
+    /// because the node has no request to respond to.
     public boolean isOpen() {
         try {
             return channel.read(ByteBuffer.allocate(1)) >= 0;

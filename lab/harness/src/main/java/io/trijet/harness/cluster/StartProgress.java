@@ -16,14 +16,15 @@ import java.util.stream.Collectors;
 ///
 /// `marks` is each node's state when it last advanced, `latest` its current state.
 public record StartProgress(Map<String, Observation> marks, Map<String, Observation> latest, long movedNanos) {
-    /// The CPU time that counts as progress. An idle node takes more than a minute to use this much.
+    /// The CPU time that a starting node must use to count as making progress. An idle node takes more than a
+    /// minute to use this much.
     private static final long WORK_NANOS = Duration.ofSeconds(1).toNanos();
     /// The shortest stall that the progress text mentions.
     private static final Duration MIN_REPORTED_STALL = Duration.ofSeconds(15);
 
-    /// One observation of a starting node. `waitsFor` is the reason it gives for not being ready; empty if it is
-    /// ready. `logEnds`: the sum of the ends of its logs; empty until it reports them. `cpuNanos`: the CPU time of
-    /// its process so far.
+    /// One observation of a starting node. `waitsFor` is its reason for not being ready, or empty if it is ready.
+    /// `logEnds` is the sum of its logs' end positions, or empty until it reports them. `cpuNanos` is its CPU time
+    /// so far.
     public record Observation(long pid, String waitsFor, OptionalLong logEnds, long cpuNanos) {
         private boolean isFurtherThan(Observation before) {
             return pid != before.pid
@@ -32,7 +33,8 @@ public record StartProgress(Map<String, Observation> marks, Map<String, Observat
                     || (logEnds.isEmpty() && cpuNanos - before.cpuNanos >= WORK_NANOS);
         }
 
-        /// Removes digits, because some reasons include the elapsed seconds.
+        /// Removes the digits from a node's status message before it is compared with the previous one. Some
+        /// messages include the elapsed seconds, and a change in those must not count as progress.
         private static String withoutNumbers(String words) {
             return words.replaceAll("[0-9]+", "");
         }
@@ -55,7 +57,8 @@ public record StartProgress(Map<String, Observation> marks, Map<String, Observat
         for (var entry : observations.entrySet()) {
             var mark = marks.get(entry.getKey());
             boolean isFurther = mark == null || entry.getValue().isFurtherThan(mark);
-            // Keep the old mark until the node advances, so that small amounts of CPU time add up.
+            // Keep the old observation until the node makes progress, so that small amounts of CPU time add
+            // up.
             next.put(entry.getKey(), isFurther ? entry.getValue() : mark);
             hasMoved |= isFurther;
         }

@@ -107,8 +107,9 @@ public final class StartWait {
         return Optional.empty();
     }
 
-    /// Returns whether the wait has timed out. The total time is limited too, because under load the logs keep
-    /// growing even if a start is stuck.
+    /// Returns whether the nodes have made no progress for too long, or the total wait is too long. The second
+    /// limit is needed because client traffic grows the logs, which looks like progress even if a node's startup is
+    /// stuck. Always false if the policy has no timeout.
     private boolean isOver(Duration standstill, Duration waited) {
         return policy.stallTimeout()
                 .filter(max -> standstill.compareTo(max) > 0 || waited.compareTo(LONGEST) > 0)

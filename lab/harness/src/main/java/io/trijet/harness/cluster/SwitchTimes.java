@@ -19,7 +19,8 @@ import java.util.TreeMap;
 public record SwitchTimes(Map<Step, Long> millis) {
     public static final SwitchTimes NONE = new SwitchTimes(Map.of());
 
-    /// The steps of a leader change, in order, each with the name of the phase that it ends.
+    /// The milestones of a leader change, in order. Each holds the name under which the time since the previous
+    /// milestone is reported.
     enum Step {
         DETECTED("detectMillis"),
         ELECTED("electMillis"),
@@ -36,11 +37,12 @@ public record SwitchTimes(Map<Step, Long> millis) {
     /// One node's report on one shard.
     public record NodeShardReport(String node, ShardReport shard) {}
 
-    /// The leader change to time: from the node `from` to the leader of `term`, starting at `sinceMillis` or later.
+    /// Identifies the leader change to measure. `from` is the old leader, and `term` is the new leader's term.
+    /// Events before `sinceMillis` are ignored.
     public record Switch(String from, long term, long sinceMillis) {}
 
-    /// Returns these times merged with those in the nodes' current reports. Nodes report only recent leadership
-    /// events, so earlier reports may have had events that are now missing.
+    /// Returns a copy updated with the leader change's event times from the nodes' latest reports. Times recorded
+    /// earlier are kept, because a node reports only its most recent events.
     public SwitchTimes and(Switch wanted, List<NodeShardReport> reports) {
         var times = new TreeMap<>(millis);
         for (var report : reports) for (var change : report.shard().changes()) note(times, wanted, change);
@@ -77,8 +79,8 @@ public record SwitchTimes(Map<Step, Long> millis) {
         return at == null ? OptionalLong.empty() : OptionalLong.of(at);
     }
 
-    /// Returns the duration of each phase, in order. A phase starts at the end of the previous observed one; the
-    /// first starts at `faultMillis`, if present.
+    /// Returns the duration of each observed phase of the leader change, in order. The first phase is measured from
+    /// the time of the fault, and is omitted if that time is unknown.
     public Map<String, Long> phases(OptionalLong faultMillis) {
         var phases = new LinkedHashMap<String, Long>();
         var begin = faultMillis;

@@ -32,7 +32,7 @@ public final class TemporaryCluster implements AutoCloseable {
         this.hosts = options.hosts();
         this.plan = plan(options.shape(), options.directory());
         this.directory = new ClusterDirectory(options.directory(), options.peerAddresses(), options.settings());
-        // The watchdog is not notified of pauses.
+        // Let the watchdog probe paused nodes too, so that it treats them as hung.
         this.processes = new NodeProcesses(command, NodeProcess::isAlive);
         this.cleanUp = CleanUp.of("remove-cluster", this::remove);
     }
@@ -94,8 +94,8 @@ public final class TemporaryCluster implements AutoCloseable {
         }
     }
 
-    /// Returns a unique path in `parentDirectory` without creating it. Register its cleanup before calling
-    /// `create`, because this process may be terminated at any time.
+    /// Returns a unique path in `parentDirectory` without creating it. The caller can then register the cleanup
+    /// first, so that no directory is left behind if this process is terminated.
     public static Path place(Path parentDirectory, String prefix) {
         return parentDirectory.toAbsolutePath().resolve(prefix + UUID.randomUUID());
     }

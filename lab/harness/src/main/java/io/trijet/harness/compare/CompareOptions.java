@@ -89,8 +89,8 @@ public final class CompareOptions {
         return new Comparison.Options(parsed, flush, trial, below, runs, rocketMq);
     }
 
-    /// Runs the comparison while the nodes of a running lab are paused. Returns exit code 0 once everything is
-    /// measured, regardless of the results.
+    /// Runs the comparison and prints the results. If a lab is running on this machine, its nodes are stopped
+    /// meanwhile to free the CPU. The exit code is 0 regardless of the results.
     public int run(Comparison.Options options, Output output, PrintWriter progress, LabPause lab)
             throws Failure, InterruptedException {
         if (!noReport) requireWritable();
@@ -109,7 +109,8 @@ public final class CompareOptions {
         return ExitCode.DONE;
     }
 
-    /// Returns the object to print as JSON: the whole comparison, or the mode's result if there is only one.
+    /// Returns the object to print as JSON. This is the whole comparison, unless it has only one result, which is
+    /// then printed alone.
     private static Object forPrograms(Comparison.Result result) {
         return result.modes().size() == 1 ? result.modes().getFirst() : result;
     }

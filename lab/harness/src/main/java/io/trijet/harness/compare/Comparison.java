@@ -35,9 +35,9 @@ public record Comparison(@JsonProperty("wish") Options options) {
         }
     }
 
-    /// All results, with the command, machine and software that produced them. Its JSON is the output of `bench
-    /// --compare -o json`. For each mode, `modes` has Trijet's result, followed by the other product's if there is
-    /// one; `ratios` compare the two.
+    /// The output of `bench --compare -o json`: all results, with the command, machine and software that produced
+    /// them. If RocketMQ is measured too, each of Trijet's results in `modes` is followed by RocketMQ's, and
+    /// `ratios` compares each pair.
     public record Result(
             String command, Machine machine, List<String> software, List<ModeResult> modes, List<Ratio> ratios) {
         public Result {
@@ -64,7 +64,8 @@ public record Comparison(@JsonProperty("wish") Options options) {
 
         void done(ModeResult result);
 
-        /// Returns the progress display for the steps that count messages.
+        /// Returns the progress indicator that shows how many messages have been sent in the contender's
+        /// benchmark.
         Progress progress(Contender contender);
     }
 
@@ -104,8 +105,8 @@ public record Comparison(@JsonProperty("wish") Options options) {
         return results;
     }
 
-    /// Describes the software that was measured: to interpret the results, a reader must know how much memory each
-    /// side had.
+    /// Describes the software that was measured, including the heap sizes, which a reader needs to interpret the
+    /// results.
     private List<String> software() {
         var used = new ArrayList<String>();
         used.add("Trijet's nodes: " + NodeCommand.ofThisProcess().heap() + ", each with an embedded name server");

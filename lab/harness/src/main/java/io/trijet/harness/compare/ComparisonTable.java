@@ -25,8 +25,8 @@ final class ComparisonTable {
         }
     }
 
-    /// The definition of a table row: its title, the function that formats a cell, and the figure, if any, for
-    /// which a spread and a ratio are shown.
+    /// The definition of a table row: its title and the function that formats its cells. If `figure` is not null,
+    /// extra rows show that metric's range over the runs and its ratio between the products.
     private record RowDefinition(
             String title,
             Function<ModeResult, String> cell,
@@ -153,7 +153,8 @@ final class ComparisonTable {
         return split.tried() ? cell.apply(split) : NOT_TRIED + ": " + split.why();
     }
 
-    /// Formats one result with a line per measured row, for display while the other modes are still running.
+    /// Formats one mode's result as `title: value` lines, omitting what was not measured. The lines are shown
+    /// before the whole table is ready.
     static List<String> lines(ModeResult result) {
         return TOPICS.stream()
                 .filter(topic -> !topic.cell().apply(result).equals(NOT_TRIED))

@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /// One participant in the comparison: a product in one mode.
 public record Contender(Product product, ClusterMode mode) {
-    /// Product whose brokers are compared.
+    /// A message broker that can be benchmarked.
     public enum Product {
         TRIJET("Trijet"),
         ROCKETMQ("RocketMQ");
@@ -37,8 +37,7 @@ public record Contender(Product product, ClusterMode mode) {
         return new Contender(Product.ROCKETMQ, mode);
     }
 
-    /// Returns the mode's name for Trijet. For another product, returns that product's name for the mode, followed
-    /// by the product.
+    /// Returns the display label, such as `raft` for Trijet or `dledger, RocketMQ` for another product.
     String label() {
         return product == Product.TRIJET ? mode.word() : RocketMqPlan.word(mode) + ", " + product.title();
     }

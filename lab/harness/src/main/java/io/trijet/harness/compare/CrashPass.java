@@ -31,17 +31,17 @@ public record CrashPass(
     private static final int QUEUES = 8;
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration AFTER_THE_OPERATOR = Duration.ofSeconds(60);
-    /// How long to wait without any acknowledgement before giving up on the cluster. The client polls its routes
-    /// every 30 s.
+    /// How long to wait without any acknowledgement before giving up on the cluster. It must exceed the 30 s that
+    /// the client may take to refresh its routes.
     private static final Duration GIVES_UP_WITHOUT_PROGRESS = Duration.ofSeconds(60);
 
     /// The settings of the leader crash test: the total number of messages to be acknowledged, the pace of the
     /// sends, and the time before the simulated operator intervenes.
     public record Options(long messages, SendingApplication.Pace pace, Duration handsOff) {}
 
-    /// The result of the leader crash test. `switchMillis` is the time from the kill until the dead leader's shards
-    /// accepted messages again without intervention, or null if they did not within `handsOffMillis`. In that case,
-    /// `operatorMillis` is the recovery time after the operator's action (`operatorDid`).
+    /// The result of the leader crash test. `switchMillis` is the automatic failover time, or null if the cluster
+    /// did not recover by itself within `handsOffMillis`. In that case a simulated operator intervenes:
+    /// `operatorDid` describes the action, and `operatorMillis` is the recovery time after it.
     public record Result(
             long acknowledged,
             long failed,

@@ -19,7 +19,8 @@ import java.util.Set;
 
 /// A cluster whose leader is to be killed under load: the operations that `CrashPass` needs, for any product.
 public interface CrashScene {
-    /// The prefix of the text that reports a restart by the operator, as in `started n0 again`.
+    /// The prefix of the message `started n0 again`, which says that the simulated operator restarted the killed
+    /// node.
     String STARTED = "started ";
 
     /// Returns the name server addresses, in the official client's format.
@@ -90,8 +91,9 @@ public interface CrashScene {
         }
     }
 
-    /// An Apache RocketMQ cluster without a controller. A slave is never promoted, so the operator restarts the
-    /// dead master. Verification reads only the final master, as consumers would.
+    /// The crash test on an Apache RocketMQ cluster. Without a controller RocketMQ cannot promote a slave, so the
+    /// simulated operator restarts the dead master. Messages are verified only on the master, which is where
+    /// consumers read them.
     record PeerScene(RocketMqCluster cluster) implements CrashScene {
         @Override
         public String nameServers() {

@@ -17,7 +17,8 @@ public record Ratio(
         rounds = List.copyOf(rounds);
     }
 
-    /// Returns the ratios of all figures, omitting rounds in which the other product's value is 0.
+    /// Returns the ratio of Trijet's result to the other product's for each metric. Skips runs in which the other
+    /// product's value is 0.
     static List<Ratio> all(ModeResult ours, ModeResult theirs) {
         var ratios = new ArrayList<Ratio>();
         for (var figure : Figure.values()) {
@@ -40,8 +41,7 @@ public record Ratio(
         return Math.round(value * UNIT) / UNIT;
     }
 
-    /// A figure that is measured in each run. It is shown with its spread, and as a ratio if another product is
-    /// compared.
+    /// A metric that is measured in each benchmark run and can be compared between products.
     enum Figure {
         THROUGHPUT("throughput", "%,.0f"),
         P99("p99", "%.1f"),

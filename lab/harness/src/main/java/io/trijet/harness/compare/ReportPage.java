@@ -34,8 +34,8 @@ final class ReportPage {
         return HtmlPage.of("Trijet: comparison", body);
     }
 
-    /// Returns the caption that says whether the killed node stayed down. The operator restarts it in modes where
-    /// no other node could take over.
+    /// Returns the chart caption that says that the killed leader stays down. It also lists the modes in which the
+    /// leader had to be restarted because no other node could take over.
     private static String staysDead(Comparison.Result result) {
         var started = result.modes().stream()
                 .filter(ReportPage::isStartedAgain)

@@ -28,9 +28,10 @@ public record SplitBrain(Trial trial) {
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(1);
     private static final Duration BETWEEN_SENDS = Duration.ofMillis(10);
 
-    /// The numbers of sends that each side acknowledged during the partition. `oldSideLate` counts the old side's
-    /// sends that began after the new side's first acknowledgement; any such send means that there were two
-    /// writers. `lost` counts the acknowledged messages that some replica lacks after the partition has healed.
+    /// The result of the split-brain test. `oldSide` counts the sends acknowledged by the isolated leader, and
+    /// `newSide` those acknowledged by the other nodes. `oldSideLate` counts the isolated leader's acknowledged
+    /// sends that began after the other nodes' first acknowledgement, which proves that there were two writers.
+    /// `lost` counts the acknowledged messages missing from a replica after the partition has healed.
     public record Result(
             boolean tried, String why, long oldSide, long newSide, long oldSideLate, boolean twoWriters, long lost) {
         static Result notTried(String why) {

@@ -8,10 +8,11 @@ import java.time.Duration;
 ///
 /// `sent` has no queue offset at which consumers find it. `delay` is the requested delay, or zero if there is none.
 public record DeferredMessage(SentMessage sent, Fate fate, Duration delay) {
-    /// Whether the message should reach consumers, as far as its sender knows.
+    /// The expected outcome of a transactional or delayed message: whether consumers should receive it.
     public enum Fate {
         DELIVERED,
-        /// Rolled back, or rejected on every attempt.
+        /// The message must not be delivered, because its transaction was rolled back or every send attempt was
+        /// rejected.
         WITHHELD,
         /// The sender does not know whether the message was stored.
         OPEN

@@ -36,7 +36,8 @@ public final class Expectation {
         return byId.getOrDefault(id, -1);
     }
 
-    /// Returns the index of the entry acknowledged at this queue offset, or -1 if there is none.
+    /// Returns the index of the acknowledged message that should be stored at this queue offset, or -1 if there is
+    /// none.
     public int at(QueueName queue, long offset) {
         return byPlace.getOrDefault(queue, Map.of()).getOrDefault(offset, -1);
     }

@@ -124,7 +124,8 @@ public final class ReadBack implements AutoCloseable {
         header.setSubVersion(0L);
         header.setExpressionType("TAG");
         var request = RemotingCommand.createRequestCommand(RequestCode.PULL_MESSAGE, header);
-        // After a promotion the pull would otherwise be forwarded to the leader, or moved back.
+        // Read this replica at exactly this offset. After a promotion, the node would otherwise forward the
+        // pull to the leader or rewind the offset.
         request.addExtField("offsetVerified", "true");
         return request;
     }

@@ -52,8 +52,8 @@ public final class ReplicaTally {
         checkOrder(id.get(), queue);
     }
 
-    /// Records a message that the replica stores but does not serve. Ignores it if the body is corrupt, or if the
-    /// offset differs from the acknowledged one.
+    /// Records a message that the replica stores above its high watermark, so that it is not counted as lost. The
+    /// message is ignored unless it is intact and at the offset that was acknowledged to the producer.
     public void unserved(QueueName queue, long offset, Optional<SentMessageId> id) {
         int owed = expectation.at(queue, offset);
         if (owed >= 0 && id.isPresent() && expectation.indexOf(id.get()) == owed) isUnserved[owed] = true;

@@ -20,9 +20,8 @@ public record SentMessage(
         String why) {
     public static final String TAG_A = "TagA";
 
-    /// Creates the record of a send that has just completed, for a client that reports neither offsets nor
-    /// attempts. An empty `failure` means that it was acknowledged; otherwise it is unknown whether the message was
-    /// stored.
+    /// Creates the record of a send that has just completed, without a queue offset, for clients that do not report
+    /// one. The send counts as acknowledged if `failure` is empty; otherwise its outcome is unknown.
     public static SentMessage unplaced(SentMessageId id, long beganNanos, String failure) {
         var outcome = failure.isEmpty() ? AckStatus.ACKNOWLEDGED : AckStatus.UNKNOWN;
         return new SentMessage(id, outcome, Optional.empty(), "", 1, beganNanos, System.nanoTime(), failure);

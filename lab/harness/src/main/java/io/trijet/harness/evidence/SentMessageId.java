@@ -33,8 +33,8 @@ public record SentMessageId(String run, int stream, int sequence) {
         return new SentMessageId(parts[0], Integer.parseInt(parts[1]), Integer.parseInt(parts[2]));
     }
 
-    /// Uses a large multiplier: with the usual 31, thousands of sequential ids from different streams would
-    /// collide.
+    /// Returns a hash with a large multiplier. With the usual 31, thousands of sequential ids from different
+    /// senders would collide.
     @Override
     public int hashCode() {
         return run.hashCode() + stream * HASH_MULTIPLIER + sequence;

@@ -62,7 +62,7 @@ public record VerificationResult(
         return !row.role().equals("none");
     }
 
-    /// Combines this result with that of another topic in the same logs.
+    /// Returns the sum of this result and the result for another topic of the same cluster.
     public VerificationResult and(VerificationResult other) {
         return new VerificationResult(
                 lost + other.lost,

@@ -32,8 +32,8 @@ import org.apache.rocketmq.client.consumer.MessageSelector;
 final class FailoverTrial {
     private static final String PROBE_TOPIC = "failover-probe";
     private static final int QUEUES = 4;
-    /// The duration of the traffic before the fault; also long enough for the watchdog, which kills hung nodes, to
-    /// become active.
+    /// How long clients send before the fault is injected. This also gives the watchdog, which kills hung nodes,
+    /// time to become active.
     private static final Duration WARM_UP = Duration.ofSeconds(4);
     private static final Duration BALANCED_WITHIN = Duration.ofSeconds(25);
     private static final Duration AFTER_THE_PAUSE = Duration.ofSeconds(5);
@@ -52,10 +52,12 @@ final class FailoverTrial {
     private final Settings settings;
     private final EveryKindOfClient.Cluster entrance;
 
-    /// The settings of a trial. `observe` is the minimum time to continue after the fault, and `pause` how long a
-    /// node stays paused. `restart` restarts the killed node immediately instead of after the trial; `watchdog`
-    /// kills and restarts a hung node. If `clientsPause` is present, all other kinds of client run too, and their
-    /// producers pause for that time after each send.
+    /// The settings of a failover trial. `observe` is the minimum time to keep sending after the fault, and `pause`
+    /// is how long a paused node stays paused. If `restart` is set, a killed node is restarted immediately. If
+    /// `watchdog` is set, a hung node is killed and restarted.
+    ///
+    /// `clientsPause` is present only with `--all-clients`, and is the delay between the sends of those additional
+    /// clients.
     record Settings(
             FailoverFault fault,
             SendingApplication.Pace traffic,
@@ -194,8 +196,8 @@ final class FailoverTrial {
         }
     }
 
-    /// Returns whether the shard has acknowledged a send again, and the consumer has received a message that the
-    /// shard stored since then.
+    /// Returns whether the shard has recovered from the fault: it accepts sends again, and the consumer has
+    /// received one of the new messages.
     private static boolean isBack(
             InjectedFault strike, String brokerName, LeaderProbes probes, ConsumingApplication consumption) {
         return probes.firstNanos(brokerName)

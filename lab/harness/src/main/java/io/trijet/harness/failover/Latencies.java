@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 record Latencies(double beforeMillis, double afterMillis) {
     static final Duration AFTER = Duration.ofSeconds(10);
 
-    /// The measured period before the fault; short, to exclude a client's slow first sends.
+    /// The length of the period before the fault in which the baseline latency is measured. It is short, to exclude
+    /// a client's slow first sends.
     private static final Duration BEFORE = Duration.ofSeconds(2);
 
     static Latencies of(List<SentMessage> sent, Collection<String> brokers, long faultNanos) {

@@ -41,8 +41,8 @@ record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clien
         return stuck().isEmpty();
     }
 
-    /// Returns the kinds of client without recent progress. The time allowed includes one pause between sends for
-    /// each shard, because a gRPC producer sends to the shards round-robin.
+    /// Returns the kinds of client that have made no recent progress on some shard. The time allowed grows with the
+    /// number of shards, because a gRPC producer's sends go to one shard after another.
     private List<String> stuck() {
         var lately = pause.multipliedBy(trial.plan().brokerNames().size()).plusSeconds(1);
         return clients.map(all -> all.stuckSince(System.nanoTime() - lately.toNanos()))
@@ -53,7 +53,7 @@ record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clien
         if (clients.isPresent()) clients.get().stop();
     }
 
-    /// Verifies the ordered producer's messages, and combines the result with `others`.
+    /// Verifies that the ordered producer's acknowledged messages are stored, and adds the result to the given one.
     VerificationResult prove(VerificationResult others) throws ClusterException, IOException, InterruptedException {
         return clients.isEmpty()
                 ? others

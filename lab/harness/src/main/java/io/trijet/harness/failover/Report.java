@@ -165,7 +165,8 @@ record Report(String command, String cluster, String client, List<TrialResult> t
         return table;
     }
 
-    /// Returns the table of consumer results. A gap that outlasted its trial is shown as a lower bound.
+    /// Returns the table of consumer results. If the consumer had not resumed when a trial ended, its outage is
+    /// shown as a lower bound.
     private static TextTable consumers(List<TrialResult> counted) {
         var table = new TextTable("TRIAL", "CONSUMER GAP MS", "OVERALL GAP MS", "DELIVERED", "REDELIVERED", "SKIPPED");
         for (var trial : counted) {

@@ -76,14 +76,15 @@ record TrialResult(
                 null);
     }
 
-    /// The consumer's results in one trial. Pure.
+    /// The consumer's results in one trial.
     ///
-    /// `longestConsumerGapMillis` is the longest time after the fault without a delivery from one affected shard,
-    /// including time in which there was nothing to deliver. `cameBack` is true if, during the trial, each affected
-    /// shard delivered a message stored after the failover; otherwise the gap is a lower bound.
-    /// `longestOverallGapMillis` is the longest time without a delivery from any queue. `redelivered` counts
-    /// repeated deliveries of the same queue offset. `skipped` counts the acknowledged messages that were never
-    /// delivered, although all nodes were back and the consumer had time to catch up.
+    /// `longestConsumerGapMillis` is the longest time after the fault in which an affected shard delivered nothing,
+    /// even if it had nothing to deliver. `longestOverallGapMillis` is the longest time in which no shard delivered
+    /// anything. `cameBack` is false if the trial ended before every affected shard had delivered a new message;
+    /// the consumer gap is then a lower bound.
+    ///
+    /// `redelivered` counts duplicate deliveries. `skipped` counts the acknowledged messages that were never
+    /// delivered, even after the cluster had recovered.
     record ConsumerResult(
             long longestConsumerGapMillis,
             long longestOverallGapMillis,
@@ -93,8 +94,8 @@ record TrialResult(
             long skipped) {
         static final ConsumerResult NONE = new ConsumerResult(0, 0, true, 0, 0, 0);
 
-        /// The shards whose gaps in message delivery are measured, and the period from the fault to the end of the
-        /// trial.
+        /// The shards and the time range in which consumer outages are measured. The range runs from the fault
+        /// to the end of the trial, and `cameBack` is true if the consumer had resumed by then.
         record Watch(Collection<String> brokerNames, long fromNanos, long toNanos, boolean cameBack) {}
 
         private record Given(MessagePlace place, SentMessageId id) {}

@@ -22,9 +22,11 @@ public final class ClockJump {
 
     private ClockJump() {}
 
-    /// Returns a command that starts a node whose wall clock can be set: `libfaketime` reads the file
-    /// `CONFIGURATION.clock` once a second. Its workaround for waits on the monotonic clock is disabled: glibc no
-    /// longer needs it, and it makes every wait in a JVM too long. The wrapper script is written to `directory`.
+    /// Returns a command that starts a node under `libfaketime`, using a wrapper script written to `directory`. The
+    /// library reads the clock offset once a second from a `.clock` file next to the node's configuration.
+    ///
+    /// `FAKETIME_FORCE_MONOTONIC_FIX` is turned off, because glibc no longer needs it and it makes the JVM's timed
+    /// waits too long.
     public static NodeCommand command(NodeCommand usual, Path directory) throws IOException {
         Files.createDirectories(directory);
         var script = Files.createTempFile(directory, "trijet-node-", ".sh");
@@ -41,8 +43,8 @@ public final class ClockJump {
         return new NodeCommand(script, usual.jvmArguments());
     }
 
-    /// Moves the node's wall clock by an hour. The effect is checked with `jcmd`, because neither message
-    /// timestamps nor HTTP `Date` headers follow a clock that goes back.
+    /// Moves the node's wall clock forward or back by an hour. The jump is verified by reading the node's time with
+    /// `jcmd`. Message timestamps and HTTP `Date` headers would not show it, because they never go backwards.
     static Injection inject(FaultScene stage, FaultKind kind, NodePlan node) throws IOException {
         boolean isAhead = kind == FaultKind.CLOCK_AHEAD;
         set(node, (isAhead ? "+" : "-") + JUMP.toSeconds());

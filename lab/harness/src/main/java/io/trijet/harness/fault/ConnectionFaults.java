@@ -17,7 +17,8 @@ import java.util.List;
 /// a frame.
 final class ConnectionFaults {
     private static final String COMPLAINT = "Too many open files";
-    /// A file descriptor limit that covers the node's own reserve (`files-kept`) and 100 clients.
+    /// A low file descriptor limit: the 512 that a node reserves for itself (`files-kept`), plus 100 for client
+    /// connections.
     private static final long FEW_FILES = 612;
 
     private static final int EXTRA_CONNECTIONS = 1_000;
@@ -61,8 +62,8 @@ final class ConnectionFaults {
                 });
     }
 
-    /// Opens thousands of connections that each occupy a buffer with an incomplete frame. Most should still be open
-    /// at the end, because a node allows 30 s for a frame.
+    /// Opens thousands of connections that each send an incomplete frame, which the node must buffer. Most should
+    /// still be open when the fault ends, because a node waits 30 s for the rest of a frame.
     static Injection halfFrames(FaultScene stage, NodePlan node) {
         var clients = StalledClients.connect(node, HALF_FRAMES);
         return new Injection(

@@ -89,7 +89,8 @@ public enum FaultKind {
         return this == BUSY || this == QUOTA;
     }
 
-    /// Returns whether the fault destroys the node's data, so that another replica must stay intact while it lasts.
+    /// Returns whether the fault may damage or erase the node's data. Such a fault is safe only while another
+    /// replica is intact.
     public boolean destroysReplica() {
         return this == WIPE || (mayEndNode() && this != LITTLE_MEMORY && this != NO_FILES);
     }

@@ -85,8 +85,9 @@ public final class FaultScene implements AutoCloseable {
         leftovers.add(what);
     }
 
-    /// Returns the nodes that currently match `target`. If the first shard has no leader within five seconds, the
-    /// first node counts as its leader. `acknowledged` holds the send counts by broker name.
+    /// Returns the nodes to inject a fault into. "Leader" means the first shard's leader, or the first node if none
+    /// is elected within five seconds. `acknowledged` holds each shard's send count, which identifies the busiest
+    /// leader.
     public List<NodePlan> pick(FaultTarget target, Map<String, Long> acknowledged) throws InterruptedException {
         if (target == FaultTarget.BUSIEST) return List.of(busiest(acknowledged));
         if (target == FaultTarget.ALL) return cluster.plan().nodes();
@@ -116,8 +117,8 @@ public final class FaultScene implements AutoCloseable {
         for (var node : nodes) mayEnd.add(node.name());
     }
 
-    /// In a mode without elections, promotes the other node with the longest log, accepting data loss. Returns its
-    /// name, or empty if no node was promoted.
+    /// Replaces the former master by promoting the slave with the longest log, accepting data loss. Returns the new
+    /// master's name, or empty if the promotion failed or the cluster elects its leaders.
     public Optional<String> promoteAnother(NodePlan former) throws InterruptedException {
         if (cluster.plan().mode().electsLeaders()) return Optional.empty();
         isMasterReplaced = true;
@@ -145,7 +146,8 @@ public final class FaultScene implements AutoCloseable {
         }
     }
 
-    /// Records that a node lost its disk. In a mode without elections, that node may have been the master.
+    /// Records that a node lost its disk. The node may have been the master, so the run must now allow for the loss
+    /// of unreplicated messages.
     void noteLostDisk() {
         isMasterReplaced = true;
     }
@@ -170,7 +172,8 @@ public final class FaultScene implements AutoCloseable {
         if (!mayEnd.contains(node.name())) violations.add(what);
     }
 
-    /// Records the violation of a guarantee that the history checks do not cover.
+    /// Records a violated guarantee that checking the sent and consumed messages would not reveal, such as unstable
+    /// leadership.
     public void addViolation(String what) {
         violations.add(what);
     }
@@ -232,7 +235,7 @@ public final class FaultScene implements AutoCloseable {
         return String.join("; ", text);
     }
 
-    /// Undoes what faults left behind outside the cluster's directory.
+    /// Releases the operating system resources that faults have created, such as mounts and control groups.
     @Override
     public void close() throws IOException {
         for (var leftover : leftovers.reversed()) leftover.close();

@@ -17,7 +17,7 @@ public record Injection(Check hadEffect, Work heal) {
         boolean holds() throws ClusterException, IOException, InterruptedException;
     }
 
-    /// Action on the nodes.
+    /// An action on the cluster's nodes, such as healing a fault.
     public interface Work {
         void run() throws ClusterException, IOException, InterruptedException;
     }

@@ -37,7 +37,7 @@ final class LinkFault {
             VERY_LATE,
             FaultKind.LOSS,
             LOSSY);
-    /// The kinds that affect the node's outgoing traffic, and those that affect its incoming traffic.
+    /// The kinds of fault that affect the target node's outgoing traffic.
     private static final Set<FaultKind> OUTGOING =
             EnumSet.of(FaultKind.ISOLATE, FaultKind.FLAP, FaultKind.DELAY, FaultKind.LATE, FaultKind.MUTE);
 
@@ -61,7 +61,8 @@ final class LinkFault {
         });
     }
 
-    /// Returns the relay setting that the fault applies to one direction of a link.
+    /// Returns how the fault affects the traffic from one member to another. `node` is the fault's target, and
+    /// `next` is the peer that a partial partition disconnects it from.
     static Setting of(FaultKind kind, String node, String next, Direction direction) {
         boolean isOutgoing = direction.from().equals(node);
         boolean isIncoming = direction.to().equals(node);
@@ -101,7 +102,7 @@ final class LinkFault {
             else set(fault);
         }
 
-        /// Returns the number of chunks that the relays have held, delayed or dropped.
+        /// Returns the number of network chunks that have been subjected to an injected fault.
         long touched() {
             return relays.touched();
         }

@@ -30,9 +30,9 @@ final class NodeDiskFaults {
 
     private NodeDiskFaults() {}
 
-    /// Simulates bit rot by flipping bits in log segments. A stopped node reads them at startup; a running node
-    /// sees them through the shared page cache. Faults that target an old segment skip shards with only one
-    /// segment.
+    /// Simulates bit rot by flipping bits in each shard's oldest or active log segment. The node is killed first
+    /// and then restarted, except for `ROT_LIVE`, where it sees the damage through the page cache. A shard with
+    /// only an active segment is skipped if the fault targets the oldest.
     static Injection rot(FaultScene stage, FaultKind kind, NodePlan node)
             throws ClusterException, IOException, InterruptedException {
         if (kind != FaultKind.ROT_LIVE) stage.process(node).kill();
@@ -48,7 +48,8 @@ final class NodeDiskFaults {
         return startedAgain(stage, node, isFlipped);
     }
 
-    /// Flips one bit for each `n` in `parts`, at 1/n of the file's used length.
+    /// Flips bits in the used part of a file. `parts` gives their positions as divisors: 2 is the middle, and 3 is
+    /// a third of the way in.
     private static void flip(FaultScene stage, NodePlan node, Path file, List<Integer> parts) throws IOException {
         long used = NodeLogFiles.usedBytes(file);
         for (int part : parts) {
@@ -118,9 +119,9 @@ final class NodeDiskFaults {
                 });
     }
 
-    /// Moves a node's data to a dedicated file system with about 64 MiB free, which is deleted with the cluster's
-    /// directory. Returns once the node has restarted and all replicas are in sync. `thaw` unblocks hung writers
-    /// before the file system is unmounted.
+    /// Moves a node's data to its own file system with about 64 MiB free, restarts the node, and waits until all
+    /// replicas are in sync. At the end of the run, `thaw` is called to unfreeze the file system, which is then
+    /// unmounted and deleted with the cluster.
     private static SmallVolume moveToOwnVolume(FaultScene stage, NodePlan node, Work thaw)
             throws ClusterException, IOException, InterruptedException {
         var volume = SmallVolume.of(node);
@@ -157,9 +158,9 @@ final class NodeDiskFaults {
         });
     }
 
-    /// Freezes the file system with a node's data (`fsfreeze`), as for a volume snapshot. Every write hangs until
-    /// it is thawed, and even SIGKILL does not end the writer. The effect is checked in the node's log, where
-    /// another thread reports the blocked event loop.
+    /// Freezes the file system that holds a node's data (`fsfreeze`), as a volume snapshot would. Every write then
+    /// hangs, and even SIGKILL cannot end the writer. The fault counts as effective if the node logs that its event
+    /// loop is blocked.
     static Injection freeze(FaultScene stage, NodePlan node)
             throws ClusterException, IOException, InterruptedException {
         var leaders = stage.cluster().leaders();
@@ -188,8 +189,8 @@ final class NodeDiskFaults {
         });
     }
 
-    /// Transfers a shard's leadership back to `node`, which lost it by restarting, so that freezing the node's file
-    /// system affects a leader.
+    /// Transfers a shard's leadership back to `node`. Setting up the disk fault restarts the node, which loses its
+    /// leadership, but the fault is meant to hit a leader.
     private static void transferBack(FaultScene stage, NodePlan node, String brokerName)
             throws IOException, InterruptedException {
         if (!stage.cluster().plan().mode().electsLeaders()) return;

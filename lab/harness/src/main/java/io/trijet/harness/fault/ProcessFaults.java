@@ -64,8 +64,8 @@ final class ProcessFaults {
                 });
     }
 
-    /// Simulates a power failure, which closes no connections: pauses the nodes, then kills and restarts them when
-    /// healed.
+    /// Simulates a power failure, in which nodes go silent without closing their connections. The nodes are paused
+    /// with SIGSTOP; healing the fault kills and restarts them.
     static Injection dark(FaultScene stage, List<NodePlan> nodes) throws ClusterException, InterruptedException {
         return new Injection(
                 pause(stage, nodes).hadEffect(), () -> kill(stage, nodes).heal().run());
@@ -153,8 +153,8 @@ final class ProcessFaults {
             return all.resolve("trijet-chaos-" + ProcessHandle.current().pid() + "-" + node.name());
         }
 
-        /// Applies the limits. The fault counts as effective once a line of the control file `file` matches
-        /// `showsIt`.
+        /// Creates the cgroup with the given limits, and moves the node into it. To check that the node has hit
+        /// a limit, the predicate `showsIt` is applied to the lines of the cgroup's statistics file, `file`.
         Injection limit(Map<String, Long> limits, String file, Predicate<String> showsIt) throws IOException {
             stage.closeAtEnd(this::free);
             Files.createDirectories(own());

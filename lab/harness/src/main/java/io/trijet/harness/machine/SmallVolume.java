@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// beside/data.aside       the content if it is there; else it is in the directory
 /// ```
 public final class SmallVolume {
-    /// The maximum size of a directory that can be moved.
+    /// The maximum size of a directory that can be moved onto a volume.
     public static final long MAXIMUM_BYTES = 4L << 30;
 
     private static final String SUFFIX = ".volume";
@@ -53,8 +53,8 @@ public final class SmallVolume {
     private final Path back;
     private final Path fill;
 
-    /// Creates a volume for `directory`, whose name must not contain a dot. The backing files go to `beside`,
-    /// another directory on the same file system.
+    /// Creates a volume for `directory`, whose name must not contain a dot. Its disk image is stored in the
+    /// directory `beside`, which must be on the same file system.
     public SmallVolume(Path directory, Path beside) {
         this(directory, beside, MAXIMUM_BYTES);
     }
@@ -76,8 +76,8 @@ public final class SmallVolume {
         this.fill = directory.resolve("fill");
     }
 
-    /// Returns the names of the directories that have volume files in `beside`, including leftovers of an
-    /// interrupted move.
+    /// Returns the names of the directories that still need to be moved back from a volume. They are found from the
+    /// disk images and temporary copies in the given directory.
     public static Set<String> leftIn(Path beside) throws IOException {
         if (!Files.isDirectory(beside)) return Set.of();
         try (var files = Files.list(beside)) {
@@ -88,12 +88,14 @@ public final class SmallVolume {
         }
     }
 
-    /// Returns whether a volume or the leftovers of a move exist, so that `restore` has work to do.
+    /// Returns whether the directory has been moved onto the volume, fully or partly, and must be moved back with
+    /// `restore`.
     public boolean needsRestore() {
         return Stream.of(image, unfinished, aside, back).anyMatch(Files::exists);
     }
 
-    /// Returns whether the complete content is visible at the directory's path.
+    /// Returns whether the directory's files are available at their normal path. Returns false in the middle of a
+    /// move to or from the volume, or if the volume holds them but is not mounted.
     public boolean isInPlace() throws IOException {
         return Files.exists(image) ? isMounted() : Stream.of(aside, back).noneMatch(Files::exists);
     }

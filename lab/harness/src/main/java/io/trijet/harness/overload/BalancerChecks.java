@@ -38,8 +38,8 @@ final class BalancerChecks implements AutoCloseable {
 
     private BalancerChecks() {}
 
-    /// Starts running a load balancer's health checks against all nodes. `leaders` is keyed by broker name. In a
-    /// shard's leader check, any HTTP status is accepted from nodes that do not lead the shard.
+    /// Starts polling every node's health endpoints, as a load balancer would. `leaders` maps each shard to its
+    /// leader, the only node that must respond to that shard's leader check with status 200.
     static BalancerChecks start(List<NodePlan> nodes, Map<String, Leaders.Leader> leaders) {
         var checks = new BalancerChecks();
         for (var node : nodes) {
@@ -83,7 +83,8 @@ final class BalancerChecks implements AutoCloseable {
         }
     }
 
-    /// Returns the numbers of checks and failures, or empty if no check ran, as with another product.
+    /// Returns the numbers of health checks and failures. Returns empty if no check ran, for example because the
+    /// cluster is not Trijet.
     Optional<OverloadStep.Health> result() {
         return count.sum() == 0
                 ? Optional.empty()

@@ -15,8 +15,8 @@ import java.util.Set;
 /// A running `LoadGenerator`. Used by one thread.
 record GeneratorProcess(Process process, CleanUp cleanUp) implements AutoCloseable {
     private static final int QUOTED_LINES = 5;
-    /// The generator's JVM options. The serial collector takes at most one core from the nodes, and most sends
-    /// complete before it runs.
+    /// The load generator's JVM options. The serial collector uses only one core, leaving the others to the
+    /// brokers. The young generation is large, so that most sends complete between two collections.
     private static final List<String> JVM_OPTIONS = List.of(
             "-Xms3g",
             "-Xmx3g",

@@ -23,8 +23,8 @@ final class LeanRemotingChannel implements SendChannel {
     private final boolean isOneWay;
     /// The pre-encoded requests, one per queue, all of the same length.
     private final List<SendTemplate> templates;
-    /// The start times of the sends in flight. Used only in a closed loop, whose window bounds the map; in an open
-    /// loop, the start time follows from the send's number.
+    /// The start times of the sends in flight, by sequence number. Used only for closed-loop load, which limits the
+    /// sends in flight. For fixed-rate load, the start time is computed from the sequence number.
     private final Map<Integer, Long> startNanosByNumber = new ConcurrentHashMap<>();
     /// The buffer for the current request. Owned by the sending thread, as is `sentCount`.
     private final byte[] request;

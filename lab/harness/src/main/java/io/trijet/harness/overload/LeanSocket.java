@@ -31,7 +31,8 @@ record LeanSocket(Socket socket, DataInputStream in, DataOutputStream out) {
                 new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES)));
     }
 
-    /// Reads on another thread until that fails, and then closes the socket, so that the writer notices.
+    /// Starts a thread that reads response frames. If a read fails, the thread closes the socket, so that the
+    /// writing thread fails too.
     void startReading(OfferRound round, FrameReader reader) {
         Thread.ofPlatform().name("responses").daemon().start(() -> {
             try (socket) {

@@ -25,7 +25,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// when its time is over, alternates with any line, which is answered with that offer's `SendTotals`.
 @Command(name = "load-generator")
 public final class LoadGenerator implements Callable<Integer> {
-    /// The prefix that distinguishes a reply line from the output of libraries.
+    /// The prefix of the lines that this process prints as replies to its parent. It distinguishes them from the
+    /// output of libraries.
     static final String REPLY = "reply ";
     static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -56,7 +57,8 @@ public final class LoadGenerator implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    /// Returns the channel sources that together open one connection to each node.
+    /// Creates one set of clients for the planned kind of load, and returns the factories for their send channels.
+    /// One set has one connection to each node.
     private static List<SendChannel.Source> sources(GeneratorPlan plan) throws Failure {
         return switch (plan.kind()) {
             case COLD -> new OfficialChannels(plan).synchronous();

@@ -12,8 +12,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// Carries out one offer, with one thread for each channel. A send that waits for its turn is only a number, so a
-/// backlog takes no memory. Times count from the start of the round. Thread-safe.
+/// Runs one load step (`Offer`), with one thread for each channel. Overdue sends are counted rather than queued, so a
+/// backlog takes no memory. Times are relative to the start of the step. Thread-safe.
 final class OfferRound {
     /// The limit on the official producers' sends in flight. It matches the remoting producer's own limit; the
     /// version 5 producer has none.

@@ -20,8 +20,8 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 /// Channels that send through the official producers, with their default settings. The producers end with the process.
 final class OfficialChannels {
     private static final int COLD_THREADS = 128;
-    /// In a closed-loop load of one-way sends, every n-th send requests a response to pace the sender. The value is
-    /// prime, so that those sends reach every queue.
+    /// The number of sends per requested response in a closed-loop load of one-way sends. Without these occasional
+    /// responses, the sender would get no backpressure. The value is prime, so that they come from every queue.
     private static final int CONFIRMED_EVERY = 61;
 
     private final GeneratorPlan plan;
@@ -71,8 +71,8 @@ final class OfficialChannels {
                 (number, start) -> sendAsync(producer, message(round, number), end -> round.ended(number, end, start));
     }
 
-    /// Returns a channel source for one-way sends. In a closed loop, a few sends request a response, because
-    /// nothing else would pace the loop.
+    /// Returns a factory for channels that send one-way messages. Under closed-loop load, an occasional send
+    /// requests a response, so that the sender cannot outrun the broker.
     SendChannel.Source oneWay() throws Failure {
         var producer = producer(plan.nameServers(), GeneratorPlan.TOPIC);
         return round -> {

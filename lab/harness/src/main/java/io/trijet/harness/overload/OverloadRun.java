@@ -28,8 +28,8 @@ final class OverloadRun {
     private final TopicAudit loadTopic;
     private final TopicAudit politeTopic;
     private final List<OverloadStep> steps = new ArrayList<>();
-    /// The sum of the shards' terms at the end of the previous step, so that elections between two steps are
-    /// counted too.
+    /// The sum of all shards' Raft terms at the end of the previous load step. Its increase gives the number of
+    /// elections since then.
     private Optional<Long> terms;
 
     /// The durations of the warm-up and of each load step, and the steps' send rates as multiples of the peak rate.

@@ -71,8 +71,8 @@ record OverloadStep(
         }
     }
 
-    /// Returns the number of acknowledged messages lost, summed over the topics of the load generator and the
-    /// low-rate producer; empty if unknown. A loss in one topic is reported even if the other could not be read.
+    /// Returns the number of acknowledged messages lost from the benchmark's two topics. Returns empty if no loss
+    /// was found but a topic could not be read.
     @JsonProperty
     Optional<Long> lost() {
         var known = Stream.of(sends.storage().map(SendTotals.Storage::lost), polite.lost)

@@ -83,7 +83,8 @@ record PoliteProducer(Sender sender, Closeable client) implements AutoCloseable 
             return new PoliteSends(List.copyOf(samples));
         }
 
-        /// Waits for the send in flight: interrupting it would hide its outcome.
+        /// Stops sending, and waits for the send in flight. That send is not interrupted, because its outcome
+        /// would then be unknown.
         @Override
         public void close() {
             isClosed = true;

@@ -8,7 +8,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
-/// Records the outcome of every send of one offer in three bits. Times count from the start of the offer. Thread-safe.
+/// Records the outcome of every send of one load step in three bits. Times are relative to the start of the step.
+/// Thread-safe.
 final class SendLedger {
     /// The send timeout, equal to the default of both official producers.
     static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -72,7 +73,8 @@ final class SendLedger {
         return inFlight <= 0;
     }
 
-    /// Ignores further outcomes: a message that is acknowledged while the topic is read back would seem lost.
+    /// Stops recording outcomes, before the topic is read back for verification. A message acknowledged later could
+    /// be missed by that read, and wrongly counted as lost.
     synchronized void close() {
         isClosed = true;
     }

@@ -22,8 +22,8 @@ record SendTotals(
         Map<String, Long> failures,
         Optional<Double> slowestMillis,
         Optional<Storage> storage) {
-    /// The result of reading the topic back: the sends found, those among them that had timed out, and the
-    /// acknowledged sends that are missing.
+    /// The result of reading the topic back. `stored` counts the messages found, `timedOut` those found although
+    /// their send timed out, and `lost` the acknowledged messages not found.
     record Storage(long stored, long timedOut, long lost) {}
 
     double acknowledgedPerSecond() {

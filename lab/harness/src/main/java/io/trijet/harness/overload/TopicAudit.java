@@ -45,8 +45,9 @@ final class TopicAudit {
         }
     }
 
-    /// Waits until the topic has stopped growing. One-way sends may be in flight, and RocketMQ responds before it
-    /// has indexed a message.
+    /// Waits until the topic's message count stops growing; returns false on timeout. The count can grow after the
+    /// load ends, because one-way sends may still be in flight and RocketMQ indexes messages after acknowledging
+    /// them.
     private boolean awaitSettled() throws InterruptedException {
         return Polling.until(SETTLES_WITHIN, Duration.ZERO, () -> {
             var before = count();

@@ -22,8 +22,8 @@ record WatchedCluster(BenchTarget target) {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int LOG_TAIL_BYTES = 2_000;
 
-    /// Transfers each shard to its preferred leader now. Otherwise the cluster would do so during the measurement,
-    /// where it would count as an election.
+    /// Moves each shard's leadership to its preferred leader before the benchmark starts. Otherwise the cluster
+    /// would rebalance during the benchmark, and the transfers would be counted as elections.
     void spreadLeaders() throws Failure, InterruptedException {
         if (target.own().isEmpty()) return;
         var cluster = target.own().get();

@@ -44,7 +44,7 @@ public final class KafkaClient implements AutoCloseable {
         producer = (AutoCloseable) producerType.getConstructor(Map.class).newInstance(settings);
     }
 
-    /// Loads and creates the producer, which connects when it sends its first message.
+    /// Loads Kafka's client from the given jars and creates a producer, without waiting for the brokers.
     public static KafkaClient open(Path jars, String addresses) throws Failure {
         // This property is read once, when the logger in Kafka's jars is loaded.
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "error");

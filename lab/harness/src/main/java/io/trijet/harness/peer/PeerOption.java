@@ -37,8 +37,8 @@ public final class PeerOption {
         return product;
     }
 
-    /// Returns the requested product, or empty if there is none. Rejects every product but RocketMQ, because the
-    /// command `what` needs RocketMQ's clients.
+    /// Returns the product named by `--peer`, if any, for a command that works only with RocketMQ's clients. Throws
+    /// if the product is not RocketMQ; `what` names the command in the error message.
     public Optional<PeerProduct> rocketMqFor(String what) throws Failure {
         var product = product();
         if (product.isPresent() && product.get() != PeerProduct.ROCKETMQ)

@@ -66,7 +66,7 @@ public final class RocketMqCluster extends PeerCluster {
         return plan;
     }
 
-    /// Returns the names of the broker processes. The name server is excluded, because it is idle under load.
+    /// Returns the names of the broker processes. The name server is excluded, because it handles no messages.
     @Override
     List<String> brokerNames() {
         return plan.brokers().stream().map(Broker::name).toList();

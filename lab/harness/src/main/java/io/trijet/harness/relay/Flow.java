@@ -17,8 +17,8 @@ public final class Flow {
     private final AtomicLong touched = new AtomicLong();
     private Setting setting = Setting.UNTOUCHED;
 
-    /// The fault applied to one direction. `lossPercent` is the probability that the connection breaks, for each
-    /// chunk of at most `Relay.PIECE_BYTES`.
+    /// The network fault for one direction of a link: a partition, a delay, or random disconnects. `lossPercent` is
+    /// the chance that forwarding a chunk (at most `Relay.PIECE_BYTES`) breaks the connection.
     public record Setting(boolean isCut, int delayMillis, int lossPercent) {
         public static final Setting UNTOUCHED = new Setting(false, 0, 0);
         /// A partition: all bytes are held back, and delivered when it is healed.
@@ -54,7 +54,7 @@ public final class Flow {
         return setting;
     }
 
-    /// Returns the number of chunks held, delayed or dropped so far.
+    /// Returns the number of network chunks that have been subjected to an injected fault.
     long touched() {
         return touched.get();
     }

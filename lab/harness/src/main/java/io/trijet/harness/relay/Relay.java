@@ -28,7 +28,8 @@ final class Relay implements AutoCloseable {
     private final ServerSocket listener;
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
 
-    /// The two directions of traffic, from and to the connecting member, each with its injected fault.
+    /// The fault injectors of a proxied connection: `forth` for the bytes that the connecting member sends, and
+    /// `back` for those that it receives.
     record Flows(Flow forth, Flow back) {}
 
     /// Selects the `Flows` (the injected faults for both directions) that apply to an accepted connection.
@@ -58,14 +59,15 @@ final class Relay implements AutoCloseable {
         this.listener = new ServerSocket(0, MAXIMUM_LINKS, InetAddress.getLoopbackAddress());
     }
 
-    /// Starts a relay for one connecting member. `forth` carries what that member sends, and `back` what it
-    /// receives.
+    /// Starts a TCP proxy to `target`. The flow `forth` injects faults into the traffic to the target, and `back`
+    /// into the traffic from it.
     static Relay start(InetSocketAddress target, Flow forth, Flow back) throws IOException {
         var flows = new Flows(forth, back);
         return start(target, _ -> flows);
     }
 
-    /// Starts a relay that several connecting members can share. `diallers` selects the flows for each connection.
+    /// Starts a TCP proxy to `target` that several members can share. The callback `diallers` selects the injected
+    /// faults for each accepted connection.
     static Relay start(InetSocketAddress target, Diallers diallers) throws IOException {
         var relay = new Relay(target, diallers);
         Thread.ofVirtual().name("relay-" + relay.port()).start(relay::accept);

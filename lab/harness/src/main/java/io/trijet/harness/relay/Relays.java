@@ -20,7 +20,7 @@ public final class Relays implements PeerAddresses, AutoCloseable {
     private final TreeMap<String, Relay> shared = new TreeMap<>();
     private Settings settings = _ -> Flow.Setting.UNTOUCHED;
 
-    /// Direction from one member to another.
+    /// One direction of the network link between two members.
     public record Direction(String from, String to) implements Comparable<Direction> {
         Direction back() {
             return new Direction(to, from);
@@ -33,7 +33,7 @@ public final class Relays implements PeerAddresses, AutoCloseable {
         }
     }
 
-    /// Settings of a fault for each direction.
+    /// A network fault, given as its effect on the traffic from each member to each other member.
     public interface Settings {
         Flow.Setting of(Direction direction);
 
@@ -52,8 +52,8 @@ public final class Relays implements PeerAddresses, AutoCloseable {
         }
     }
 
-    /// Returns the address of the relay (fault-injecting proxy) between two members, starting it if needed. Only
-    /// one member of each pair opens connections; the other is given its peer's real address.
+    /// Returns the address of the fault-injecting proxy between two members, starting the proxy if needed. Only the
+    /// member whose name sorts first opens connections, so the other member is simply given the real address.
     @Override
     public synchronized String address(NodePlan from, NodePlan to) throws IOException {
         if (from.name().compareTo(to.name()) >= 0) return to.memberAddress();
@@ -106,7 +106,7 @@ public final class Relays implements PeerAddresses, AutoCloseable {
         flows.forEach((direction, flow) -> flow.set(wanted.of(direction)));
     }
 
-    /// Returns the number of chunks held, delayed or dropped so far, in all directions.
+    /// Returns the number of network chunks that have been subjected to an injected fault, on all links.
     public synchronized long touched() {
         return flows.values().stream().mapToLong(Flow::touched).sum();
     }

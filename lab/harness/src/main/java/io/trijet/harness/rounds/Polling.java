@@ -10,12 +10,12 @@ import java.util.function.Predicate;
 public final class Polling {
     private Polling() {}
 
-    /// Repeated work. `E` is what it may throw.
+    /// An action that can be retried, and that may throw an exception of type `E`.
     public interface Work<E extends Exception> {
         void run() throws E, InterruptedException;
     }
 
-    /// Repeated work with a result.
+    /// An action that returns a result and can be called repeatedly.
     public interface Call<T, E extends Exception> {
         T run() throws E, InterruptedException;
     }
@@ -38,7 +38,7 @@ public final class Polling {
         }
     }
 
-    /// Repeats `attempt` until it succeeds. On timeout, throws the last attempt's exception.
+    /// Retries `attempt` while it throws a checked exception. On timeout, throws the last attempt's exception.
     public static <E extends Exception> void retry(Duration within, Duration pause, Work<E> attempt)
             throws E, InterruptedException {
         long deadline = System.nanoTime() + within.toNanos();

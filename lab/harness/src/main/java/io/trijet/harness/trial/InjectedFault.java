@@ -65,7 +65,8 @@ public final class InjectedFault {
         return TimeUnit.NANOSECONDS.toMillis(nanos - atNanos);
     }
 
-    /// Returns whether the fault had its intended effect. The check runs once, at the latest just before healing.
+    /// Returns whether the fault had its intended effect. The result is computed once and cached, because it cannot
+    /// be checked after the fault is healed.
     public boolean hadEffect() throws ClusterException, IOException, InterruptedException {
         if (hadEffect.isEmpty()) hadEffect = Optional.of(injection.hadEffect().holds());
         return hadEffect.get();

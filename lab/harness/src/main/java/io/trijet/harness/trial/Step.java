@@ -38,7 +38,7 @@ public sealed interface Step {
     /// Repeats `steps` until `time` has elapsed.
     record Repeat(Duration time, List<Step> steps) implements Step {}
 
-    /// Restarts all nodes one by one, each after the one before is in sync.
+    /// Performs a rolling restart, waiting for each node to be in sync before restarting the next.
     record Roll() implements Step {}
 
     /// Parses steps such as `kill leader, hold 8, heal`. A fault is followed by its target, and `hold` and `endure`

@@ -41,14 +41,13 @@ public final class TopicWorkload {
         }
     }
 
-    /// Returns whether creation was attempted but never acknowledged, in which case the run proves nothing about
-    /// it.
+    /// Returns whether topics were to be created but every attempt failed, which makes the test inconclusive.
     public boolean isVoid() {
         return tried > 0 && created.isEmpty();
     }
 
-    /// Returns the acknowledged topics and groups that are now missing, and where. Every node's name server must
-    /// list each topic with its queues, and each consumer group must exist.
+    /// Returns the topics and consumer groups that were created successfully but are now missing. Topics are looked
+    /// up on every node's name server, and must have all their queues.
     public List<String> gone() throws Failure {
         var gone = new ArrayList<String>();
         for (var node : plan.nodes()) {

@@ -133,8 +133,8 @@ public final class Trial {
         return useLoad(SendingApplication.start(plan().namesrvAddresses(), topic, SentMessageId.newRun(), pace));
     }
 
-    /// Registers and returns the producer whose sends are used to pick the fault target `busiest` and to check
-    /// availability in the scenario step `endure`.
+    /// Registers the application as the trial's main load, and returns it. Its send counts are used to find the
+    /// busiest leader and to check that the cluster stays available.
     public SendingApplication useLoad(SendingApplication application) {
         load = Optional.of(application);
         return application;

@@ -119,8 +119,8 @@ public final class EveryKindOfClient implements AutoCloseable {
                 "send-v5", number -> GrpcAccess.send(producer, own, new SentMessageId(run, 0, number), BODY_BYTES));
     }
 
-    /// Returns the times at which each kind of client made progress, as one series per shard. The gRPC producer has
-    /// a single series, because the node assigns its sends to shards round-robin.
+    /// Returns the timestamps of successful sends or deliveries for each kind of client, with one array per shard.
+    /// The gRPC producer has only one array, because the broker chooses the shard for its sends.
     private Map<String, List<long[]>> series() {
         var series = new LinkedHashMap<String, List<long[]>>();
         series.put(

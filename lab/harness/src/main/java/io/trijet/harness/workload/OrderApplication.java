@@ -23,15 +23,15 @@ import org.apache.rocketmq.client.producer.TransactionMQProducer;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 
-/// An application that sends transactional orders and delayed reminders with the official client, and records the
-/// expected outcome of each.
+/// An application that sends transactional messages ("orders") and delayed messages ("reminders") with the official
+/// client, and records the expected outcome of each.
 ///
 /// Of every six orders, three are committed, one is rolled back, and two are left to the broker's transaction check,
-/// which commits one of them. The application remembers the orders that it has decided; an unknown order is rolled
-/// back. Offers are sent between the reminders and must be filtered out: `WANTED` selects everything else.
+/// which commits one of them. An order whose send was not acknowledged is rolled back. Plain messages ("offers") are
+/// sent between the reminders, and the filter `WANTED` must exclude them.
 public final class OrderApplication implements AutoCloseable {
-    /// The SQL92 filter that selects the transactional ("order") and delayed ("reminder") messages. It excludes the
-    /// "offer" messages, which are sent to test filtering.
+    /// The consumer's SQL92 filter. It accepts the transactional and delayed messages, and excludes the plain
+    /// messages that are sent only to test filtering.
     public static final String WANTED =
             "(kind IN ('order', 'reminder') AND NOT (number < 0)) OR (kind IS NULL AND number BETWEEN 1 AND 2)";
 

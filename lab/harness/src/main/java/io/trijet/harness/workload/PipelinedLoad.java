@@ -71,7 +71,7 @@ public final class PipelinedLoad implements AutoCloseable {
         return now - saturatedNanos.orElse(now) < SUSTAINED_FOR.toNanos() ? Phase.SUSTAINED : Phase.BURSTS;
     }
 
-    /// Waits for the sends in flight, and returns all that were acknowledged.
+    /// Stops sending, waits for the sends in flight, and returns all acknowledged sends.
     public List<Acknowledged> stop() throws ClusterException, InterruptedException {
         threads.shutdown();
         var acknowledged = new ArrayList<Acknowledged>();

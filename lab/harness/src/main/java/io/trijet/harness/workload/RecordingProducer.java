@@ -27,7 +27,7 @@ public final class RecordingProducer implements AutoCloseable {
     private final DefaultMQProducer producer;
     private final Attempts attempts = new Attempts();
 
-    /// One send of the client.
+    /// A call to one of the producer's send methods.
     public interface Call {
         SendResult send() throws Exception;
     }

@@ -59,8 +59,8 @@ final class SendPipeline implements Callable<List<Acknowledged>> {
     private final String run = SentMessageId.newRun();
     private final List<Acknowledged> acknowledged = new ArrayList<>();
     private final AtomicInteger inFlight = new AtomicInteger();
-    /// Whether the number of acknowledged sends has reached a third of the in-flight limit, which shows that sends
-    /// have reached every processing stage on the leader and its followers.
+    /// Whether the pipeline has warmed up, so that the leader and its followers are all busy with its sends. This
+    /// is assumed once a third of a window of sends has been acknowledged.
     private volatile boolean isFlowing;
 
     private volatile boolean wasLastAcknowledged;
@@ -135,8 +135,8 @@ final class SendPipeline implements Callable<List<Acknowledged>> {
         inFlight.set(window);
     }
 
-    /// Returns the id of a send. Each id names a different sender (`stream`), because order is checked per sender
-    /// and concurrent sends have no guaranteed order.
+    /// Returns the message id for the n-th send. Pipelined sends have no guaranteed order, so each gets its own
+    /// sender number, which exempts it from the per-sender order check.
     private SentMessageId id(int number) {
         return new SentMessageId(run, number, 0);
     }

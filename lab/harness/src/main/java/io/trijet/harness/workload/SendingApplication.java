@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.message.Message;
 
-/// The shared sender with a ledger: threads that each send sequentially, and a record of each send's outcome. `start`
-/// creates the standard one; other callers `launch` threads with their own messages and clients.
+/// An application whose threads each send one message at a time, and that records each send's outcome. `start` creates
+/// the standard load; `launch` adds threads with custom messages and clients.
 public final class SendingApplication implements AutoCloseable {
     private static final int SMALL_BODY_BYTES = 256;
     private static final Duration POLL = Duration.ofMillis(2);
@@ -34,7 +34,7 @@ public final class SendingApplication implements AutoCloseable {
     private final List<RecordingProducer> producers = new ArrayList<>();
     private final SendingThreads threads;
 
-    /// The parameters of the load. Each thread sleeps for `pause` after each message.
+    /// The parameters of the load. Each thread sleeps for `pause` after each acknowledged message.
     public record Pace(int threads, Duration pause, int bodyBytes, OptionalInt pollNameServerMillis) {
         /// Creates load parameters with small (256-byte) messages.
         public Pace(int threads, Duration pause, OptionalInt pollNameServerMillis) {

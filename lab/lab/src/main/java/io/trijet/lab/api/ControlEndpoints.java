@@ -196,8 +196,8 @@ public record ControlEndpoints(
         });
     }
 
-    /// Demonstrates one of five classic replication bugs (level 14 of the lab's exercises): first the failure, then
-    /// the configuration that avoids it.
+    /// Runs the demonstration of the classic replication bug whose number is in the request. It shows the failure,
+    /// and then the configuration that avoids it.
     private Object bug(ServerRequest request) throws InterruptedException {
         Parameters.ofBody(request);
         var number = named(request, "n");
@@ -213,8 +213,8 @@ public record ControlEndpoints(
                 progress -> tools.show(bug, progress, _ -> {}));
     }
 
-    /// Keeps the lab's nodes stopped for as long as the caller reads the response. Used by external commands that
-    /// start their own clusters.
+    /// Stops the lab's nodes, and restarts them when the caller closes the connection. Commands that start their
+    /// own clusters use this to free the CPU.
     private Object standStill(ServerRequest request) {
         Parameters.ofBody(request);
         return new StreamedOperation(

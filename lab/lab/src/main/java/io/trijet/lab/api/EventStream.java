@@ -41,8 +41,8 @@ public final class EventStream implements AutoCloseable {
     private volatile Optional<State> latest = Optional.empty();
     private boolean isClosed;
 
-    /// The limits for listeners. `listeners` is the maximum connected at once, `waiting` the maximum events queued
-    /// for each (besides the latest state), `beat` the heartbeat interval, and `stuck` the write timeout.
+    /// The limits of the event stream. `listeners` is the maximum number of connected clients, and `waiting` is the
+    /// size of each client's event queue. `beat` is the heartbeat interval, and `stuck` is the write timeout.
     public record Limits(int listeners, int waiting, Duration beat, Duration stuck) {
         public static Limits standard() {
             return new Limits(64, 256, Duration.ofSeconds(5), Duration.ofSeconds(10));
@@ -59,7 +59,8 @@ public final class EventStream implements AutoCloseable {
         private final Thread thread = Thread.currentThread();
         private final BlockingQueue<Encoded> waiting;
         private final AtomicReference<Optional<Encoded>> state = new AtomicReference<>(Optional.empty());
-        /// One permit for each queued event, including the state.
+        /// The semaphore that counts the items waiting to be written: the queued events and any pending state
+        /// update.
         private final Semaphore available = new Semaphore(0);
         volatile OptionalLong writingSinceNanos = OptionalLong.empty();
 
@@ -214,8 +215,9 @@ public final class EventStream implements AutoCloseable {
         }
     }
 
-    /// Sends the current state, then the missed events. The listener is already registered, so concurrent events
-    /// wait in its queue and may also be among those read here. Returns the id of the last event sent.
+    /// Sends the current state to a client that has just connected, and replays the events that it missed if it is
+    /// resuming. Returns the id up to which events were replayed, or 0 for a new client. The caller uses the id to
+    /// skip events that were also queued in the meantime.
     private long begin(Line line, EventLog eventLog, OptionalLong after) {
         if (after.isEmpty()) {
             line.writeFirst(latest, eventLog.after(Long.MAX_VALUE).newestId());

@@ -32,10 +32,11 @@ public record LiveApi(
     private static final int LOG_LINES = 50;
     private static final int LOG_BYTES = 16_384;
 
-    /// Past events and figures. `samples`: the last ten minutes, second by second.
+    /// The response of `/v1/history`: past cluster events, and one metrics sample per second for the last ten
+    /// minutes.
     record History(List<ClusterEvent> happenings, long oldestId, long newestId, List<Sample> samples) {}
 
-    /// Active faults, and those that can be injected.
+    /// The response of `/v1/faults`: the active faults, and the kinds of fault that can be injected.
     record FaultsPage(List<State.Fault> active, List<ActiveFaults.Choice> available) {}
 
     /// The response of `/v1/bench`. `last` is the latest comparison of modes, or null if none has run.

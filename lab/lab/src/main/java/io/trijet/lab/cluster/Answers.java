@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class Answers {
     private Answers() {}
 
-    /// The response of `startMaster`. `leads` is false while a restarted master waits for its slaves to confirm its
-    /// term, which `next` then explains. `started` lists the nodes that this call started: in mode raft, enough to
-    /// elect a master.
+    /// The response of `startMaster`. `leads` is false if the node is not the leader yet, because it is waiting for
+    /// an election or for its slaves. `started` lists the nodes that the call started, and `next` tells the user
+    /// what to do next.
     public record MasterStarted(
             String master,
             String mode,

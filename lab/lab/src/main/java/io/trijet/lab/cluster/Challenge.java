@@ -53,7 +53,8 @@ public final class Challenge {
     private final EventLog eventLog;
     private final Function<ClusterMode, ClusterShape> forming;
 
-    /// Creates the session. `forming` supplies the shape of a new cluster for a given mode.
+    /// Creates an instance. The function `forming` returns the node count, shard count and flush policy for a new
+    /// cluster in a given replication mode.
     public Challenge(
             Supervisor supervisor,
             ClusterObserver observer,
@@ -96,7 +97,8 @@ public final class Challenge {
         return List.of(master);
     }
 
-    /// Returns the stopped nodes to start for a majority: `first` if it is stopped, then the others in plan order.
+    /// Returns the stopped nodes that must be started to reach a majority, preferring the node `first`. Returns at
+    /// least one if any node is stopped.
     private List<NodePlan> neededToElect(ClusterView view, NodePlan first) {
         var stopped = supervisor.states().stream()
                 .filter(state -> !state.isRunning())
@@ -169,8 +171,8 @@ public final class Challenge {
                         .toList());
     }
 
-    /// Sends messages through the official client, and records every acknowledgement for later verification before
-    /// returning. `begun` receives the sender.
+    /// Sends messages through the official client, and records every acknowledgement for later verification. The
+    /// callback `begun` receives the `Sender` first, so that the caller can track or cancel it.
     public Sender.Outcome sendMessage(int count, int size, Consumer<Sender> begun)
             throws ClusterException, IOException, InterruptedException {
         observer.requireRunning();

@@ -57,8 +57,8 @@ public final class ClusterGrowth {
         this.history = history;
     }
 
-    /// Repeats the join request for nodes that a previous lab process prepared, but that have not joined the
-    /// cluster yet.
+    /// Finishes adding nodes if the previous lab process exited halfway. Sends the join request again for the nodes
+    /// that are formatted but are not members yet.
     public void resume() {
         var last = supervisor.plan().filter(plan -> plan.mode().electsLeaders()).stream()
                 .flatMap(plan -> plan.nodes().reversed().stream())
@@ -127,8 +127,8 @@ public final class ClusterGrowth {
         return size;
     }
 
-    /// Rolls the cluster back to its first `size` nodes. If the other nodes have joined after all, keeps them and
-    /// returns false, because a quorum may depend on their data.
+    /// Undoes a failed attempt to add nodes, by deleting all but the first `size` nodes. If any new node has
+    /// already joined, a quorum may depend on its data, so nothing is deleted and false is returned.
     private boolean rollBack(int size) throws ClusterException, InterruptedException {
         return supervisor.withLock(() -> {
             var others = supervisor.states().stream().skip(size).toList();
@@ -168,8 +168,9 @@ public final class ClusterGrowth {
         }
     }
 
-    /// Retries the idempotent join request until a member responds, waiting indefinitely for a leader. Only a
-    /// repeated rejection is final: the first may be a timeout on a leader that added the nodes anyway.
+    /// Requests that the cluster add the new nodes, retrying for as long as no member responds; the request is
+    /// idempotent. Gives up only after several rejections, because a single one may be a timeout of a request that
+    /// succeeded.
     private void requestJoin(List<NodePlan> joining)
             throws ClusterException, InterruptedException, NodeApiClient.Rejected {
         int rejections = 0;

@@ -139,8 +139,7 @@ public final class ClusterObserver {
         return Polling.poll(waitLimit, POLL, () -> leader(poll()), Optional::isPresent);
     }
 
-    /// Waits until all running nodes agree on the leaders and each leader has its replicas, so that the next sends
-    /// find a stable cluster.
+    /// Waits up to five seconds until all running nodes agree on the leaders, and each leader can commit messages.
     void awaitSettled() throws InterruptedException {
         Polling.until(SETTLES_WITHIN, POLL, () -> poll().isSettled());
     }

@@ -15,8 +15,8 @@ import java.util.List;
 
 /// Modifies the data directories of supervised nodes. The node is stopped during the change and cannot be started.
 public record NodeDisks(Supervisor supervisor, ClusterDirectory directory, NodeCommand command) {
-    /// Kills a node, erases its data, and restarts it with a newly formatted directory that the other nodes do not
-    /// know.
+    /// Simulates a disk replacement: kills the node, erases its data, and restarts it with a newly formatted
+    /// directory.
     public void wipe(NodePlan node) throws ClusterException, InterruptedException {
         supervisor.requireNotSuspended();
         if (supervisor.plan().orElseThrow().nodes().size() == 1) {
@@ -33,8 +33,8 @@ public record NodeDisks(Supervisor supervisor, ClusterDirectory directory, NodeC
         supervisor.start(List.of(node));
     }
 
-    /// Stops a node, and runs `work` on its files while it cannot be started. A node that was running is restarted
-    /// even if `work` fails, unless its data was left in the middle of a move.
+    /// Stops a node, runs `work` on its files, and restarts the node if it was running. No other thread can start
+    /// it meanwhile. The node is restarted even if `work` fails, provided that its data directory is in place.
     public void whileStopped(NodePlan node, Call<?, ClusterException> work)
             throws ClusterException, InterruptedException {
         boolean wasRunning = supervisor.withLock(() -> {
@@ -54,8 +54,8 @@ public record NodeDisks(Supervisor supervisor, ClusterDirectory directory, NodeC
         if (wasRunning) supervisor.starts(WaitPolicy.usual()).untilServing(List.of(node));
     }
 
-    /// Throws if the node's data is being moved. A node started without its data could contradict its earlier votes
-    /// and acknowledgements.
+    /// Throws if the node's data directory is unavailable because it is being moved for a full-disk fault. The node
+    /// must not start then, because it would have forgotten its votes and acknowledged messages.
     static void requireInPlace(NodePlan node) throws ClusterException {
         if (!isInPlace(node))
             throw new ClusterException(

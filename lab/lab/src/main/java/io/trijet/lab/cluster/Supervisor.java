@@ -47,7 +47,7 @@ public final class Supervisor {
     private volatile Optional<String> standStill = Optional.empty();
     private volatile boolean isClosed;
 
-    /// Way in which a node is stopped.
+    /// The ways to stop a node.
     public enum How {
         KILL,
         PAUSE,
@@ -69,7 +69,7 @@ public final class Supervisor {
         return plan;
     }
 
-    /// Returns the reason why all nodes are deliberately stopped, as a clause; empty if they are not.
+    /// Returns the reason why all nodes are being kept stopped, worded to follow "because"; empty if they are not.
     public Optional<String> standStill() {
         return standStill;
     }
@@ -118,8 +118,8 @@ public final class Supervisor {
         });
     }
 
-    /// Changes the number of nodes: formats added nodes, and deletes the data of removed ones. Neither may be
-    /// running. The caller must hold the lock.
+    /// Changes the number of nodes: formats added nodes, and deletes the data of removed ones. The affected nodes
+    /// must not be running, and the caller must hold the lock.
     ClusterPlan resize(int nodes) throws ClusterException, InterruptedException {
         var before = plan.orElseThrow();
         var shape = before.shape();
@@ -153,8 +153,8 @@ public final class Supervisor {
         if (isClosed) throw new ClusterException("the lab is shutting down", "start it again");
     }
 
-    /// Returns a helper that waits for nodes to start. Use it without holding the lock, so that `NodeRestarter` can
-    /// restart a node that is killed meanwhile, for example by the watchdog on a busy machine.
+    /// Returns a helper that waits for nodes to start. Do not hold the supervisor's lock while waiting: the
+    /// watchdog may kill a slow node, and restarting that node needs the lock.
     StartWait starts(WaitPolicy policy) {
         return processes.starts(restarter::mayReplace, policy);
     }

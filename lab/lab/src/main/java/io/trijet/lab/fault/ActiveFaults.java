@@ -80,8 +80,8 @@ public final class ActiveFaults implements AutoCloseable {
                 : Optional.of("the nodes are connected directly because this lab was started with --no-faults");
     }
 
-    /// Returns the active faults, after removing and reporting those that ended without being healed. A pause or
-    /// kill ends when the node runs again, and a slow disk when the node exits.
+    /// Returns the active faults. First removes and logs any that no longer apply, such as the kill of a node that
+    /// has since been restarted.
     public List<Fault> active() {
         for (var one : known) if (!one.effect().lasts().getAsBoolean()) forget(one);
         return known.stream().map(Active::fault).toList();

@@ -19,8 +19,8 @@ public record FaultRequest(LabFaultKind kind, String node, Optional<String> peer
     private static final List<String> NUMBERS = List.of("millis", "percent");
     private static final List<String> FIELDS = List.of("kind", "node", "peer", PARAMETERS);
 
-    /// Reads `kind`, `node`, `peer`, and the numbers in `parameters`. Fields that do not apply to the kind are
-    /// rejected: otherwise a request to isolate a node from one peer would isolate it from all.
+    /// Parses a fault request from its JSON body. Fields that do not apply to the kind of fault are rejected.
+    /// Ignoring `peer` in an `isolate` request, for example, would disconnect more nodes than the caller intended.
     public static FaultRequest of(Parameters body) {
         for (var number : NUMBERS)
             if (body.has(number))
@@ -61,8 +61,8 @@ public record FaultRequest(LabFaultKind kind, String node, Optional<String> peer
         throw LabProblem.badParameter(name + " is " + value, name + " must be a number from 1 to " + largest);
     }
 
-    /// Returns the fault's effect on one direction between two members. Except for isolation, a fault affects only
-    /// the node's outgoing traffic, to one peer or to all.
+    /// Returns how the fault affects the traffic from one member to another. Isolation blocks both directions;
+    /// other network faults affect only what the target node sends.
     Setting on(Direction direction) {
         if (kind == LabFaultKind.ISOLATE) return Settings.isolating(node).of(direction);
         boolean isOutgoing =

@@ -55,8 +55,8 @@ enum LabFaultKind {
     private final Parameter peer;
     private final Parameter number;
 
-    /// Where a fault applies, in the order in which faults are healed: a restarted node must be able to reach its
-    /// peers, and healing a disk needs a restart.
+    /// The component that a fault affects. Faults are healed in this order: the network first, so that restarted
+    /// nodes can reach their peers, and disks last, because healing a disk may restart the node.
     enum Place {
         NETWORK,
         PROCESS,

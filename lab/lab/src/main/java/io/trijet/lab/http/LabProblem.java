@@ -34,8 +34,8 @@ public final class LabProblem extends RuntimeException {
         return new LabProblem(400, detail, hint);
     }
 
-    /// Returns a 400 error for an unknown parameter or field, listing the `known` ones. Such a name is never
-    /// ignored, because it may be a misspelt limit.
+    /// Returns a 400 error for an unknown parameter or field, listing the valid names. Unknown names are rejected
+    /// so that a typo is not silently ignored.
     public static LabProblem unknown(String what, String name, Collection<String> known) {
         return badParameter(
                 "unknown " + what + " '" + name + "'",
@@ -50,7 +50,7 @@ public final class LabProblem extends RuntimeException {
         return new LabProblem(404, "unknown " + what + " '" + name + "'", what + "s are " + String.join(", ", known));
     }
 
-    /// Returns a 409 error: the request is valid, but not in the current state.
+    /// Returns a 409 error, for a valid request that the cluster's current state does not allow.
     public static LabProblem conflict(String detail, String hint) {
         return new LabProblem(409, detail, hint);
     }
@@ -74,8 +74,8 @@ public final class LabProblem extends RuntimeException {
         };
     }
 
-    /// Returns the error's JSON body. `type` marks the error as such when it is one line of a streamed response,
-    /// and is omitted if empty.
+    /// Returns the error's JSON body. In a streamed response, the `type` field distinguishes the error from the
+    /// other lines; it is omitted if empty.
     ProblemDetails page(String type) {
         return new ProblemDetails(type, Status.create(status).reasonPhrase(), status, detail(), hint, "");
     }

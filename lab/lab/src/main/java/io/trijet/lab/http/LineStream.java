@@ -58,8 +58,8 @@ public final class LineStream {
         write(stream, json + "\n");
     }
 
-    /// Writes a space, which JSON parsers ignore, and throws if the client has disconnected. Does nothing before
-    /// the first line.
+    /// Writes a space as a heartbeat, which JSON parsers ignore. Throws if the client has disconnected. Does
+    /// nothing until the first line has been written.
     public void beat() throws IOException {
         if (out != null) write(out, " ");
     }

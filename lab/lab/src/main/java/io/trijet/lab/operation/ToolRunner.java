@@ -57,9 +57,11 @@ public final class ToolRunner {
         this.nodes = nodes;
     }
 
-    /// Runs a command that accepts `-o json`, `--data` and `--beside-lab`, and returns its last output line, which
-    /// is the result. The lab's own nodes are stopped meanwhile, and the listener receives the result only after
-    /// they have been restarted. Throws a `LabProblem` if a command is already running or if there is no result.
+    /// Runs a command in a child process, and returns its JSON result. The command must accept `-o json`, `--data`
+    /// and `--beside-lab`.
+    ///
+    /// The lab's nodes are stopped while it runs, and are restarted before the listener receives the result. Throws
+    /// `LabProblem` if the command fails or another one is running.
     public JsonNode run(List<String> arguments, Work.Progress progress, Listener listener)
             throws ClusterException, IOException, InterruptedException {
         progress.onCancel(this::cancel);
@@ -72,7 +74,7 @@ public final class ToolRunner {
         return AnswerJson.MAPPER.readTree(result);
     }
 
-    /// Runs a comparison with these additional arguments, and reports its progress.
+    /// Runs a benchmark comparison with the given command line. `options` is used only to estimate the progress.
     public JsonNode compare(
             ComparisonOptions options, List<String> arguments, Work.Progress progress, Listener listener)
             throws ClusterException, IOException, InterruptedException {
@@ -90,8 +92,8 @@ public final class ToolRunner {
         return run(List.of("bug", Integer.toString(bug.number())), progress, listener);
     }
 
-    /// Keeps the lab's nodes stopped until this thread is interrupted, so that another process can run its own
-    /// clusters. The listener receives its first line, which names the nodes, once they have stopped.
+    /// Keeps the lab's nodes stopped until this thread is interrupted, so that another process can use the CPU for
+    /// its own clusters. The listener is notified once the nodes have stopped.
     public Object standStill(Listener listener) throws ClusterException, IOException, InterruptedException {
         return runExclusively(listener, () -> {
             listener.line("{\"type\":\"still\"}");

@@ -63,9 +63,9 @@ public final class Evidence implements AutoCloseable {
     private volatile long toRead;
     private final LongAdder wasRead = new LongAdder();
 
-    /// Creates an instance that records sends in `ledgerFile`. `nameServers` supplies the name servers for
-    /// continuous traffic: those of all nodes, as an application would use. `trouble` receives the reason if an
-    /// error stops the traffic.
+    /// Creates an instance that records acknowledged sends in `ledgerFile`. `nameServers` supplies all nodes' name
+    /// server addresses for the background producer. The callback `trouble` receives the error message if that
+    /// producer has to stop.
     public Evidence(Path ledgerFile, NodeApiClient http, Supplier<String> nameServers, Consumer<String> trouble) {
         this.ledgerFile = ledgerFile;
         this.http = http;
@@ -80,8 +80,8 @@ public final class Evidence implements AutoCloseable {
         return traffic;
     }
 
-    /// Returns the number of sends in the ledger; empty if an existing ledger has not been opened yet. It is opened
-    /// lazily, because reading a long one is slow.
+    /// Returns the number of acknowledged sends recorded on disk; empty if their file has not been read yet. The
+    /// file is read lazily, because it can be large.
     public Optional<Long> acknowledged() {
         var opened = ledger;
         if (opened.isPresent()) return Optional.of(opened.get().count());
@@ -106,8 +106,8 @@ public final class Evidence implements AutoCloseable {
         }
     }
 
-    /// Sends a fixed number of messages in one run, using the name servers of the running nodes. `begun` receives
-    /// the sender before it starts.
+    /// Sends a fixed number of messages, using the name servers of the running nodes. The callback `begun` receives
+    /// the `Sender` before the first send.
     public Sender.Outcome send(List<NodePlan> running, int count, int size, Consumer<Sender> begun)
             throws ClusterException, IOException, InterruptedException {
         acquire();
@@ -148,7 +148,8 @@ public final class Evidence implements AutoCloseable {
         return ledger.get();
     }
 
-    /// Reads the lab's topic back from every responding node, and compares it with the ledger.
+    /// Reads the lab's topic back from every responding node, and compares it with the record of acknowledged
+    /// sends.
     public Verification verify(ClusterView first, Call<ClusterView, RuntimeException> poll)
             throws IOException, InterruptedException {
         acquire();
@@ -214,8 +215,8 @@ public final class Evidence implements AutoCloseable {
                 .toList();
     }
 
-    /// Waits, with a timeout, until every responding node has reached the safe end (high watermark) that the leader
-    /// had in the view `first`.
+    /// Waits, with a timeout, until every running node has caught up with the leaders' high watermarks in the
+    /// initial view, `first`. Returns the latest view of the cluster.
     private static ClusterView awaitCaughtUp(ClusterView first, Call<ClusterView, RuntimeException> poll)
             throws InterruptedException {
         if (areCaughtUp(first, first)) return first;
@@ -226,9 +227,8 @@ public final class Evidence implements AutoCloseable {
         return first.brokerNames().stream().allMatch(brokerName -> areCaughtUp(first, view, brokerName));
     }
 
-    /// Returns whether the shard's replicas have reached the safe end (high watermark) that the leader had in the
-    /// view `first`. Returns true if there was no leader: no replica can catch up then, so verification compares
-    /// only the log range that all replicas have.
+    /// Returns whether the shard's running replicas have caught up with the leader's high watermark in the initial
+    /// view, `first`. Returns true if the shard had no leader, because there is then nothing to wait for.
     private static boolean areCaughtUp(ClusterView first, ClusterView view, String brokerName) {
         if (first.leader(brokerName).isEmpty()) return true;
         long target = first.bestReport(brokerName).map(ShardReport::safeEnd).orElse(0L);

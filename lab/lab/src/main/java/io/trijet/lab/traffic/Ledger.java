@@ -92,8 +92,8 @@ public final class Ledger implements AutoCloseable {
         return count;
     }
 
-    /// Appends and fsyncs. The entries are counted when it returns. After a failure the last lines may be torn:
-    /// close and reopen the ledger.
+    /// Appends the entries and fsyncs the file. A failure may leave a partial line, so the caller must then close
+    /// and reopen the ledger.
     public void append(List<Acknowledged> entries) throws IOException {
         if (entries.isEmpty()) return;
         var lines = new StringBuilder();

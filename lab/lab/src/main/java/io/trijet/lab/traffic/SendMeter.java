@@ -56,8 +56,8 @@ public final class SendMeter {
     /// A period in which no send was acknowledged.
     public record Outage(long endMillis, long durationMillis) {}
 
-    /// A period without acknowledgements from one shard, which ended at `endMillis`. A sender had been active since
-    /// `sendingSinceMillis`.
+    /// A gap between two acknowledgements from one shard. `endMillis` is the end of the gap, and
+    /// `sendingSinceMillis` is when the producer started sending.
     private record Pause(long sendingSinceMillis, long endMillis) {}
 
     /// The times of one shard's acknowledgements, and the pauses between them.
@@ -141,9 +141,8 @@ public final class SendMeter {
         return unknown.get();
     }
 
-    /// Returns how many milliseconds a sender waited after `fromMillis` for the shard's first acknowledgement,
-    /// excluding time without an active sender. Returns empty if no recorded gap between acknowledgements ended
-    /// after `fromMillis`.
+    /// Returns how many milliseconds the producer waited for the shard's first acknowledgement after `fromMillis`.
+    /// If the producer started later, the wait counts from its start. Returns empty if no such wait was recorded.
     public OptionalLong firstAcknowledgedAfter(String brokerName, long fromMillis) {
         synchronized (rhythms) {
             var rhythm = rhythms.get(brokerName);

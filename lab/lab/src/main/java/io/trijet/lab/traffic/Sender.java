@@ -155,7 +155,7 @@ public final class Sender implements AutoCloseable {
                 .orElse(0L);
     }
 
-    /// Sends until the count or the deadline is reached, or it is stopped.
+    /// Sends messages until the requested count or the deadline is reached, or `stop` is called.
     public Outcome send(Order order) throws IOException, InterruptedException {
         var run = new Run(order);
         current = Optional.of(run);

@@ -62,9 +62,8 @@ public final class Traffic implements AutoCloseable {
         return options;
     }
 
-    /// Suspends the traffic until a matching `resume`, so that the ledger of acknowledged sends stops changing;
-    /// calls may nest. Does not wait for the sends in flight. Returns true if a sender is still running, even one
-    /// that was already asked to stop.
+    /// Suspends the background traffic until a matching `resume`; calls may nest. Does not wait for the sends in
+    /// flight, and returns true if there may still be some.
     public synchronized boolean pause() {
         pauses++;
         stopRun();

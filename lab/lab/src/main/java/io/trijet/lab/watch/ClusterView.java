@@ -83,9 +83,8 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                 .toList();
     }
 
-    /// Returns whether the shard is stable, so that a client gets the same response from any node. All running
-    /// nodes must agree on the leader and, unless the leader runs alone, it must acknowledge sends only once they
-    /// are committed.
+    /// Returns whether all running nodes agree on the shard's leader, and the leader has enough in-sync replicas to
+    /// commit messages. The second condition is skipped if only one node is running.
     private boolean isSettled(String brokerName) {
         var leader = leader(brokerName);
         if (leader.isEmpty()) return false;
@@ -114,7 +113,8 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
         return brokerNames().stream().allMatch(brokerName -> leader(brokerName).isPresent());
     }
 
-    /// Returns whether every shard's leader has committed the log from before its term, and so acknowledges sends.
+    /// Returns whether every shard has a leader that has committed the first record of its term, and can therefore
+    /// acknowledge sends.
     public boolean isOpen() {
         return brokerNames().stream()
                 .allMatch(brokerName -> leader(brokerName)
@@ -125,8 +125,9 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                         .isPresent());
     }
 
-    /// Returns whether some shard lacks a leader but will get one without intervention: either the running nodes
-    /// are electing one, or the last master (initially the first node) has just been started.
+    /// Returns whether a shard is still waiting for a working leader, but should get one without intervention. With
+    /// Raft, this requires a running majority. In master-slave modes, the last master (initially the first node)
+    /// must be running.
     public boolean isStarting(Optional<String> lastLeader) {
         if (mode().electsLeaders()) return hasMajority() && !(isLed() && isOpen());
         var master = lastLeader.orElse(plan.nodes().getFirst().name());

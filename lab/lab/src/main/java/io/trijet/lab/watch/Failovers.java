@@ -55,7 +55,8 @@ public final class Failovers {
             this.fault = fault;
         }
 
-        /// Returns whether the nodes moved leadership to the preferred leader, without an outage.
+        /// Returns whether the cluster transferred leadership on its own, for example to the preferred leader,
+        /// rather than because of a known fault or a request from the lab.
         boolean isBalancing() {
             return fault.isEmpty() && !isHandover && why.isPresent();
         }
@@ -79,7 +80,8 @@ public final class Failovers {
         known.clear();
     }
 
-    /// Records that the lab transferred leadership of the shard, or promoted another node, which started `term`.
+    /// Records that the lab itself requested the leader change that started `term`, by a leadership transfer or a
+    /// promotion.
     public synchronized void handedOver(String brokerName, long term) {
         handovers.put(brokerName, term);
         for (var entry : entries) entry.isHandover |= entry.brokerName.equals(brokerName) && entry.after.term() == term;
@@ -123,8 +125,8 @@ public final class Failovers {
         return 0;
     }
 
-    /// Fills in the entry's reason and phase times from the nodes' reports. Without a known fault the change has no
-    /// known start, so events before the election are ignored.
+    /// Fills in a leader change's reason and phase times from the nodes' reports. Timing starts at the fault that
+    /// caused the change or, if none is known, at the election.
     private static void fill(Entry entry, List<SwitchTimes.NodeShardReport> reports) {
         for (var report : reports) if (entry.why.isEmpty()) entry.why = why(entry, report);
         var wanted = new SwitchTimes.Switch(
@@ -146,13 +148,13 @@ public final class Failovers {
         for (var entry : entries) if (entry.counted.isEmpty()) entry.counted = Optional.of(counted);
     }
 
-    /// Called when the cluster has settled after starting from a full stop. Discards the leader changes that no
-    /// fault or requested transfer caused, because they belong to the startup.
+    /// Called when the cluster has finished starting. Removes the leader changes that were not caused by a fault or
+    /// requested by the lab, so that startup elections are not listed as failovers.
     public synchronized void settled() {
         entries.removeIf(entry -> entry.fault.isEmpty() && !entry.isHandover);
     }
 
-    /// The lab's own producer, as the source of the time at which a shard acknowledged sends again.
+    /// Reports how long the lab's producer waited for a shard's first acknowledgement after a given time.
     public interface Producer {
         OptionalLong firstAcknowledgedAfter(String brokerName, long fromMillis);
     }
@@ -168,8 +170,8 @@ public final class Failovers {
         }
     }
 
-    /// Returns the latest leader change other than a return to the preferred leader, which would hide the cost of
-    /// the preceding failover.
+    /// Returns the latest leader change, ignoring automatic leadership transfers. A failover is often followed by a
+    /// transfer back to the preferred leader, which would otherwise hide it.
     public synchronized Optional<Failover> latest() {
         return entries.reversed().stream()
                 .filter(entry -> !entry.isBalancing())

@@ -37,7 +37,7 @@ public record State(
         }
     }
 
-    /// Health of the cluster, in one sentence.
+    /// The cluster's health, as a level and a one-sentence summary.
     public record Verdict(Level level, String text) {}
 
     /// The state of one shard. `leader` is null unless a responding node leads in the highest known term.
@@ -74,7 +74,7 @@ public record State(
             boolean inSync,
             @Nullable Long ageMillis) {}
 
-    /// Fault that the lab injected and has not healed.
+    /// A fault that the lab has injected and not yet healed.
     public record Fault(
             String id,
             String kind,

@@ -60,8 +60,8 @@ public final class VerdictRule {
                         + facts.lastSwitch().map(VerdictRule::words).orElse("") + ".");
     }
 
-    /// Returns whether the cluster is still starting. Without elections, startup is over once every node responds:
-    /// a missing leader then needs a promotion.
+    /// Returns whether a missing leader is explained by the cluster still starting up. In master-slave modes, this
+    /// holds only until every node responds; after that, an operator must promote a node.
     private static boolean isStarting(ClusterSnapshot snapshot, List<State.Fault> faults) {
         boolean comesByItself = snapshot.plan().orElseThrow().mode().electsLeaders()
                 || !snapshot.nodes().stream().allMatch(snapshot::answers);

@@ -23,6 +23,7 @@ public final class AccessPages {
 
     public record QuotaRow(String who, Map<String, String> limits) {}
 
-    /// A quota that the entity `who` exceeded within the last minute, and the consumer groups that it delayed.
+    /// A quota that was exceeded in the last minute. `who` is the entity that the quota applies to, and `consumers`
+    /// lists the consumer groups that were throttled as a result.
     public record ThrottledRow(String who, String quota, String limit, List<String> consumers) {}
 }

@@ -9,9 +9,9 @@ public record BrokerNames(List<BrokerName> brokerNames) {
         brokerNames = List.copyOf(brokerNames);
     }
 
-    /// A shard's name and `state`, which is normally `open`, or `closed` to producers. A new shard is `coming`
-    /// until all nodes have opened it and it has a leader, and then `readable` while it is visible only to
-    /// consumers. `missingOn` lists the nodes that lack the shard.
+    /// A shard's name and state. An established shard is `open`, or `closed` if it rejects producers. A new shard
+    /// is first `coming` (waiting for all nodes and a leader), and then `readable` (advertised only to consumers).
+    /// `missingOn` lists the nodes that do not have the shard.
     public record BrokerName(String name, String state, List<String> missingOn) {
         public static final String OPEN = "open";
         public static final String CLOSED = "closed";

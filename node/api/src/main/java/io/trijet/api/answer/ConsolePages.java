@@ -13,9 +13,10 @@ import java.util.Optional;
 public final class ConsolePages {
     private ConsolePages() {}
 
-    /// The caller's permissions. `mayChange` covers viewing messages and making changes. For the consumer group in
-    /// the request, `mayRedrive` covers reading and redriving dead letters, and `mayChangeGroup` covers resetting
-    /// and pausing. `person` is the user who logged in through the identity provider, if any.
+    /// The caller's permissions in the console. `mayChange` allows viewing messages and making changes. Two
+    /// permissions apply only to the requested consumer group: `mayRedrive` allows reading and redriving its dead
+    /// letters, and `mayChangeGroup` allows resetting its offsets and pausing it. `person` is the single sign-on
+    /// user, if any.
     public record CallerAccess(
             boolean mayChange,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String why,
@@ -88,16 +89,16 @@ public final class ConsolePages {
         return Optional.of("consumer groups may be missing: no response from " + String.join(", ", brokerNames));
     }
 
-    /// A producer of a topic. `sender` is a user or, without users, a producer group. `perSecond` is the message
-    /// rate over the last minute, and `messages` the count over the last day.
+    /// A producer of a topic. `sender` is its user name or, without authentication, its producer group. `perSecond`
+    /// is the message rate over the last minute, and `messages` the count over the last day.
     public record TopicProducer(String sender, String host, double perSecond, long messages) {}
 
     public record TopicQueue(@JsonProperty("group") String brokerName, int queue, long minOffset, long maxOffset) {}
 
     public record TopicConsumer(String consumer, long lag) {}
 
-    /// One page of the entries that had traffic in the last day; `count` is the total. `missing` are the nodes that
-    /// did not report their counts.
+    /// One page of the last day's traffic, grouped by topic, sender or consumer group. `count` is the total number
+    /// of rows, and `missing` lists the nodes that did not respond.
     public record TrafficList(int count, List<TrafficRow> rows, List<String> missing) {}
 
     public record TrafficRow(String name, long messages, long bytes) {}
@@ -141,10 +142,12 @@ public final class ConsolePages {
 
     /// A consumer group's progress in one queue.
     ///
-    /// `inFlight` is the part of `lag` that is popped but not acknowledged, and `retried` the part of `inFlight`
-    /// that was popped more than once. `owner` is the client that has locked the queue or last pulled from it.
-    /// `standsMillis` is how long the group has made no progress despite a backlog or, if `held`, how long a POP
-    /// consumer has been processing the oldest message, whose id is `oldestId`.
+    /// `lag` includes the `inFlight` messages, which are popped but not acknowledged; `retried` counts those of
+    /// them that were popped more than once. `owner` is the client that has locked the queue or last pulled from
+    /// it.
+    ///
+    /// `standsMillis` is how long the group has made no progress despite a backlog. If `held` is true, it is
+    /// instead how long a POP consumer has been processing the oldest message (`oldestId`).
     public record ConsumedQueue(
             String topic,
             @JsonProperty("group") String brokerName,

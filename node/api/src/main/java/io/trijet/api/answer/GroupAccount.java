@@ -39,12 +39,12 @@ public record GroupAccount(
         }
     }
 
-    /// The messages dropped for one reason. An empty `topic` means any topic. Unless `exact`, `messages` is a lower
-    /// bound.
+    /// The number of messages that a consumer group lost for one reason. An empty `topic` means any topic. If
+    /// `exact` is false, the number is a lower bound.
     public record DroppedMessages(String topic, String reason, long messages, boolean exact, long lastMillis) {}
 
-    /// A reset to offset `to` that has not taken effect yet, with a machine-readable `reason` and a human-readable
-    /// `text`.
+    /// A consumer offset reset that has not taken effect yet. `to` is the target offset. `reason` is a code for why
+    /// the reset is pending, and `text` explains it.
     public record WaitingReset(
             String topic, @JsonProperty("group") String brokerName, int queue, long to, String reason, String text) {}
 

@@ -10,7 +10,8 @@ import java.util.Optional;
 public final class LabAnswers {
     private LabAnswers() {}
 
-    /// `GET /v1/cluster`: the nodes' processes. `mode` is empty while there is no cluster.
+    /// The response of `GET /v1/cluster`: the state of each node's process. `mode` is empty while there is no
+    /// cluster.
     public record LabCluster(Optional<String> mode, List<LabNode> nodes) {}
 
     /// A node in the lab. `state` is the state of its process, or `drained` if it is running but out of service.

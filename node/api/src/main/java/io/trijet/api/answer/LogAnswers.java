@@ -10,11 +10,12 @@ import java.util.Optional;
 public final class LogAnswers {
     private LogAnswers() {}
 
-    /// CRC-32C of a range, in hexadecimal.
+    /// The CRC-32C of a byte range of a shard's log, in hexadecimal.
     public record RangeChecksum(
             @JsonProperty("group") String brokerName, long from, long to, long bytes, String checksum) {}
 
-    /// The messages between `from` and `to` that a node holds but does not serve while it has no leader.
+    /// A range of messages above a leaderless replica's high watermark, which it stores but cannot serve to
+    /// consumers. `from` and `to` are log positions.
     public record UnservedRange(
             @JsonProperty("group") String brokerName,
             long safeEnd,
@@ -31,7 +32,7 @@ public final class LogAnswers {
             long segmentBytes,
             @JsonProperty("groups") List<String> brokerNames) {}
 
-    /// The safe end (high watermark) of a log, freshly confirmed by its leader.
+    /// A shard's high watermark, read by its leader after verifying that it is still the leader.
     public record LeaderEnd(long safeEnd) {}
 
     /// The bounds of a log. `termBefore` is the term of the record that ends at the requested position.

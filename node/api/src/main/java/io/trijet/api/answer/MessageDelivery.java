@@ -26,8 +26,9 @@ public record MessageDelivery(
             List<MessageDelivery> consumers,
             List<String> missingBrokerNames) {}
 
-    /// Returns a copy whose `failed` and `deadLetter` include the attempts before a redrive. The state is
-    /// unchanged.
+    /// Returns this status with the message's earlier failures added: its highest retry count, and whether it was
+    /// ever dead-lettered. A message that was resent from the dead-letter queue would otherwise look as if it had
+    /// never failed.
     public MessageDelivery withHistory(int maxTries, boolean hasDeadLetter) {
         return new MessageDelivery(
                 consumer, known, delivered, before, Math.max(failed, maxTries), hasDeadLetter, state, text);

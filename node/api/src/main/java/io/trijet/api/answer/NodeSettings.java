@@ -5,9 +5,10 @@ import java.util.List;
 
 /// A node's current configuration: the response of `GET /v1/config`.
 public record NodeSettings(String node, List<Setting> settings) {
-    /// The source of a value that was not set explicitly.
+    /// The `source` reported for a setting that has its default value.
     public static final String DEFAULT = "default";
-    /// The sources of values that were changed at runtime: `CLUSTER` for all nodes, and `NODE` for this node only.
+    /// The `source` reported for a setting that was changed at runtime for the whole cluster. A change for only
+    /// this node is reported as `NODE`.
     public static final String CLUSTER = "cluster";
 
     public static final String NODE = "node";
