@@ -13,7 +13,8 @@ import java.util.TreeMap;
 /// counts as now.
 final class SealTimes {
     private static final long NANOS_PER_MILLI = 1_000_000;
-    /// The wall-clock correction above which the stored timestamps are rewritten.
+    /// The largest jump of the wall clock that is ignored. After a larger jump, the timestamps on disk are
+    /// rewritten.
     private static final long CORRECTION_MILLIS = 1_000;
 
     private final Clock clock;
@@ -32,7 +33,7 @@ final class SealTimes {
         return clock.wallMillis() - clock.nanos() / NANOS_PER_MILLI;
     }
 
-    /// Adds a seal timestamp that an earlier process stored.
+    /// Registers the time at which a segment was sealed (became full), as read from disk at startup.
     void stored(long segmentStart, long wallMillis) {
         storedMillis.put(segmentStart, wallMillis);
     }
@@ -60,8 +61,8 @@ final class SealTimes {
         return clock.ageMillis(stored);
     }
 
-    /// Returns true if the stored timestamps must be rewritten, because one was in the future or the wall clock has
-    /// since been corrected.
+    /// Returns true if the seal timestamps on disk must be rewritten: either a timestamp lay in the future, or the
+    /// wall clock has jumped since they were written.
     boolean isOutdated() {
         boolean isCorrected = Math.abs(originMillis() - storedOriginMillis) > CORRECTION_MILLIS;
         return hasWrongDates || (isCorrected && !sealedNanos.isEmpty());

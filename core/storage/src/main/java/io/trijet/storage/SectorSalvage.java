@@ -50,8 +50,8 @@ public final class SectorSalvage {
         return size;
     }
 
-    /// Returns the start of the unreadable part that ends at `position` within its page; `position` itself if there
-    /// is none.
+    /// Scans backwards from `position` over unreadable sectors, at most to the start of the page, and returns the
+    /// position reached. Returns `position` if the byte before it is readable.
     static long unreadableBefore(Source source, long position) {
         var one = MemorySegment.ofArray(new byte[1]);
         long from = position;

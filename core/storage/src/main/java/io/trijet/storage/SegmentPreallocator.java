@@ -16,15 +16,19 @@ import org.slf4j.LoggerFactory;
 /// Each write preallocates a proportional share, in steps. A step is small enough that the fsync which includes it is
 /// not much slower, and large enough that few fsyncs include one: the zeros are not adjacent to the data and need a
 /// separate disk request. If fsyncs are large anyway, nothing is preallocated, since that would double the bytes
-/// written for little gain. The fsyncs of the data include the zeros; a segment without data is fsynced once its share
-/// is filled. Only speed depends on this: appends may overtake it, and if the disk is too full it is retried later.
+/// written for little gain.
+///
+/// The fsyncs of the data include the zeros. A segment without data is fsynced once, when it holds half of
+/// `aheadBytes`. Preallocation affects only speed: appends may overtake it, and if the disk is too full it is retried
+/// later.
 ///
 /// Owned by the log's lane.
 final class SegmentPreallocator {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentPreallocator.class);
     private static final Tunable MAX_CHUNK_BYTES = new Tunable("SegmentPreallocator.MAX_CHUNK_BYTES", 1 << 20, 512);
     private static final Tunable MIN_CHUNK_BYTES = new Tunable("SegmentPreallocator.MIN_CHUNK_BYTES", 1 << 18, 512);
-    /// The fsync size from which preallocation is skipped, because it would hardly speed up the fsync.
+    /// The threshold for a large fsync, in bytes flushed. Preallocation pauses while fsyncs are this large, because
+    /// it would hardly speed them up.
     static final Tunable LARGE_FSYNC_BYTES = new Tunable("SegmentPreallocator.LARGE_FSYNC_BYTES", 1 << 17, 1);
     private static final long PAUSE_AFTER_FAILURE_NANOS = 1_000_000_000;
     /// The zeros to write. They are off-heap, so that the kernel reads them without a copy.
@@ -65,7 +69,7 @@ final class SegmentPreallocator {
         return frontier;
     }
 
-    /// Records the size of an fsync that has just started. 0 means that none started.
+    /// Records how many bytes the fsync that has just started will flush. `bytes` is 0 if no fsync has started.
     void fsynced(long bytes) {
         if (bytes > 0) fsyncedBytes = Math.max(bytes, fsyncedBytes - fsyncedBytes / 4);
     }

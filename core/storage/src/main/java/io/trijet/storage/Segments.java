@@ -79,7 +79,8 @@ final class Segments {
         return add(new Segment(start, segmentBytes, this::openFile, start));
     }
 
-    /// Opens the segment's file. At the limit of open files, closes others that only readers may need.
+    /// Opens the segment's file. If too many files are open, closes those of other segments that are full and
+    /// fsynced.
     private DiskFile openFile(Segment segment) throws IOException {
         var file = disk.open(segment.name());
         for (int left = open.size(); left > 0 && open.size() >= maxOpen; left--) {

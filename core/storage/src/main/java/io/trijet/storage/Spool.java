@@ -44,7 +44,7 @@ public final class Spool implements AutoCloseable {
         }
     }
 
-    /// Returns the disk space that a spool of the given size needs.
+    /// Returns the disk space needed to buffer the given number of bytes, which is 0 if they fit on the heap.
     public static long diskBytes(long bytes, Tuning tuning) {
         return bytes <= tuning.get(MAX_HEAP_BYTES) ? 0 : bytes;
     }

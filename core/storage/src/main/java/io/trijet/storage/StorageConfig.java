@@ -26,8 +26,8 @@ public record StorageConfig(
         ScrubConfig scrub,
         DivergedLimits diverged,
         long cacheBytes) {
-    /// The default of `cacheBytes`. Consumers that lag by less read from the page cache; older pages are reused for
-    /// new data.
+    /// The default amount of the newest log data that stays in the page cache. Consumers that lag by less than this
+    /// amount need no disk reads.
     public static final long CACHE_BYTES = 256L << 20;
 
     private static final int MIB = 1 << 20;
@@ -99,12 +99,12 @@ public record StorageConfig(
                 newCacheBytes);
     }
 
-    /// Returns the settings for `trijet server`, with segments of 1 GiB.
+    /// Returns the default settings with segments of 1 GiB, which suit a server.
     public static StorageConfig forServer() {
         return withSegments(MAX_SEGMENT_BYTES);
     }
 
-    /// Returns the settings for `trijet up`, with segments of 64 MiB.
+    /// Returns the default settings with segments of 64 MiB, which suit a laptop.
     public static StorageConfig forLaptop() {
         return withSegments(64L * MIB);
     }

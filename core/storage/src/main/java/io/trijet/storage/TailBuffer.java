@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class TailBuffer implements AutoCloseable {
     private final int usualBytes;
 
-    /// The normal-sized buffer. It is freed by the garbage collector, because a simulated process that crashes does
-    /// not close its log.
+    /// The buffer that is used unless a record needs a larger one. The garbage collector frees it, not `close`,
+    /// because a crash in the simulator skips `close` and would leak the memory.
     private final MemorySegment usual;
 
     private @Nullable Arena large;
@@ -33,7 +33,8 @@ final class TailBuffer implements AutoCloseable {
     private int used;
     private int openViews;
 
-    /// A view for code on the lane. The buffer's content must not move while one is open.
+    /// A zero-copy view of buffered records, for use on the log's own thread. It must be closed before the next
+    /// append, which may move the buffer's content.
     private final class TransientView implements LogView {
         private final MemorySegment shown;
 
@@ -87,8 +88,8 @@ final class TailBuffer implements AutoCloseable {
         return bytes.asSlice(position - first, length);
     }
 
-    /// Returns a view of as many whole records from `position` on as fit into `maxBytes`, but at least one.
-    /// `length` is the number of bytes available.
+    /// Returns a view of whole records from the `length` bytes at `position`. The view is limited to `maxBytes`,
+    /// but always includes the first record.
     LogView transientView(long position, long length, int maxBytes) {
         var records = from(position, length);
         long whole = MappedReads.wholeRecords(records, length, maxBytes);

@@ -92,8 +92,8 @@ public final class Checkpoints {
         }
     }
 
-    /// Rewrites and fsyncs the file. After a process crash the page cache may show bytes that are not on disk, and
-    /// after a failed fsync it treats them as clean.
+    /// Writes the file's content again and fsyncs it, because the previous process may have left it only in the
+    /// page cache. An fsync alone is not enough: after a failed fsync, the kernel marks unwritten pages as clean.
     private void rewrite(String name, MemorySegment content) throws IOException {
         try (var file = disk.open(name)) {
             int pieceBytes = context.tuned(Spool.MAX_HEAP_BYTES);
@@ -150,9 +150,10 @@ public final class Checkpoints {
         return durable.isEmpty() ? 0 : durable.firstEntry().getValue();
     }
 
-    /// Writes a checkpoint asynchronously, and then runs `whenDurable` on the lane. Returns false and does nothing
-    /// if another checkpoint is being written or the disk is too full: the log has the same information, and needs
-    /// the remaining space.
+    /// Writes a checkpoint and fsyncs it in the background, then runs `whenDurable` on the shard's thread.
+    ///
+    /// Returns false and does nothing if another checkpoint is in progress or the disk is nearly full. Skipping is
+    /// safe, because the state can be rebuilt from the log.
     public boolean save(long position, MemorySegment state, Runnable whenDurable) throws IOException {
         if (saving || skipIfDiskFull(state.byteSize())) return false;
         long number = ++sequence;

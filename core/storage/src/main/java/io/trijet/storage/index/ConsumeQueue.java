@@ -15,11 +15,11 @@ final class ConsumeQueue {
     private final int number;
     private EntryBuffer pending = EntryBuffer.NONE;
 
-    /// The first offset whose record is in the log. Unless stated otherwise, the members of this class ignore
-    /// messages retained beyond the commit log.
+    /// The offset of the queue's first message that is still in the commit log. Older messages may exist in
+    /// `kept/`; this class ignores them unless a member says otherwise.
     private long minOffset;
-    /// The offset of the first message retained in separate files below the log's start, or
-    /// `OlderMessages.NOTHING`.
+    /// The offset of the queue's first message in `kept/`, the directory for messages that outlive the commit log;
+    /// `OlderMessages.NOTHING` if there is none.
     private long olderFrom = OlderMessages.NOTHING;
 
     private long pendingFirst;
@@ -78,7 +78,8 @@ final class ConsumeQueue {
         return new QueueRange(minOffset(), maxOffset());
     }
 
-    /// Returns true if `QueueRanges` already lists this queue as changed.
+    /// Returns the queue's dirty flag: true if its offset range has changed and `QueueRanges` has yet to read the
+    /// new range.
     boolean isNoted() {
         return isNoted;
     }
@@ -93,8 +94,10 @@ final class ConsumeQueue {
         pending.add(entry);
     }
 
-    /// Sets the first offset of an empty queue. A replica's log may start before its checkpoint, so the first
-    /// message indexed may not have the offset that the checkpoint gave. Throws if the queue is not empty.
+    /// Makes an empty queue start at `queueOffset`, and throws if the queue is not empty.
+    ///
+    /// A new replica takes each queue's end offset from a checkpoint. Its log may also contain messages from before
+    /// that checkpoint, so the first message that it indexes can have a lower offset.
     private void beginAt(long queueOffset) {
         boolean empty = minOffset == maxOffset();
         if (!empty)
@@ -120,8 +123,8 @@ final class ConsumeQueue {
         return storedTo > 0;
     }
 
-    /// Returns true if the index file `run` overlaps the log range of this queue's on-disk entries. Only then do
-    /// the file's entries (possibly none) under this queue's key belong to this queue.
+    /// Returns true if the index file `run` overlaps the part of the log for which this queue has entries on disk.
+    /// Other files must not be read for this queue: they may hold entries of a deleted queue with the same key.
     boolean spans(RunFile run) {
         return run.to() > storedFrom && run.from() < storedTo;
     }
@@ -150,12 +153,14 @@ final class ConsumeQueue {
         else trimPendingTo(0);
     }
 
-    /// Writes the pending entries from `first` to `end`, at most a block of them.
+    /// Writes the in-memory entries with the indexes `[first, end)` to `out`, and adds them to `checksum`. They
+    /// must fit into the writer's buffer.
     void writePendingTo(RunWriter out, int first, int end, CRC32C checksum) throws IOException {
         pending.writeTo(out, first, end, pendingFirst, checksum);
     }
 
-    /// Returns the queue's `maxOffset` at the start of the index file `run`. Reads only older files.
+    /// Returns the end offset that this queue had at the log position where the index file `run` begins. Does not
+    /// read `run` itself, which may be damaged.
     long offsetBefore(RunFile run, QueueRuns runs) throws DamagedRunException {
         if (run.from() >= storedTo) return pendingFirst;
         return run.from() <= storedFrom
@@ -169,8 +174,8 @@ final class ConsumeQueue {
         return firstAtOrAbove(position, runs) == pendingFirst;
     }
 
-    /// Hides messages whose record lies below `position`. Their entries stay, because the log may be truncated
-    /// before the record that hid them.
+    /// Raises the queue's minimum offset to hide the messages below the log position `position`. Their index
+    /// entries are not deleted, because a log truncation may undo the change.
     void hideBelow(long position, QueueRuns runs) throws IOException {
         minOffset = Math.max(minOffset, firstAtOrAbove(position, runs));
     }
@@ -211,7 +216,7 @@ final class ConsumeQueue {
         return low;
     }
 
-    /// Forgets pending messages whose record lies at or above `position`.
+    /// Removes the in-memory entries of the messages at or above the log position `position`.
     void truncatePending(long position) {
         trimPendingTo(pendingBelow(position));
         minOffset = Math.min(minOffset, maxOffset());

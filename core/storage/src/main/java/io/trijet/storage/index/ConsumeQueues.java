@@ -86,8 +86,9 @@ public final class ConsumeQueues extends RunIndex {
         runs.dropClosed();
     }
 
-    /// Reserves memory for a new queue. Returns true if that succeeds or the queue is already known. Called on the
-    /// leader before a send. `heapBytes` supplies the smallest heap size among the replicas.
+    /// Reserves index memory for a queue before the leader accepts its first message. Returns false if the queue is
+    /// new and does not fit. Every replica must index the queue, so `heapBytes` supplies the smallest heap size
+    /// among them.
     public boolean admit(QueueKey key, LongSupplier heapBytes) {
         if (queues.isKnownOrExpected(key)) return true;
         if (!memory.hasResidentRoom(KnownQueues.heapBytes(key), heapBytes.getAsLong())) return false;
@@ -108,8 +109,8 @@ public final class ConsumeQueues extends RunIndex {
         older.refresh(queues.values());
     }
 
-    /// Updates the first offsets of the given topics' queues after their messages retained beyond the commit log
-    /// have changed.
+    /// Recomputes the minimum offsets of the given topics' queues. Called when the files that hold their messages
+    /// outside the commit log have changed.
     public void olderChanged(Collection<String> topics) {
         topics.forEach(older::refresh);
     }
@@ -125,8 +126,8 @@ public final class ConsumeQueues extends RunIndex {
         pending += queue.pendingCount() - before;
     }
 
-    /// Returns the queue to append to when the key is unknown or `queueOffset` is not its next offset, creating or
-    /// replacing the queue if necessary.
+    /// Returns the queue for a message that does not continue a known queue: either `known` is null, or
+    /// `queueOffset` is not its next offset. Creates a new queue if necessary.
     private ConsumeQueue begin(QueueKey key, @Nullable ConsumeQueue known, long queueOffset) throws IOException {
         if (known != null) {
             // The run being written may contain entries of the queue that is about to be replaced.
@@ -137,9 +138,11 @@ public final class ConsumeQueues extends RunIndex {
         return queues.create(key, queueOffset);
     }
 
-    /// Returns true if the leader discarded a deleted queue before this replica did, so that the recreated queue
-    /// starts at a higher offset than expected here (see `DeletedQueues`). This can happen if the leader's index is
-    /// damaged or the leader runs another version.
+    /// Returns true if a jump to `queueOffset` means that the leader has dropped this queue and created it anew.
+    ///
+    /// A recreated queue may start above its old end offset (see `DeletedQueues`). Normally all replicas drop a
+    /// deleted queue at the same log record, but a leader with a damaged index or another version may do so
+    /// earlier.
     private boolean isForgottenByLeader(ConsumeQueue queue, long queueOffset) throws IOException {
         return queueOffset > queue.maxOffset() && isEmptyFrom(queue, deleted.logStart());
     }
@@ -183,11 +186,11 @@ public final class ConsumeQueues extends RunIndex {
         return minOffset(key) == 0 || (created > keptFrom && created >= topicStart(key.topic()));
     }
 
-    /// Applies a topic's new `start` from the record at `at`, and hides its messages below `start`.
-    /// `TopicStarts.OF_THE_LOG` means that the topic starts where the log does.
+    /// Applies the log record at `at` that sets a topic's start position, below which its messages have expired.
+    /// `start` is `TopicStarts.OF_THE_LOG` if the topic has no retention of its own.
     ///
-    /// If a record that set a higher start was truncated, the messages that it hid become visible again. Otherwise
-    /// they would be missing when the topic's messages are copied out of the log for longer retention.
+    /// The start can move backwards after a log truncation. Messages above the new start then become visible again,
+    /// because only visible messages are copied out of the log for longer retention.
     public void topicBegins(String topic, long start, long at) throws IOException {
         if (at < position) return;
         long before = topicStart(topic);
@@ -216,14 +219,15 @@ public final class ConsumeQueues extends RunIndex {
         return queue == null ? deleted.floor(key) : queue.firstInLog();
     }
 
-    /// Returns the position in the last indexed `LOG_START` record, or 0 if there was none or the index was reset
-    /// without its earlier state.
+    /// Returns the log's start position according to the last `LOG_START` record that was indexed, or 0 if the
+    /// index knows of no such record.
     public long logStart() {
         return deleted.logStart();
     }
 
-    /// Returns false if the `LOG_START` record that allowed the last segment deletion is not indexed yet, as after
-    /// a crash. `minOffset` may then skip messages retained beyond the commit log.
+    /// Returns true if the index has applied the `LOG_START` record for the log's current start. After a crash, the
+    /// index may lag behind that record. Until it catches up, `minOffset` may be too high for topics whose messages
+    /// outlive the commit log.
     public boolean knowsLogStart() {
         return logStart() >= keptFrom;
     }
@@ -233,9 +237,10 @@ public final class ConsumeQueues extends RunIndex {
         return starts.all();
     }
 
-    /// Applies the `LOG_START` record at `at`, which allows deleting the log below `start`. Drops the queues of
-    /// deleted topics that have no messages above the previous log start, because no replica still has their
-    /// messages.
+    /// Applies the `LOG_START` record at `at`, which moves the log's start to `start`.
+    ///
+    /// Also cleans up after deleted topics. Their queues are dropped once all their messages lie below the previous
+    /// log start, because no replica has those messages any more.
     public void logBegins(long start, long at) throws IOException {
         if (at < position) return;
         next.finishOrAbort();
@@ -247,8 +252,8 @@ public final class ConsumeQueues extends RunIndex {
                 deleted.forgetDeletions(queue.key().topic(), before);
                 continue;
             }
-            // Raise the floor even if the queue is retained: older versions drop it here, and all replicas
-            // must have the same floor.
+            // Raise the initial offset of future queues even if this queue stays. Older versions drop it
+            // here, and all replicas must assign the same offsets.
             deleted.raiseFloor(queue);
             if (isKept.test(queue.key().topic())) continue;
 
@@ -304,8 +309,8 @@ public final class ConsumeQueues extends RunIndex {
         return queue == null ? deleted.floor(key) : queue.minOffset();
     }
 
-    /// Returns the offset of the queue's next message. For an unknown queue this is above every offset it ever had,
-    /// and usually 0.
+    /// Returns the offset that the queue's next message will get. A new queue usually starts at 0, but may start
+    /// higher so that the offsets of a deleted queue are never reused.
     public long maxOffset(QueueKey key) {
         var queue = queues.get(key);
         return queue == null ? deleted.floor(key) : queue.maxOffset();
@@ -324,8 +329,8 @@ public final class ConsumeQueues extends RunIndex {
         return DeletedQueues.queuesOf(ranges.asOfNow());
     }
 
-    /// Returns `ranges` plus the bookkeeping entries of `DeletedQueues`. They go into a checkpoint, from which a
-    /// new replica calls `resetTo`.
+    /// Returns the offset ranges to store in a checkpoint: those of all queues, plus the pseudo-queues in which
+    /// `DeletedQueues` and `TopicStarts` save their state. A new replica restores them with `resetTo`.
     public SortedMap<QueueKey, QueueRange> allRanges() {
         return ranges.asOfNow();
     }

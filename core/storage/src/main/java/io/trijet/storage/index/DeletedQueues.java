@@ -28,8 +28,8 @@ final class DeletedQueues {
     private static final int MAX_RECENT_ENDS = 1024;
     private static final String DELETED = "!";
     private static final QueueKey LOG_START = new QueueKey("", -1);
-    /// A key that sorts after all pseudo-queues that hold this class's bookkeeping, and before all real queues,
-    /// because no topic name starts with a space, `!` or `"`.
+    /// A lower bound for the keys of real queues. This class stores its own state under pseudo-topics that sort
+    /// below this key; no real topic name starts with a space, `!` or `"`.
     private static final QueueKey FIRST_QUEUE = new QueueKey("\"", Integer.MIN_VALUE);
 
     private final KnownQueues all;
@@ -59,12 +59,13 @@ final class DeletedQueues {
         return new QueueKey("", (int) Long.remainderUnsigned(mixed, BUCKETS));
     }
 
-    /// Returns the offset at which an unknown queue starts.
+    /// Returns the initial offset for a new queue with this key. It is high enough that no offset of a deleted
+    /// queue is reused.
     long floor(QueueKey queue) {
         return value(floorOf(queue));
     }
 
-    /// Returns the position in the last indexed `LOG_START` record.
+    /// Returns the log's start position according to the last `LOG_START` record that was indexed.
     long logStart() {
         return value(LOG_START);
     }
@@ -112,10 +113,11 @@ final class DeletedQueues {
         return deletion.key().topic().substring(DELETED.length());
     }
 
-    /// Records the log's new start, and returns the queues of topics that were deleted below the previous start.
-    /// The caller drops those that have no later message. A topic for which `isKept` is true may have been
-    /// recreated and have messages only in files retained beyond the commit log, so its last deletion is retained
-    /// until `isKept` is false.
+    /// Records the log's new start, and returns the candidates for cleanup: the queues of topics that were deleted
+    /// below the previous start. The caller drops those that have no later message.
+    ///
+    /// These deletions are then forgotten, except for the last deletion of a topic that satisfies `isKept`. Such a
+    /// topic may have been recreated and still have messages outside the commit log, so its cleanup is postponed.
     List<ConsumeQueue> logBegins(long start, Predicate<String> isKept) {
         long before = logStart();
         all.remember(LOG_START, start);
@@ -133,8 +135,8 @@ final class DeletedQueues {
                 .toList();
     }
 
-    /// Forgets the topic's deletions below `position`, so that its queues do not raise the initial offset of
-    /// recreated queues until the topic is deleted again.
+    /// Forgets the topic's deletions below the log position `position`. Called when the topic turns out to have
+    /// been recreated, so that its queues are no longer treated as deleted.
     void forgetDeletions(String topic, long position) {
         all(DELETED + topic).forEach((key, deletion) -> {
             if (deletion.maxOffset() < position) all.remove(key);
@@ -156,8 +158,8 @@ final class DeletedQueues {
         all.remember(floor, Math.max(value(floor), queue.maxOffset()));
     }
 
-    /// Reverts the entries of records at or above `end`, where the log is truncated. `start` is the log's start.
-    /// Returns the topics whose deletion was reverted.
+    /// Undoes the effects of the records that a truncation removed from the log, which now spans `[start, end)`.
+    /// Returns the topics whose deletion was undone.
     Set<String> truncateAfter(long start, long end) {
         // A logged start above the end would apply to records that are yet to come.
         if (logStart() > end) all.remember(LOG_START, Math.min(start, end));

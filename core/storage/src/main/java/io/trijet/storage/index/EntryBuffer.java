@@ -48,8 +48,8 @@ final class EntryBuffer {
         rows.truncateTo(remaining);
     }
 
-    /// Writes the entries from `first` to `end`, at most a block of them, to `out`. The entry at 0 has the queue
-    /// offset `firstOffset`.
+    /// Writes the entries with the indexes `[first, end)` to `out`, whose buffer must be large enough for them.
+    /// `firstOffset` is the queue offset of the entry at index 0.
     void writeTo(RunWriter out, int first, int end, long firstOffset, CRC32C checksum) throws IOException {
         var entries = out.next((end - first) * EntryLayout.BYTES);
         for (int i = first; i < end; i++) EntryLayout.write(entries, i - first, get(i), firstOffset + i);

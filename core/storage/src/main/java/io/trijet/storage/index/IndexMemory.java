@@ -29,13 +29,13 @@ public final class IndexMemory {
         return MemoryShare.INDEXES.reservedBytes(heapBytes) / 4 * 3;
     }
 
-    /// Returns an instance with its own budget, for indexes that are opened outside a running node.
+    /// Returns an instance with its own memory budget, for indexes that are opened outside a running node.
     public static IndexMemory standalone() {
         return new IndexMemory(MemoryBudget.standard());
     }
 
-    /// Returns the maximum number of keys per record that both this node and a replica with the given heap size can
-    /// index. An index file ends only between records, so all keys of a record must fit in memory.
+    /// Returns the maximum number of message keys in one log record. A record's keys cannot be split across index
+    /// files, so they must all fit in memory, both on this node and on a replica whose heap size is `heapBytes`.
     public long maxKeysPerRecord(long heapBytes) {
         return Math.min(shareBytes, MemoryShare.INDEXES.reservedBytes(heapBytes)) / 4 / KeyEntries.BYTES;
     }
@@ -44,7 +44,7 @@ public final class IndexMemory {
         return new Portion();
     }
 
-    /// The memory of one index. Owned by the shard's lane.
+    /// One index's share of the node's index memory. Used only by the shard's thread.
     final class Portion {
         private final MemoryAccount account = budget.open(MemoryShare.INDEXES);
         private long residentBytes;
@@ -55,14 +55,14 @@ public final class IndexMemory {
             return (shareBytes - Math.min(allResidentBytes.get(), maxResidentBytes)) / Math.max(1, activeCount.get());
         }
 
-        /// Returns true if a node with the given heap size could hold this node's non-evictable index data plus
-        /// `bytes`.
+        /// Returns true if the index data that must stay in memory can grow by `bytes` without exceeding the
+        /// limit for a heap of size `heapBytes`.
         boolean hasResidentRoom(long bytes, long heapBytes) {
             return allResidentBytes.get() + bytes <= maxResidentBytes(heapBytes);
         }
 
-        /// Updates the index's memory usage. `resident` bytes cannot be evicted; only the `working` bytes count
-        /// toward this index's own limit.
+        /// Records the index's memory usage in bytes. `resident` is data that must stay in memory, which has a
+        /// node-wide limit. `working` is buffers and caches, which have a limit per index.
         void set(long resident, long working) {
             if (resident != residentBytes) allResidentBytes.addAndGet(resident - residentBytes);
             residentBytes = resident;

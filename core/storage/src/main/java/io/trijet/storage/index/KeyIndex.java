@@ -28,8 +28,8 @@ public final class KeyIndex extends RunIndex {
     /// A possible occurrence of the key: the message at `position` in the record at `record`.
     public record Hit(long record, long position, long storeMillis) {}
 
-    /// A search for at most `maxCount` messages with a key of this hash, with a store time in `[beginMillis,
-    /// endMillis]`, in records from `startPosition` on.
+    /// The parameters of a search by key hash. It returns at most `maxCount` messages, which must have a store time
+    /// in `[beginMillis, endMillis]` and lie at or above `startPosition` in the log.
     public record Query(long hash, int maxCount, long beginMillis, long endMillis, long startPosition) {
         public boolean wants(Hit hit) {
             return hit.storeMillis() >= beginMillis && hit.storeMillis() <= endMillis && hit.record() >= startPosition;

@@ -31,7 +31,8 @@ final class KeyRegion {
         nextBucket();
     }
 
-    /// Creates one region of `width` buckets for each element of `counts`, which is the region's number of entries.
+    /// Divides a new index file into regions of `width` hash buckets each. `counts` gives the number of entries in
+    /// each region.
     static List<KeyRegion> of(int[] counts, int width, RunWriter out, int pieceBytes) throws IOException {
         var regions = new ArrayList<KeyRegion>();
         long entriesAt = KeyRun.entriesAt(counts.length * width);

@@ -39,8 +39,8 @@ final class KeyRun {
         this.maxMillis = table.get(RunFile.LONG, 16);
     }
 
-    /// Returns the size of the data that `table` describes, or -1 if the table is invalid. Implements
-    /// `RunFile.Layout`.
+    /// Computes the size of an index file's data section from its metadata section, `table`. Returns -1 if the
+    /// metadata is invalid.
     static long dataBytes(MemorySegment table) {
         if (table.byteSize() != TABLE_BYTES) return -1;
         int buckets = table.get(RunFile.INT, 0);
@@ -91,7 +91,7 @@ final class KeyRun {
         return (int) (hash & (buckets - 1));
     }
 
-    /// Returns a bucket's slot range as its first slot and its exclusive end.
+    /// Returns the indexes of a hash bucket's entries as `{first, end}`, where the end is exclusive.
     private int[] slots(int bucket) throws IOException {
         var slots = MemorySegment.ofArray(new byte[8]);
         file.read(4L * bucket, slots);
@@ -105,7 +105,7 @@ final class KeyRun {
         return entries;
     }
 
-    /// Returns the offset of an entry in the data.
+    /// Returns the byte offset of entry number `slot` within the file's data section.
     long entryAt(int slot) {
         return entriesAt(buckets) + (long) slot * KeyEntries.BYTES;
     }

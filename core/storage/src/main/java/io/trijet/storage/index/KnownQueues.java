@@ -19,8 +19,8 @@ final class KnownQueues {
     private static final int QUEUE_BYTES = 200;
 
     private final Map<QueueKey, ConsumeQueue> queues = new LinkedHashMap<>();
-    /// Queues whose first message was admitted and is not indexed yet. Their memory is accounted like that of known
-    /// queues.
+    /// The new queues whose first message the leader has accepted but not indexed yet. Memory is already reserved
+    /// for them.
     private final SortedMap<QueueKey, Boolean> expected = new TreeMap<>();
 
     private final QueueRanges ranges;
@@ -31,8 +31,8 @@ final class KnownQueues {
         this.ranges = ranges;
     }
 
-    /// Estimates a queue's heap size. Includes the topic name: queues share it, but in-memory tables and
-    /// checkpoints repeat it.
+    /// Estimates a queue's heap size. Counts the topic name once per queue, because encoded index tables and
+    /// checkpoints repeat the name for each queue.
     static long heapBytes(QueueKey key) {
         return (long) QUEUE_BYTES + key.topic().length();
     }

@@ -13,8 +13,8 @@ public interface LogIndex extends AutoCloseable {
     /// Returns the position up to which the index is durable. The log above it is still needed.
     long durablePosition();
 
-    /// Returns the position from which the log must be retained for messages that the index refers to. Called only
-    /// on the leader, when it chooses the log's start.
+    /// Returns the position of the oldest message that this index still needs, such as the half message of an open
+    /// transaction. The leader does not advance the log's start beyond it.
     default long oldestReferred() {
         return Long.MAX_VALUE;
     }
@@ -26,8 +26,8 @@ public interface LogIndex extends AutoCloseable {
     /// every second until `durablePosition` is high enough.
     void flushStep() throws IOException;
 
-    /// Frees memory that exceeds this index's share of the budget, which shrinks as other indexes grow. Called
-    /// every second.
+    /// Frees memory if this index exceeds its memory limit. Called every second, because the limit shrinks as the
+    /// node's other indexes grow.
     default void trim() throws IOException {}
 
     /// Removes the entries of records at or above `position`, where the log was truncated. May also remove some

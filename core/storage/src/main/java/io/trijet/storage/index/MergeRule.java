@@ -12,8 +12,9 @@ import java.util.List;
 /// entry is rewritten about three times.
 final class MergeRule {
     static final Tunable FANOUT = new Tunable("MergeRule.FANOUT", 8, 2);
-    /// The maximum size of a merged file. It is limited because retention deletes only whole files, and older nodes
-    /// read a queue's part of a file at once.
+    /// The maximum size of a merged index file. Larger files would waste disk space, because retention deletes only
+    /// whole files. They would also burden older Trijet versions, which read all of a queue's entries in a file at
+    /// once.
     static final Tunable MAX_BYTES = new Tunable("MergeRule.MAX_BYTES", 1 << 30, 1024);
 
     /// The minimum number of files that are worth merging.
@@ -23,8 +24,7 @@ final class MergeRule {
 
     private MergeRule() {}
 
-    /// The adjacent files to merge next, as the indexes `[from, until)` into the oldest-first list of sizes; empty
-    /// if there are none.
+    /// A possibly empty range `[from, until)` of adjacent files to merge. The oldest file has index 0.
     record Range(int from, int until) {
         static final Range NONE = new Range(0, 0);
 

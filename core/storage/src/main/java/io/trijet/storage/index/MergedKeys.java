@@ -17,8 +17,8 @@ final class MergedKeys implements RunFile.Content {
     /// The number of entries or empty buckets processed in one step.
     private static final Tunable PIECE_ENTRIES = new Tunable("MergedKeys.PIECE_ENTRIES", 512, 1);
 
-    /// The number of buffers per input file of a merge: three to read it, and two to write a region (a range of
-    /// hash buckets) of the output. There are about as many regions as input files.
+    /// The number of buffers that a merge needs per input file: three for reading, and about two for writing the
+    /// output.
     static final int BUFFERS_PER_RUN = 5;
 
     private static final Tunable MAX_BUFFER_BYTES =
@@ -128,8 +128,8 @@ final class MergedKeys implements RunFile.Content {
         last.end();
     }
 
-    /// Reads back the next chunk, because the checksum must cover the data in file order. Returns true if more
-    /// remains.
+    /// Reads the next chunk of the merged file to compute its checksum, and returns true if more remains. The file
+    /// was written out of order, so the checksum needs this separate pass.
     private boolean readBack(RunWriter out) throws IOException {
         int bytes = (int) Math.min(unread, RunWriter.PIECE_BYTES);
         out.readBack(bytes);

@@ -25,8 +25,8 @@ final class MergedQueues implements RunFile.Content {
     private final TablePages newest;
     private final TableWriter table;
     private final int pieceEntries;
-    /// The queues still to be copied, as rows of the newest input file's queue table. Holds only rows from the
-    /// pages before `nextPage`.
+    /// The queues that remain to be copied from the current page of the queue table. When it is empty, the next
+    /// page is read from the newest input file.
     private final ArrayDeque<QueueTable.Line> left = new ArrayDeque<>();
 
     private int nextPage;

@@ -11,8 +11,10 @@ public interface OlderKeys {
     /// The implementation for a log that retains no messages below its start.
     OlderKeys NONE = (_, _, _) -> 0;
 
-    /// Searches the newest batch of kept records (those retained beyond the commit log) before the position
-    /// `below`, and adds the hits to `found`, newest first. Returns the lowest position searched, or 0 if no
-    /// records remain. Throws without adding hits if a message is archived (`ArchivedRecordException`) or corrupt.
+    /// Performs one step of a key search through the messages that have outlived the commit log, going backwards
+    /// from the position `below`. Adds the hits to `found`, newest first.
+    ///
+    /// Returns the value of `below` for the next step, or 0 if nothing remains. Throws without adding hits if a
+    /// message is corrupt or must first be fetched from the archive (`ArchivedRecordException`).
     long find(KeyIndex.Query query, long below, List<KeyIndex.Hit> found) throws CorruptRecordException;
 }

@@ -25,8 +25,8 @@ final class PendingKeys implements RunFile.Content {
     private int ordered;
     private int written;
 
-    /// Creates the content of an index file. Each call of `write` processes up to `step` entries or directory
-    /// slots.
+    /// Prepares to write the given entries as an index file. `step` limits the number of entries or hash buckets
+    /// that one call of `write` processes.
     PendingKeys(KeyEntries from, int step) {
         this.from = from;
         this.step = step;

@@ -22,7 +22,8 @@ final class PendingQueues implements RunFile.Content {
     private long firstEntry;
     private int written;
 
-    /// Creates the content of an index file. Each call of `write` writes up to `step` entries or empty queues.
+    /// Prepares to write the in-memory entries of the given queues as an index file. `step` limits the number of
+    /// entries and queues that one call of `write` processes.
     PendingQueues(Collection<ConsumeQueue> known, int step, Tuning tuning) {
         this.step = step;
         queues = known.toArray(ConsumeQueue[]::new);

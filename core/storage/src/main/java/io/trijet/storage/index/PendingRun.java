@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// Its entries stay in memory until the run is complete, so abandoning it loses only the work done. Owned by the
 /// shard's lane.
 final class PendingRun {
-    /// The number of entries processed for each newly added one, so that an index file is complete before the next
-    /// is due.
+    /// The number of entries that are processed for the index file whenever one new entry arrives. Writing must
+    /// outpace arrivals, so that the file is complete before the next one is due.
     private static final int PACE = 8;
 
     private final RunIndex index;
@@ -40,8 +40,8 @@ final class PendingRun {
         gathered = count;
     }
 
-    /// Continues writing, in proportion to the growth of `count`, the number of entries in memory. Returns true if
-    /// this completed the index file.
+    /// Writes the next part of the index file, and returns true if the file is now complete. `count` is the number
+    /// of entries in memory: the more it has grown since the last call, the more is written.
     boolean advance(int count) throws IOException {
         var begun = draft;
         if (begun == null) return false;
@@ -52,7 +52,8 @@ final class PendingRun {
         return isWritten;
     }
 
-    /// Completes the index file, or aborts it if the disk is too full. Called before its entries change.
+    /// Completes the index file in progress, or aborts it if the disk is too full. Called before the in-memory
+    /// entries that it is written from are modified.
     void finishOrAbort() throws IOException {
         if (draft != null && write(draft, Integer.MAX_VALUE)) finish();
     }

@@ -28,7 +28,7 @@ final class QueueRuns {
     private final int pageLines;
     private long tableHeapBytes;
 
-    /// The range of index file entries from which the queue with this number was last read.
+    /// A cache entry: the range of index entries that was last read for a queue. `number` identifies the queue.
     private record Recent(int number, QueueExtent extent) {}
 
     QueueRuns(RunFiles files, EntryCache cache, Tuning tuning) {

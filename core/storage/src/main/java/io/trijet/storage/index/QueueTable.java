@@ -47,8 +47,8 @@ public final class QueueTable {
         return MemorySegment.ofArray(out.array());
     }
 
-    /// Returns the size of the entries that `table` describes, or -1 if it is invalid. The entries must be
-    /// contiguous and in the order of the lines. Implements `RunFile.Layout`.
+    /// Validates an encoded table, and returns the total size of the index entries that it lists. Returns -1 if the
+    /// table is malformed, or if a queue's entries do not directly follow those of the previous queue.
     public static long dataBytes(MemorySegment table) {
         var in = table.asByteBuffer();
         long entries = 0;

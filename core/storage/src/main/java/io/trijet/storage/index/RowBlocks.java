@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 ///
 /// Owned by the shard's lane.
 final class RowBlocks {
-    /// The heap overhead per block: the array header, and the objects that a queue holds only while it has a block.
+    /// The estimated heap overhead per block: the array header, plus the buffer objects that refer to the block.
     private static final int OVERHEAD_BYTES = 96;
 
     /// The binary logarithm of the rows in a block of full size.

@@ -49,8 +49,8 @@ final class RunFile {
         /// Writes the next chunk of data to `out`. Returns false once all data is written.
         boolean write(RunWriter out) throws IOException;
 
-        /// Returns the file's table of contents for the written data, except for the parts that `write` already
-        /// passed to `RunWriter.putTable`. Called once.
+        /// Returns the part of the file's table of contents that has not been written yet. Called once, after
+        /// all data is written.
         MemorySegment table();
     }
 
@@ -84,8 +84,8 @@ final class RunFile {
         return header;
     }
 
-    /// Durably replaces this file with one that has no data and an empty range. All later files are then dropped
-    /// when the index is next opened.
+    /// Durably replaces this index file with an empty one. This leaves a gap in the index, so the next startup
+    /// drops all later files and reindexes the log from here.
     void emptyOnDisk(Disk disk, int magic, MemorySegment emptyTable) throws IOException {
         var empty = new Span(span.sequence(), span.from(), span.from());
         var whole = MemorySegment.ofArray(new byte[Math.toIntExact(HEADER_BYTES + emptyTable.byteSize())]);
@@ -95,10 +95,10 @@ final class RunFile {
         disk.replace(name(), whole);
     }
 
-    /// Opens an existing file. Returns empty if it is incomplete, unreadable, or its size does not match its table.
+    /// Opens an existing index file. Returns empty if it is incomplete, unreadable, or has the wrong size.
     ///
-    /// Unless `isFsynced` is true, the file is read in full, rewritten and fsynced: after a process crash the page
-    /// cache may show bytes that are not on disk, and after a failed fsync it treats them as clean.
+    /// Unless `isFsynced` is true, the file may exist only in the page cache, so it is verified, rewritten and
+    /// fsynced. An fsync alone is not enough: after a failed fsync, the kernel marks unwritten pages as clean.
     static Optional<RunFile> open(Disk disk, int magic, Layout layout, String name, boolean isFsynced)
             throws IOException {
         var file = disk.open(name);

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 final class RunFiles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunFiles.class);
 
-    /// Maximum number of files that wait for their fsync, and thus of files that must be rewritten after a process
-    /// crash.
+    /// The maximum number of index files whose fsync may be outstanding. At startup, only this many of the newest
+    /// files must therefore be verified and rewritten.
     static final int MAX_UNSYNCED = 4;
 
     private static final String DRAFT = "merging";
@@ -40,7 +40,7 @@ final class RunFiles implements AutoCloseable {
     private final int magic;
     private final Consumer<IOException> failed;
     private final ArrayList<RunFile> runs = new ArrayList<>();
-    /// Names of files that were replaced by a merged one whose name may not be durable yet.
+    /// The names of the input files of finished merges. They are deleted once the merged file's rename is durable.
     private final ArrayList<String> replaced = new ArrayList<>();
 
     private long nextSequence;
@@ -129,8 +129,8 @@ final class RunFiles implements AutoCloseable {
         return position;
     }
 
-    /// Returns false while the disk is too full for a file of this size: the log has the same information, and
-    /// needs the remaining space.
+    /// Returns true if the disk can hold an index file of this size and still leave a reserve for the log. The log
+    /// has priority, because an index can be rebuilt from it.
     boolean hasRoom(long bytes) throws IOException {
         return disk.usableBytes() >= bytes + LEFT_FOR_THE_LOG_BYTES;
     }
@@ -145,8 +145,9 @@ final class RunFiles implements AutoCloseable {
         return new RunDraft(disk, NEXT, magic, new RunFile.Span(nextSequence, from, to), content);
     }
 
-    /// Writes the rest of the index file and adds it to the index. Blocks on an older file's fsync only if that
-    /// fsync has lasted as long as it took to collect a whole file's entries.
+    /// Finishes the file, adds it to the index and starts its fsync in the background. Blocks on an earlier fsync
+    /// only if the index's first file is not durable yet, or if more than `MAX_UNSYNCED` fsyncs would be
+    /// outstanding.
     RunFile add(RunDraft draft) throws IOException {
         if (runs.size() == 1) fsyncNow(runs.getFirst());
         if (runs.size() >= MAX_UNSYNCED) fsyncNow(runs.get(runs.size() - MAX_UNSYNCED));
@@ -184,7 +185,8 @@ final class RunFiles implements AutoCloseable {
         run.durable();
     }
 
-    /// Starts an index file that will replace the consecutive files `old`, up to the position `to`.
+    /// Starts an index file that will replace the given consecutive files. It covers the log from the start of the
+    /// first of them to the position `to`.
     RunDraft draft(List<RunFile> old, long to, RunFile.Content content) throws IOException {
         var first = old.getFirst();
         return new RunDraft(disk, DRAFT, magic, new RunFile.Span(first.sequence(), first.from(), to), content);
@@ -234,8 +236,8 @@ final class RunFiles implements AutoCloseable {
         return runs.size() > 1 && runs.get(1).isDurable() && runs.get(1).to() <= position;
     }
 
-    /// Deletes the files whose records all lie below `position`, except for the last of them, which holds the state
-    /// at the start of the next file.
+    /// Deletes the index files that cover only the log below `position`. The newest of them stays, because its
+    /// state, such as the queues' end offsets, is needed if the next file must be rebuilt.
     void deleteBelow(long position) throws IOException {
         boolean changed = false;
         while (wouldDeleteBelow(position)) {

@@ -100,8 +100,8 @@ abstract class RunIndex implements LogIndex {
         account();
     }
 
-    /// Returns the heap size of unwritten entries above which an index file is written at once instead of in steps.
-    /// The rest of the index's memory is for caches and merges.
+    /// Returns the memory limit for entries that are not on disk yet. If they exceed it, they are flushed at once
+    /// instead of gradually. The rest of the index's memory is for caches and merges.
     final long maxUnstoredBytes() {
         return memory.allowanceBytes() / 5 * 4;
     }

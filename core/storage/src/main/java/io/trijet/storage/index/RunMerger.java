@@ -26,8 +26,8 @@ final class RunMerger {
     private static final Logger LOG = LoggerFactory.getLogger(RunMerger.class);
     private static final long STEP_NANOS = 500_000;
     private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
-    /// The number of newer index files above which a merge speeds up, pausing between steps only as long as a step
-    /// takes.
+    /// The backlog at which a merge speeds up: once this many index files are newer than those being merged, the
+    /// pauses between merge steps are shortened.
     private static final Tunable BACKLOG_RUNS =
             new Tunable("RunMerger.BACKLOG_RUNS", 8 * MergeRule.FANOUT.standard(), 1);
 

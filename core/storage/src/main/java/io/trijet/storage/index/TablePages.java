@@ -25,8 +25,8 @@ final class TablePages {
     private int highest = -1;
     private boolean isAscending = true;
 
-    /// Adds the next page. `numbers` gives the lowest and highest `ConsumeQueue.number` in the page, omitting
-    /// dropped queues.
+    /// Registers the next page of an index file's queue table. `numbers` gives the lowest and highest
+    /// `ConsumeQueue.number` of the page's queues that still exist.
     void add(MemorySegment page, IntSummaryStatistics numbers) {
         isAscending &= numbers.getMin() > highest;
         highest = numbers.getCount() == 0 ? highest : numbers.getMax();

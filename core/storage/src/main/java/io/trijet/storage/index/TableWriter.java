@@ -20,7 +20,8 @@ final class TableWriter {
         pageLines = tuning.get(TablePages.LINES);
     }
 
-    /// Adds a line, first writing the current page if it is full. `queue` is null if the queue was dropped.
+    /// Adds a queue's row to the table, first writing the current page if it is full. `queue` is null if the queue
+    /// no longer exists.
     void add(QueueTable.Line line, @Nullable ConsumeQueue queue, RunWriter out) throws IOException {
         if (lines.size() == pageLines) out.putTable(endPage());
         lines.add(line);

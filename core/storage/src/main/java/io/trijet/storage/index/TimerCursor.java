@@ -13,7 +13,7 @@ public final class TimerCursor {
     private final TimerIndex index;
     private List<TimerRun> runs = List.of();
     private @Nullable TimerMerge merge;
-    /// The current key of `merge`, the reader of the index files; `LAST` once it is exhausted.
+    /// The key that was last read from the index files; `TimerKey.LAST` once they are exhausted.
     private TimerKey inFiles = TimerKey.FIRST;
 
     private TimerKey passed = TimerKey.FIRST;

@@ -38,7 +38,8 @@ public final class TimerIndex extends RunIndex {
     private final ArrayList<TimerRun> runs = new ArrayList<>();
     /// The timers that are only in memory and have not been taken for delivery.
     private final TreeSet<TimerKey> inMemory = new TreeSet<>();
-    /// The tombstones, not yet written to disk, of completed timers that are stored in index files.
+    /// The tombstones to write to the next index file. Each cancels a completed timer that is stored in an earlier
+    /// file.
     private final TreeSet<TimerKey> marks = new TreeSet<>();
 
     private final TreeSet<TimerKey> taken = new TreeSet<>();
@@ -271,8 +272,8 @@ public final class TimerIndex extends RunIndex {
         return take(key, key.position() >= files.position() || isLeftInFiles(key));
     }
 
-    /// Takes the given timer for delivery without reading the index files. `isKnown` states whether the caller has
-    /// just found it in them.
+    /// Claims the given timer for delivery without reading from disk, and returns true on success. For a timer that
+    /// is stored on disk, `isKnown` says whether the caller found it pending there.
     boolean take(TimerKey key, boolean isKnown) {
         boolean isWaiting = key.position() >= files.position()
                 ? inMemory.remove(key)
@@ -298,8 +299,8 @@ public final class TimerIndex extends RunIndex {
                 || (key.position() >= files.position() ? inMemory.contains(key) : isLeftInFiles(key));
     }
 
-    /// Returns the first timer above `key` that is taken for delivery or only in memory, or `LAST` if there is
-    /// none.
+    /// Returns the next timer after `key` among those held in memory, including timers that are being delivered.
+    /// Returns `TimerKey.LAST` if there is none.
     TimerKey inMemoryAfter(TimerKey key) {
         return min(
                 Objects.requireNonNullElse(inMemory.higher(key), TimerKey.LAST),

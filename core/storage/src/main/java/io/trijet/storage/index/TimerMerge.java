@@ -30,7 +30,7 @@ final class TimerMerge {
                     new byte[(int) Math.min(tuning.get(WINDOW_ENTRIES), run.count() - slot) * TimerRun.BYTES]);
         }
 
-        /// Advances to the next entry. Returns false at the end of the run.
+        /// Advances to the next entry. Returns false at the end of the file.
         boolean advance() throws IOException {
             if (at == filled) {
                 filled = (int) Math.min(window.byteSize(), (run.count() - next) * TimerRun.BYTES);
@@ -61,8 +61,8 @@ final class TimerMerge {
         for (var run : runs) enter(new Cursor(run, 0, tuning));
     }
 
-    /// Creates a reader that starts at `from` in each index file, or later if the file's timers are known to be
-    /// completed up to a higher key.
+    /// Creates a reader that starts at the key `from`. It also skips the leading entries of each index file that
+    /// are known to belong to completed timers.
     TimerMerge(List<TimerRun> runs, TimerKey from, Tuning tuning) throws IOException {
         for (var run : runs)
             enter(new Cursor(run, run.firstSlot(from.compareTo(run.floor()) > 0 ? from : run.floor()), tuning));
@@ -72,7 +72,8 @@ final class TimerMerge {
         if (cursor.advance()) cursors.add(cursor);
     }
 
-    /// Advances to the next key, which `key`, `isLeft` and `isMark` then describe. Returns false at the end.
+    /// Advances to the next key, or returns false at the end. `key`, `isUncancelled` and `isMark` then describe the
+    /// entry.
     boolean next() throws IOException {
         var first = cursors.poll();
         if (first == null) return false;

@@ -45,8 +45,8 @@ final class TimerRun {
         this.floor = summary.floor;
     }
 
-    /// Returns the size of the data that `table` describes, or -1 if the table is invalid. Implements
-    /// `RunFile.Layout`.
+    /// Computes the size of an index file's data section from its metadata section, `table`. Returns -1 if the
+    /// metadata is invalid.
     static long dataBytes(MemorySegment table) {
         if (table.byteSize() != TABLE_BYTES || table.get(RunFile.LONG, 32) < 0) return -1;
         long count = table.get(RunFile.LONG, 0);
@@ -92,8 +92,8 @@ final class TimerRun {
         return floor;
     }
 
-    /// Resets the floor (the key below which all timers are completed) to the value stored in this index file,
-    /// because the newer files that raised it may have been dropped.
+    /// Resets `floor`, the key below which all timers are completed, to the value stored in this file. A higher
+    /// value came from newer index files, which a log truncation may have deleted.
     void lowerFloor() {
         floor = summary.floor;
     }

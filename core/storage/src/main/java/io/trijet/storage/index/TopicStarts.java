@@ -20,7 +20,8 @@ public final class TopicStarts {
     private final KnownQueues all;
     private final QueueRanges ranges;
 
-    /// Creates an instance that stores its entries in the same structures as `DeletedQueues`.
+    /// Creates an instance that stores the start positions as pseudo-queues in `all`, so that they are saved with
+    /// the real queues.
     TopicStarts(KnownQueues all, QueueRanges ranges) {
         this.all = all;
         this.ranges = ranges;
@@ -45,16 +46,17 @@ public final class TopicStarts {
         return found;
     }
 
-    /// If a deleted topic has its own start position, advances it to the deletion record at `at`, so that a new
-    /// topic of the same name does not serve the old messages.
+    /// Moves a deleted topic's start position to `at`, the position of the deletion record, so that a new topic of
+    /// the same name does not serve the old messages. Does nothing for a topic without its own retention.
     void topicDeleted(String topic, long at) {
         if (of(topic) != OF_THE_LOG) put(topic, at);
     }
 
-    /// Removes the topic start positions at or above `end`, where the log is truncated.
+    /// Removes the topic start positions at or above `end`, where the log was truncated.
     ///
-    /// The topics in `undeleted`, whose deletion records were truncated, are reset to `logStart` instead. They had
-    /// a start position before the deletion, and need one in case the deletion is indexed again.
+    /// `undeleted` lists the topics whose deletion the truncation has undone. The deletion overwrote their start
+    /// position, so they fall back to `logStart`. If they had none at all, `topicDeleted` would ignore a repeated
+    /// deletion.
     void truncateAfter(long logStart, long end, Set<String> undeleted) {
         all().forEach((topic, start) -> {
             if (start >= end) put(topic, undeleted.contains(topic) ? logStart : OF_THE_LOG);

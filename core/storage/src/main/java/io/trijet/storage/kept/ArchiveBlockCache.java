@@ -56,7 +56,7 @@ final class ArchiveBlockCache {
     /// True if a full disk kept the file from growing when it last needed to.
     private boolean isDiskFull;
     private final Set<Block> inFlight = new HashSet<>();
-    /// The objects with a fetch that was deferred because too many fetches were in flight.
+    /// The names of the archive objects whose download was postponed because too many downloads were in flight.
     private final Set<String> deferred = new HashSet<>();
 
     private final Map<String, Rejection> rejections = new HashMap<>();
@@ -90,7 +90,8 @@ final class ArchiveBlockCache {
         this.whenReported = whenReported;
     }
 
-    /// Returns the reason for the object's last read failure during its backoff, and otherwise empty.
+    /// Returns the error of the object's last read if the object is still in its retry backoff, and otherwise
+    /// empty.
     Optional<String> rejection(String object) {
         var known = rejections.get(object);
         if (known == null) return Optional.empty();

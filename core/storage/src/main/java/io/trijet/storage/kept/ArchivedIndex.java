@@ -30,14 +30,16 @@ final class ArchivedIndex {
     private final KeptMessages kept;
     private final ArchivedFile archived;
     private final Outcome outcome;
-    /// The log's end when the download began. The log record that registers the archived file lies below it.
+    /// The log's end when the download began. Once the log is fsynced this far, the record that announced the
+    /// archived file is durable.
     private final long listedEnd;
 
     private final CRC32C checksum = new CRC32C();
     private @Nullable DiskFile file;
     private boolean isOver;
 
-    /// Receives the result of the download, unless it is aborted before the file has its final name.
+    /// Receives the result of the download. An aborted download reports nothing, unless its file was already
+    /// renamed into place.
     interface Outcome {
         /// Called when the index file is durable under its final name.
         void copied(KeptFile file) throws IOException;
@@ -146,9 +148,9 @@ final class ArchivedIndex {
                         this::diskFailed));
     }
 
-    /// Renames the downloaded index to its final name once the log record that registers the archive object is
-    /// durable. The index replaces the local messages, so that log record becomes the only reference to the object
-    /// that holds them.
+    /// Waits until the log is fsynced, and then renames the downloaded index into place, which discards the local
+    /// copy of the messages. Without the wait, a crash could lose the only log record that says where the messages
+    /// are archived.
     private void nameOnceLogIsFsynced() {
         if (isOver) return;
         try {

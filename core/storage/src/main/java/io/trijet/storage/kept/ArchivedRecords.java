@@ -33,8 +33,8 @@ interface ArchivedRecords {
     /// fetched yet or cannot be read.
     MemorySegment record(KeptFile file, Place place) throws CorruptRecordException;
 
-    /// Returns true if the file may still be in the shard's replicated list of archived files. Until the leader
-    /// removes it from that list, its local index must be retained, even if all its messages have expired.
+    /// Returns true if the shard's replicated state lists the file as archived, or if that state is not known yet.
+    /// The local index of such a file must not be deleted, even if all its messages have expired.
     boolean isListed(KeptFile file);
 
     /// Returns the index checksum that was recorded in the log when the file was archived; empty if no archive

@@ -105,8 +105,9 @@ public final class KeptArchive implements ArchivedRecords {
         for (var file : List.copyOf(kept.files())) if (file.isArchived()) report(file);
     }
 
-    /// Marks an archived file as damaged if it has unexpired messages but its archive object is unknown, so that it
-    /// is repaired from other replicas. This can happen after the promotion of a node that lacked part of the log.
+    /// Marks as damaged the archived files that have unexpired messages but no known location in the archive, so
+    /// that they are repaired from other replicas. A location is lost if a node is promoted without the log record
+    /// that held it.
     public void reportLost(SortedMap<String, Long> starts) {
         for (var file : kept.files())
             if (file.isArchived() && !isListed(file) && KeptMessages.isServed(file, starts))
@@ -199,8 +200,7 @@ public final class KeptArchive implements ArchivedRecords {
                 .orElse(OptionalLong.empty());
     }
 
-    /// Returns the end of the archived file that contains `position`, up to which `newestMillis` is constant.
-    /// Requires that `newestMillis(position)` is present.
+    /// Returns the log position at which the archived file that contains `position` ends. Such a file must exist.
     public long endOfFileAt(long position) {
         return kept.fileAt(position).orElseThrow().to();
     }
@@ -209,8 +209,8 @@ public final class KeptArchive implements ArchivedRecords {
 
     /// Returns the oldest unarchived file for upload, if the unarchived files total more than `maxBytes`.
     ///
-    /// Never returns the last file, which may still be extended. Nor does it return a file that ends at or below
-    /// `archivedEnd`: such a file is already uploaded, and about to be replaced by its index.
+    /// Returns empty if that file is damaged or may still be rewritten, as the last file always may. Also returns
+    /// empty if it ends at or below `archivedEnd`, because it has then been uploaded already.
     public Optional<Upload> next(long maxBytes, long archivedEnd) {
         var whole = kept.files().stream()
                 .filter(file -> !file.isArchived() && file.dataBytes() > 0)

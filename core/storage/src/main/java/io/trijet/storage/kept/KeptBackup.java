@@ -233,17 +233,19 @@ public final class KeptBackup {
         disk.fsyncNames();
     }
 
-    /// Excludes from the backup the files whose messages have all expired, given each topic's start position in
-    /// `starts`. Considers only files below `logStart`, because it is not yet known which topics will be retained
-    /// above it.
+    /// Removes from the backup the files whose messages have all expired, according to the topics' start positions
+    /// in `starts`. Files that extend above `logStart` always stay, because the retention of their messages is not
+    /// decided yet.
     public void dropUnserved(SortedMap<String, Long> starts, long logStart) throws IOException {
         for (var file : List.copyOf(files))
             if (file.to() <= logStart && !KeptMessages.isServed(file, starts)) remove(file);
     }
 
-    /// Finds the first index-only file whose messages are in none of the `listed` archive objects (keyed by end
-    /// position). Excludes that file and all later ones from the backup, so that `copy` fetches them again. Returns
-    /// false if there is no such file.
+    /// Checks that each archived file of the backup still has an object in the archive. `listed` holds the existing
+    /// objects, keyed by end position.
+    ///
+    /// If an object is missing, removes its file and all later ones from the backup, so that `copy` fetches them
+    /// again, and returns true.
     public boolean dropFromFirstUnlisted(NavigableMap<Long, ArchivedFile> listed) throws IOException {
         for (int i = 0; i < files.size(); i++) {
             var file = files.get(i);
@@ -255,8 +257,8 @@ public final class KeptBackup {
         return false;
     }
 
-    /// Deletes the files in a shard's `kept/` directory, except those of a complete backup, whose sequence numbers
-    /// are `numbers`.
+    /// Deletes all files in the shard's `kept/` directory except those with the given sequence numbers. Called once
+    /// a backup is complete.
     public static void deleteAllBut(Disk shard, Collection<Long> numbers) throws IOException {
         var named = Set.copyOf(numbers);
         for (long number : numbersIn(shard))

@@ -16,8 +16,8 @@ final class KeptCheck {
     private final MemorySegment tail = MemorySegment.ofArray(new byte[KeptShape.BYTES]);
     /// The checksum of the bytes between the header and trailer frames.
     private final CRC32C between = new CRC32C();
-    /// The checksum of all bytes after the file header. If the records are archived, the file holds only their
-    /// index, and this is the index checksum.
+    /// The checksum of all bytes after the file header. It is used to verify files that hold only an index because
+    /// their records are archived.
     private final CRC32C afterHead = new CRC32C();
 
     private long position;

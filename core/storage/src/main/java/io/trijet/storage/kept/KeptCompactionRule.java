@@ -5,16 +5,18 @@ import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import java.util.List;
 
-/// Decides which kept files are compacted: a file whose topics have different retention periods and have mostly
-/// expired, small adjacent files, which are merged, and files without a key index. Pure.
+/// Decides which kept files are compacted. Pure.
 ///
-/// The files therefore take less than twice the size of the live data, and a message is written at most a few times.
+/// A file is rewritten if most of its messages have expired, if it has no key index, or if it must be trimmed for
+/// archiving. Small adjacent files are merged. The files therefore take less than twice the size of the live data, and
+/// a message is written at most a few times.
 final class KeptCompactionRule {
     /// The number of small adjacent files that are merged into one.
     static final Tunable NEIGHBOURS = new Tunable("KeptCompactionRule.NEIGHBOURS", 8, 2);
 
-    /// A file's usage: the size of its records and of its messages that are still served. `isInOrder` is false if
-    /// the file must be rewritten because it has no key index or is partly superseded by another file.
+    /// The statistics of one file. `dataBytes` is the size of all its records, and `servedBytes` that of its
+    /// unexpired messages. `isInOrder` is false if the file must be rewritten in any case, because it lacks a key
+    /// index or a newer file has replaced part of it.
     record Load(long dataBytes, long servedBytes, long entries, int keys, boolean isInOrder) {
         /// The placeholder usage for a damaged or archived file, which ensures that the file is never compacted.
         static final Load UNTOUCHED = new Load(Long.MAX_VALUE, Long.MAX_VALUE, 0, 0, true);

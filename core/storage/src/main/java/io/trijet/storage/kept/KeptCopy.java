@@ -49,8 +49,8 @@ final class KeptCopy {
     private final Sizes sizes;
     private final long to;
     private final PriorityQueue<QueueCursor> cursors = new PriorityQueue<>();
-    /// The end offset of each queue in the files being rewritten. Index entries beyond these offsets may be corrupt
-    /// and are not read.
+    /// The offset at which copying stops for each queue, when existing files are rewritten. Stopping there avoids
+    /// reading the next file's index, which may be corrupt.
     private final Map<QueueKey, Long> ends = new HashMap<>();
 
     private long from;

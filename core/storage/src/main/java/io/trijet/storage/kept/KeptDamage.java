@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 final class KeptDamage {
     private static final Logger LOG = LoggerFactory.getLogger(KeptDamage.class);
     private static final String MARKER = "damaged-";
-    /// The interval after which a stalled repair is retried even without new data from other replicas, because the
-    /// unreadable message may have expired.
+    /// The retry interval for a repair that is blocked by an unreadable message. A retry can succeed even without
+    /// help from other replicas, because the message may have expired meanwhile.
     private static final long RETRY_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final StorageContext context;

@@ -43,10 +43,9 @@ public final class KeptExchange {
         /// in order to be refetched.
         void keptMessagesChanged(Set<String> topics);
 
-        /// Returns true if all messages below `position` that must outlive the commit log have been copied to
-        /// `kept/`, even if they are also still in the log. Otherwise starts copying them if possible, and the
-        /// caller should retry later. `isCurrent` is true if this replica is the leader and its log is
-        /// complete.
+        /// Returns true if another replica can fetch from `kept/` all long-retention messages below `position`.
+        /// Otherwise starts copying them there from the log, if possible, and the caller should retry later.
+        /// `isCurrent` is true if this replica has the most recent log, as a leader does.
         boolean isFetchableBelow(long position, boolean isCurrent) throws IOException;
 
         /// Returns the position of a log record that must be copied to `kept/` for longer retention but cannot
@@ -68,8 +67,8 @@ public final class KeptExchange {
 
     /// The purpose for which a file is received.
     private sealed interface Purpose {
-        /// The received file replaces the local files' contents from log position `from` to the received file's
-        /// end.
+        /// A transfer whose file replaces local data, starting at the log position `from`. If `isLastChance` is
+        /// true, even a damaged file is accepted.
         record Replace(long from, boolean isLastChance) implements Purpose {}
 
         /// The received file is used to repair the damaged files in `range`.
@@ -119,9 +118,11 @@ public final class KeptExchange {
         return next(request, maxBytes, isCurrent);
     }
 
-    /// Handles a fetch request from a follower that replicates this log and knows no later term. If the follower's
-    /// last record lies beyond this log's end, its history has diverged. `handleFetch`, which serves other
-    /// requesters, cannot conclude that.
+    /// Handles a fetch request from one of this leader's followers, whose term must not be higher than the
+    /// leader's.
+    ///
+    /// Differs from `handleFetch` if the requester has a record beyond this log's end. Another requester might
+    /// simply be ahead, but a follower must have diverged, and is told to fetch everything again.
     public KeptFetchResponse handleFollowerFetch(KeptFetchRequest request, int maxBytes) throws IOException {
         return request.until() <= log.writtenEnd()
                 ? next(request, maxBytes, true)
@@ -148,8 +149,8 @@ public final class KeptExchange {
         return new KeptFetchResponse.Whole(shard.isFetchableBelow(request.until(), isCurrent) ? request.until() : 0);
     }
 
-    /// Returns true if other files have superseded all messages of `file`. It must not be sent: files are sent
-    /// whole, so it would replace those files at the receiver.
+    /// Returns true if newer files have replaced all messages of `file`. Such a file must not be sent, because the
+    /// receiver would overwrite newer data with it.
     private static boolean isReplaced(KeptFile file) {
         return !file.isArchived() && file.extents().stream().allMatch(extent -> extent.end() <= extent.firstOffset());
     }
@@ -205,9 +206,12 @@ public final class KeptExchange {
         kept.peerCopies().clear();
     }
 
-    /// Returns a resume point at `end` that identifies this log by its first record. Normally the last record in
-    /// `kept/` proves that two replicas have the same history; this is the fallback if the peer's copy of that
-    /// record is damaged or deleted.
+    /// Returns a point from which to fetch the files after the position `end`, or empty if the log has no readable
+    /// record.
+    ///
+    /// A point includes the checksum of one record, with which the peer verifies that both replicas have the same
+    /// history. This method uses the log's first record. It is the fallback if the usual one, the last record in
+    /// `kept/`, is damaged or deleted on the peer.
     public Optional<KeptPoint> pointOfLog(long end) {
         long first = log.startPosition();
         if (first >= log.writtenEnd()) return Optional.empty();
@@ -233,9 +237,9 @@ public final class KeptExchange {
         return last.isArchived() ? Optional.empty() : Optional.of(last.from());
     }
 
-    /// Returns the log range to fetch from another replica if an unreadable record blocks the copying of messages
-    /// to `kept/`. The range runs from the end of the local files through that record. It must be fetched in order,
-    /// because everything before the last file's end is assumed to be present.
+    /// Returns the log range to fetch from another replica because a corrupt local record cannot be copied to
+    /// `kept/`; empty if there is no such record. The range also includes everything between the last local file
+    /// and that record, because the files must have no gaps.
     public Optional<Damaged> damaged() {
         long keptTo = Math.max(
                 log.startPosition(), kept.isEmpty() ? 0 : kept.files().getLast().to());
@@ -290,11 +294,11 @@ public final class KeptExchange {
         if (!topics.isEmpty()) shard.keptMessagesChanged(topics);
     }
 
-    /// Receives a chunk of the next file after log position `from`. Reports the outcome immediately or, for the
+    /// Receives a chunk of the next file after the log position `from`. Reports the outcome immediately or, for the
     /// last chunk, once the file is durable.
     ///
-    /// A damaged file is rejected unless `isLastChance` is set. It is then stored and marked as damaged, since most
-    /// of it is still readable.
+    /// A damaged file is normally rejected. If `isLastChance` is true, it is stored and marked as damaged instead,
+    /// since most of it is still readable.
     public void receive(KeptFetchResponse.Piece piece, long from, boolean isLastChance, Consumer<ReceiveResult> outcome)
             throws IOException {
         receive(piece, new Purpose.Replace(from, isLastChance), outcome);
@@ -357,8 +361,8 @@ public final class KeptExchange {
         }
     }
 
-    /// Returns true if `file` and the damaged local file are both the index of the same archive object. That index
-    /// is identical on all replicas.
+    /// Returns true if the received `file` can directly replace the damaged local file in `range`. This is the case
+    /// if both hold only the index of the same archived file, which is identical on all replicas.
     private boolean isIndexOf(KeptFile file, Damaged range) {
         return kept.indexChecksum(file).isPresent()
                 && kept.fileAt(range.from)

@@ -36,8 +36,8 @@ final class KeptExtent {
         return copy;
     }
 
-    /// Estimates the size of the messages from `queueOffset` on. This file format reuses the field
-    /// `line.checksum()` for the total size of the extent's messages.
+    /// Estimates the total size of the messages from `queueOffset` on, using their average size. Despite its name,
+    /// `line.checksum()` holds the size of all the messages in this file format.
     long bytesFrom(long queueOffset) {
         long left = Math.clamp(end - queueOffset, 0, end - firstOffset);
         return left == 0 ? 0 : line.checksum() * left / line.count();
@@ -76,8 +76,8 @@ final class KeptExtent {
         return found.getFirst();
     }
 
-    /// The offsets at which a log position divides an extent: messages before `low` are below the position, and
-    /// messages from `high` on are at or above it. The two differ only if the entries between them are corrupt.
+    /// The result of searching a queue for a log position. Offsets before `low` lie below the position, and offsets
+    /// from `high` on lie at or above it. `low` equals `high` unless corrupt index entries hide the exact boundary.
     record Boundary(long low, long high) {}
 
     /// Finds the offsets at which `position` divides this extent. `damaged` receives the first read failure.
@@ -146,14 +146,14 @@ final class KeptExtent {
         return Optional.empty();
     }
 
-    /// Drops the messages at or above `position`, which another extent now holds. Corrupt entries that might be
-    /// below `position` are retained.
+    /// Drops the messages at or above the log position `position`, because another file now holds them. Keeps a
+    /// message if its position is uncertain because its index entry is corrupt.
     void trimTo(long position, Consumer<IOException> damaged) {
         end = boundary(position, damaged).high;
     }
 
-    /// Drops the messages below `position`, which another extent now holds. Corrupt entries that might be above
-    /// `position` are retained.
+    /// Drops the messages below the log position `position`, because another file now holds them. Keeps a message
+    /// if its position is uncertain because its index entry is corrupt.
     void trimBelow(long position, Consumer<IOException> damaged) {
         firstOffset = boundary(position, damaged).low;
     }

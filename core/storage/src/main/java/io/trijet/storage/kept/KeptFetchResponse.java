@@ -9,8 +9,8 @@ public sealed interface KeptFetchResponse {
     /// its size.
     record Piece(long file, long total, long offset, MemorySegment bytes) implements KeptFetchResponse {}
 
-    /// No files remain to be sent: the requester has every message below `end` that must outlive the commit log.
-    /// `end` is 0 if the responder cannot currently confirm this.
+    /// The response when there is no file to send: the requester has all long-retention messages below the log
+    /// position `end`. An `end` of 0 means that the responder cannot serve the request at the moment.
     record Whole(long end) implements KeptFetchResponse {}
 
     /// The responder does not recognize the requester's last record. The requester's files may belong to a

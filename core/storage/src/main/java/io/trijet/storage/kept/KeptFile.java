@@ -51,7 +51,7 @@ final class KeptFile {
 
     static final int PLACE_BYTES = 16;
 
-    /// The number of record locations (places) that are read and cached together.
+    /// The number of entries that are read and cached together from the file's index of record locations.
     private static final Tunable BLOCK_PLACES = new Tunable("KeptFile.BLOCK_PLACES", 256, 1);
 
     private final Disk disk;
@@ -88,8 +88,8 @@ final class KeptFile {
         for (var line : lines) extents.add(new KeptExtent(this, line));
     }
 
-    /// Reads only the header or its copy in the trailer, for a file that `open` rejects. Returns empty if both are
-    /// corrupt.
+    /// Reads only the header of a file that is too damaged to open, falling back to the copy at the file's end.
+    /// Returns empty if both are corrupt.
     static Optional<KeptShape> frame(Disk disk, String name) throws IOException {
         try (var file = disk.open(name)) {
             return frame(file, 0).or(() -> lastFrame(file));
@@ -191,7 +191,7 @@ final class KeptFile {
         return absentBytes > 0;
     }
 
-    /// Returns true if other files have superseded part of this file's range.
+    /// Returns true if newer files have replaced part of this file's log range.
     boolean isTrimmed() {
         return from != shape.from() || to != shape.to();
     }
@@ -308,10 +308,11 @@ final class KeptFile {
         throw new CorruptRecordException(position, "it is not among the kept records");
     }
 
-    /// Returns false if it is certain that no record of this file contains `position`.
+    /// Returns true if a record of this file may contain `position`.
     ///
-    /// The index of record locations has no checksum, so a miss is checked against the headers of both neighbouring
-    /// records, unless the records are archived. If that check fails, returns true, and the subsequent read fails.
+    /// The index of record locations has no checksum, so a miss could be due to corruption. Unless the records are
+    /// archived, a miss is therefore verified against the headers of the two neighbouring records. On a mismatch
+    /// this method returns true, so that the caller's read reports the damage.
     boolean mayHold(long position) {
         try {
             long place = placeOf(position);

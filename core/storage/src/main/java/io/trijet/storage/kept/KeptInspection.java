@@ -18,7 +18,7 @@ public final class KeptInspection {
     }
 
     /// Verifies the shard's files with the given sequence numbers by reading every byte. For a file whose records
-    /// are archived, only the header, trailer and queue tables are checked.
+    /// are archived, only the header, the trailer and one copy of the queue table are checked.
     public static Report verify(Disk shard, List<Long> numbers) throws IOException {
         var damage = new ArrayList<String>();
         for (long number : numbers) {

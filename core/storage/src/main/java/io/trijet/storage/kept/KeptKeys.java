@@ -56,7 +56,8 @@ final class KeptKeys {
         return hash >>> UNUSED_HASH_BITS << PLACE_BITS | place;
     }
 
-    /// Returns up to `max` indexes, below `end`, of records that may have a key with this hash, newest first.
+    /// Returns the indexes of up to `max` records that may have a key with this hash, newest first. Searches only
+    /// the file's first `end` records.
     List<Integer> places(long hash, int end, int max) throws IOException {
         var found = new ArrayList<Integer>();
         if (count == 0) return found;

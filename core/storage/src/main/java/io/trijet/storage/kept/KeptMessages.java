@@ -51,7 +51,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     private long bytes;
     private boolean isIncomplete;
     private ArchivedRecords archive = ArchivedRecords.NONE;
-    /// True if partly superseded files must be rewritten without the superseded part.
+    /// True if compaction must rewrite every file that a newer file has partly replaced, because such a file cannot
+    /// be archived.
     private boolean rewritesTrimmedFiles;
 
     private KeptMessages(StorageContext context, KeyReader keyReader) throws IOException {
@@ -122,8 +123,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return true;
     }
 
-    /// Sets the source of archived records. `isOpen` is true if archiving is enabled. Partly superseded files are
-    /// then rewritten, because they cannot be archived as they are.
+    /// Sets the reader for archived records. `isOpen` is true if archiving is enabled. In that case, compaction
+    /// rewrites files that newer files have partly replaced, because only whole files can be archived.
     void setArchive(ArchivedRecords records, boolean isOpen) {
         archive = records;
         rewritesTrimmedFiles = isOpen;
@@ -206,7 +207,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return files;
     }
 
-    /// Adds a new, durable file, which supersedes the other files within its range.
+    /// Adds a new, durable file. Where its log range overlaps those of existing files, it replaces their content.
     void add(KeptFile file) throws IOException {
         add(file, file.from());
     }
@@ -225,8 +226,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         measure();
     }
 
-    /// Splits a file's range around `[from, to)`. Replicas end their files at different positions, so a received
-    /// file may lie in the middle of a local one.
+    /// Splits `file` into the parts before and after the log range `[from, to)`, which a new file covers. This can
+    /// be necessary for a file from another replica, because replicas choose different file boundaries.
     private void split(KeptFile file, long from, long to) {
         var rest = file.copy();
         file.trimTo(from, why -> unreadable(file, why));
@@ -240,8 +241,9 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         queues.add(file);
     }
 
-    /// Removes a file from the list and deletes it, unless it was split and its other part is still in use. If a
-    /// power failure undoes the deletion, it is repeated. `isReplaced` is true if a newer file holds the messages.
+    /// Removes a file from the list, and deletes it from disk unless another part of it is still listed.
+    /// `isReplaced` is true if a newer file holds its messages. The deletion needs no fsync: a file that reappears
+    /// after a power failure is deleted again.
     private void remove(KeptFile file, boolean isReplaced) throws IOException {
         files.remove(file);
         open.remove(file);
@@ -263,9 +265,9 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return gone.size();
     }
 
-    /// Returns true if the file may contain an unexpired message, given each topic's start position in `starts`.
-    /// For an archived file, even parts superseded by newer files count, because its archive object can only be
-    /// deleted as a whole.
+    /// Returns true if the file may contain an unexpired message, according to the topics' start positions in
+    /// `starts`. An archived file can only be deleted as a whole, so even the parts that newer files have replaced
+    /// are considered.
     static boolean isServed(KeptFile file, SortedMap<String, Long> starts) {
         long end = file.isArchived() ? file.shape().to() : file.to();
         return file.extents().stream().anyMatch(extent -> {
@@ -280,8 +282,9 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         if (!gone.isEmpty()) measure();
     }
 
-    /// Returns the log position at which this replica's files end, with the position and checksum of their last
-    /// record. Returns `KeptPoint.NOTHING` if that record turns out to be corrupt.
+    /// Returns the log position at which this replica's files end. The result also identifies the last record of
+    /// the newest file that is neither archived nor damaged, so that a peer can compare histories. Returns
+    /// `KeptPoint.NOTHING` if that record turns out to be corrupt.
     KeptPoint point() {
         if (files.isEmpty()) return KeptPoint.NOTHING;
         long end = files.getLast().to();
@@ -403,8 +406,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         }
     }
 
-    /// Handles a failed record read. For an archived file the cause may also be the archive or an invalid position,
-    /// so the scrubber decides whether the file is damaged.
+    /// Marks a file as damaged after one of its records could not be read. For an archived file, only schedules a
+    /// check, because the fault may lie in the archive or in the requested position.
     private void recordFailed(KeptFile file, long position, CorruptRecordException why) {
         if (why instanceof ArchivedRecordException archived && archived.isBeingFetched()) return;
         if (file.isArchived()) scrub.suspect(file);

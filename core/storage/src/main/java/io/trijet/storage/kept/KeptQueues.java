@@ -30,9 +30,9 @@ final class KeptQueues implements OlderMessages {
         }
     }
 
-    /// Trims the extents (offset ranges) that overlap `exact`, because lookups need disjoint ranges. Overlaps arise
-    /// when a file is trimmed where its index entries are corrupt: the exact boundary is unknown, so the file
-    /// retains all of those entries.
+    /// Trims the offset ranges in `all` that overlap the new range, `exact`, because lookups need disjoint ranges.
+    /// Only a damaged file can overlap: if a newer file replaces part of it, corrupt index entries may hide the
+    /// offset at which that part begins or ends.
     private void resolveOverlaps(List<KeptExtent> all, KeptExtent exact) {
         for (var other : all)
             if (other.file().isTrimmed() && kept.damage().has(other.file())) other.trimOverlapWith(exact);
@@ -78,8 +78,8 @@ final class KeptQueues implements OlderMessages {
         return found;
     }
 
-    /// Appends the extent's next entries to `found`, whose first entry is at `queueOffset`. Returns false on
-    /// reaching an unreadable entry.
+    /// Appends the next index entries of `extent` to `found`, whose first entry is at `queueOffset`. Returns false
+    /// if an entry is unreadable and no file fetched from another replica has it.
     private boolean read(KeptExtent extent, long queueOffset, int maxCount, List<QueueEntry> found) {
         kept.use(extent.file());
         try {

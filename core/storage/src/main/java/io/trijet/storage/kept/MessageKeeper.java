@@ -52,8 +52,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// True while the consume queues are empty because their state is still being fetched from the leader.
     private boolean awaitsState;
 
-    /// The topics and log position up to which messages were copied to `kept/` early, before retention required it,
-    /// so that a new replica can fetch them.
+    /// The result of the last copy to `kept/` that was made for another replica to fetch. It is remembered so that
+    /// the copy is not repeated for each request.
     private Shared shared = new Shared(0, Set.of());
 
     /// The damaged file that `copying` is rewriting; null if no repair is in progress.
@@ -61,8 +61,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     /// The timer of the next repair attempt; null if none is scheduled.
     private @Nullable Timer repairTimer;
-    /// True once `deleteUnserved` has run with the current broker state. Repairs wait for this, because rewriting a
-    /// file also drops its expired messages.
+    /// True if damaged files may be repaired. A repair drops expired messages, so it must wait until
+    /// `deleteUnserved` has run with the topics' current retention.
     private boolean mayRepair;
 
     private boolean isFullReported;
@@ -138,12 +138,12 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         return new KeptCopy.Sources(log, queues, kept, sizes);
     }
 
-    /// Returns true if the messages below `position` that must outlive the commit log are in `kept/`, where another
-    /// replica can fetch them. Otherwise starts copying them if possible.
+    /// Returns true if another replica can fetch from `kept/` all long-retention messages below `position`.
+    /// Otherwise starts copying them there from the log, if possible.
     ///
-    /// The topics to copy are those whose own start position is at or below the log's start, so they are known once
-    /// the `LOG_START` record for `position` is indexed. If the requester's log starts later because it installed a
-    /// snapshot, only the replica with the most recent log (`isCurrent`) can determine them.
+    /// Copying requires knowing which topics have a long retention. A replica normally knows this once it has
+    /// indexed a `LOG_START` record that reaches `position`. If the requester installed a snapshot, there may be no
+    /// such record. Then only the replica with the most recent log (`isCurrent`) can decide.
     @Override
     public boolean isFetchableBelow(long position, boolean isCurrent) throws IOException {
         if (position <= Math.max(keptTo, log.startPosition())) return true;
@@ -205,9 +205,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         if (count > 0) LOG.info("files of kept messages deleted count={}", count);
     }
 
-    /// Returns true if it is known which topics must outlive the commit log. This requires that neither state nor
-    /// files are being fetched from another replica, and that the consume queues have indexed the log's current
-    /// start.
+    /// Returns true if this replica knows which topics have a longer retention than the log. It does not know while
+    /// it fetches state or files from another replica, or before it has indexed the record that set the log's
+    /// current start.
     private boolean knowsTopics() {
         return !awaitsState && !kept.isIncomplete() && queues.logStart() >= log.startPosition();
     }
@@ -236,8 +236,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         rewrite(List.of(damaged.get()));
     }
 
-    /// Rewrites files that waste space. Call it only when no log segments are due for deletion, because deletion
-    /// would have to wait.
+    /// Rewrites files that waste space. Should not be called while log segments are due for deletion, because a
+    /// running compaction delays their deletion.
     public void compact() throws IOException {
         if (copying != null || kept.isEmpty() || !knowsTopics()) return;
         var waste = KeptCompactionRule.find(kept.loads(queues::minOffset), sizes, context.tuning());

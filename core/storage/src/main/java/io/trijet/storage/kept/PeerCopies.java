@@ -54,8 +54,8 @@ final class PeerCopies {
         return Optional.empty();
     }
 
-    /// Looks in the files fetched from other replicas for an intact replacement for the index entry of `damaged` at
-    /// the given queue offset.
+    /// Looks up a message's index entry in the files fetched from other replicas. Used when the entry is corrupt in
+    /// the local file, `damaged`.
     Optional<QueueEntry> entry(KeptFile damaged, QueueKey queue, long queueOffset) {
         var shape = damaged.shape();
         for (var copy : copies) {

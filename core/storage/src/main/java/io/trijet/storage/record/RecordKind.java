@@ -9,15 +9,14 @@ public enum RecordKind {
     MESSAGES(1),
     /// First record of a leader's term, without payload.
     TERM_OPENING(2),
-    /// A change of broker state: topic, shard, offsets, locks. The broker defines the payload.
+    /// A change of broker state, such as topics, consumer groups, offsets or locks. The broker defines the payload.
     STATE(3),
     /// The oldest position that the log still needs: replicas may delete below it. Payload: the position, 8
     /// bytes.
     LOG_START(4),
     /// Fills the rest of a segment.
     PADDING(5),
-    /// The set of voters, identified by their data directories (mode `raft`). The replication module defines the
-    /// payload.
+    /// The directory ids of the voters, in mode `raft`. The replication module defines the payload.
     VOTERS(6),
     /// A changed voting configuration (`raft`). The replication module defines the payload.
     CONFIGURATION(7),

@@ -57,9 +57,9 @@ public record OneAddress(int nameServer, int grpc, List<Integer> brokers) {
         return NodePlan.HOST + ":" + grpc;
     }
 
-    /// Queries a node for its port mappings, and replaces the public name server and gRPC ports with the
-    /// balancer's. The node assumes that the balancer uses the same two port numbers as the node, which is
-    /// impossible on a single machine.
+    /// Queries a node for the ports that the balancer must forward to it. The node expects the balancer to listen
+    /// on the node's own name server and gRPC port numbers. On a single machine these would collide, so the result
+    /// has the balancer's actual ports instead.
     BalancerTargets targetsOf(NodePlan node, NodeApiClient http)
             throws IOException, NodeApiClient.Rejected, InterruptedException {
         var reported = AnswerJson.read(http.get(node, "/v1/balancer", Duration.ofSeconds(5)), BalancerTargets.class);

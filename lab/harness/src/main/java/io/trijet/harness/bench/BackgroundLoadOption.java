@@ -76,7 +76,8 @@ record BackgroundLoadOption(Kind kind, long amount) {
         return amount + " " + kind.meaning;
     }
 
-    /// Creates the load without starting it. `own` is the cluster, if this process has started it.
+    /// Creates the background load without starting it. `own` is the cluster that this process started, or empty if
+    /// an external cluster is measured.
     BackgroundLoad background(ClusterAdmin admin, LoadPlan plan, Optional<TemporaryCluster> own) throws Failure {
         int count = Math.toIntExact(amount);
         return switch (kind) {

@@ -86,8 +86,8 @@ public record BenchReport(
     /// One point of the latency distribution: `percent` percent of the sends that got a response took at most
     /// `millis`.
     public record Quantile(double percent, double millis) {
-        /// Returns the latency percentiles, more densely towards the tail: their spacing halves each time the
-        /// distance to 100 % halves.
+        /// Returns the points of the latency distribution. The percentiles lie closer together as they approach
+        /// 100 %, to show the tail in detail.
         static List<Quantile> all(Histogram micros) {
             var quantiles = new ArrayList<Quantile>();
             for (var value : micros.percentiles(STEPS_PER_HALF))

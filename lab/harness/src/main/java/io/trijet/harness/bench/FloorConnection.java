@@ -9,7 +9,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// The client's connection to one log of a `FloorServer`. It closes when the server does. Thread-safe.
 final class FloorConnection {
-    /// A send that is acknowledged once the server has stored `endBytes`.
+    /// A send that awaits its acknowledgement. It is complete once the server has stored the first `endBytes` bytes
+    /// sent on this connection.
     private record Pending(long endBytes, CompletableFuture<Boolean> isStored) {}
 
     private final SocketChannel channel;

@@ -36,7 +36,8 @@ final class FloorNameServer implements AutoCloseable {
         this.route = Response.ok(route.encode());
     }
 
-    /// Starts a name server that advertises `queues` queues for each log of the baseline server `floor`.
+    /// Starts a name server that routes clients to the minimal baseline server, `floor`. Each of that server's logs
+    /// appears as a broker with the given number of queues.
     static FloorNameServer start(FloorProcess floor, int queues) throws ClusterException {
         try {
             var route = route(floor, queues);

@@ -71,8 +71,8 @@ final class LeanSender {
         counts = new int[window];
     }
 
-    /// Sends until the quota is used up and all responses have arrived. Returns false if the connection breaks
-    /// first; the sends in flight then count as unknown.
+    /// Sends until no messages of the run remain and all responses have arrived. Returns false if the connection
+    /// breaks first; the outcome of the sends in flight is then unknown.
     boolean send(Address broker, int wholeBatch) throws IOException, InterruptedException {
         try (var socket = new Socket()) {
             socket.setTcpNoDelay(true);
@@ -133,8 +133,8 @@ final class LeanSender {
         out.write(buffer, 0, filled);
     }
 
-    /// Writes the buffered requests. If that fails, the next `count` messages, which were already taken from the
-    /// quota, count as failed.
+    /// Writes the buffered requests to the socket. If the write fails, also records the caller's next batch, of
+    /// `count` messages, as failed, because it will never be sent.
     private void flush(OutputStream out, byte[] buffer, int filled, int count) throws IOException {
         try {
             out.write(buffer, 0, filled);

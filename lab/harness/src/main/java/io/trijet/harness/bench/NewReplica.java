@@ -20,8 +20,8 @@ final class NewReplica implements BackgroundLoad {
     private long beganNanos;
     private volatile long tookNanos;
 
-    /// Creates the background load. `log` is another load that first writes the `mebibytes` of data that the new
-    /// replica must copy.
+    /// Creates a background load in which a new replica catches up. Beforehand, the load `log` fills the cluster
+    /// with the data to replicate, whose size is `mebibytes`.
     NewReplica(TemporaryCluster cluster, BackgroundLoad log, long mebibytes) {
         this.cluster = cluster;
         this.log = log;

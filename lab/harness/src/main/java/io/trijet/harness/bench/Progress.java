@@ -13,8 +13,8 @@ public interface Progress {
     /// Shows nothing.
     Progress NONE = (_, _, _) -> () -> {};
 
-    /// Starts showing the progress of the task `what`, as `done` of `total` messages, until the returned handle is
-    /// closed.
+    /// Shows the progress of a task until the returned handle is closed. `what` is the task's label, and `done`
+    /// supplies the number of items finished out of `total`.
     Shown begin(String what, long total, LongSupplier done);
 
     /// A handle to a progress display. Closing it shows the final state.

@@ -30,7 +30,8 @@ final class PullConsumers implements AutoCloseable {
         return client;
     }
 
-    /// Starts a consumer that pulls from `offset`. `longPollTimeout` is the long-poll timeout.
+    /// Starts a consumer thread that pulls in a loop, beginning at `offset`, and passes each response to
+    /// `listener`.
     void start(RemotingClient client, Pull pull, long offset, Duration longPollTimeout, Listener listener) {
         Thread.ofVirtual().name("pulls-" + pull.queue()).start(() -> {
             try {

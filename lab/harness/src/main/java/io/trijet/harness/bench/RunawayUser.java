@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /// Background load from another user, who sends to a separate topic without pause and keeps the same number of sends in
 /// flight regardless of the responses.
 final class RunawayUser implements BackgroundLoad {
-    /// The number of sends that the user keeps in flight when a quota applies.
+    /// The number of sends that this background load keeps in flight when it tests a user's rate quota.
     static final int WINDOW = 128;
 
     private static final String NAME = "trijet-bench-runaway";

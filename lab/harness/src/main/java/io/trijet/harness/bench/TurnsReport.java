@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 /// The results of clusters that were measured in turns. Its JSON is the output of `bench turns -o json`. `errors` has
 /// one sentence for each cluster that did not acknowledge everything; there are no ratios then. Immutable.
 record TurnsReport(String command, List<Column> clusters, List<String> errors, BenchReport.Machine machine) {
-    /// One cluster's metrics, summarized over its turns (short benchmark runs). `ratios` summarizes the first
-    /// cluster's value divided by this cluster's in each round. A metric is omitted if any turn lacks it.
+    /// One cluster's column in the report. `figures` has the median and range of each metric over all rounds,
+    /// omitting metrics that any round lacks. `ratios` compares the clusters round by round: the first cluster's
+    /// value divided by this cluster's.
     record Column(
             String name,
             String target,
@@ -31,8 +32,8 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
     record Turn(BenchReport report, double othersPercent) {}
 
     private record Figure(String key, String title, Function<Turn, Optional<Double>> value) {
-        /// Creates a metric that has no value for a benchmark run without acknowledged sends, because such a run
-        /// has no latency and no cost per message.
+        /// Creates a metric that is read from a run's report. The metric is absent if no send was acknowledged,
+        /// because latency and cost per message are then undefined.
         static Figure of(String key, String title, ToDoubleFunction<BenchReport> value) {
             return new Figure(
                     key,

@@ -15,9 +15,9 @@ public enum Bug {
         this.number = number;
     }
 
-    /// The explanation of a bug. `question` introduces it. `naive` is the configuration in which it occurs, `fixed`
-    /// the one in which it does not, and `why` explains the difference. `code` names the relevant modules and
-    /// classes, and `paper` is further reading.
+    /// The texts that explain a bug to a learner: an introductory question, a configuration with the bug (`naive`)
+    /// and one without it (`fixed`), why the fix works, the relevant classes (`code`), and further reading
+    /// (`paper`).
     public record Lesson(
             String title, String question, String naive, String fixed, String why, String code, String paper) {}
 

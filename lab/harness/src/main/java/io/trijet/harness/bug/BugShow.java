@@ -96,8 +96,8 @@ record BugShow(Bug bug, Path parentDirectory, BiConsumer<String, String> listene
         return "nothing happened for " + crash.handsOffMillis() / 1_000 + " s, then an operator " + crash.operatorDid();
     }
 
-    /// Pauses the leader for ten seconds under load, and measures the outage. The initial `hold` step also gives
-    /// the watchdog time to arm.
+    /// Pauses the leader's process for ten seconds under load, and measures the outage. The load first runs
+    /// undisturbed for a few seconds, so that the watchdog is active by then.
     private static Side hung(Trial trial, String name, boolean isWatched)
             throws Failure, IOException, InterruptedException {
         trial.createTopic(HUNG, 4);

@@ -32,8 +32,9 @@ record PowerCut(Trial trial, int messages) {
     private static final int ATTEMPTS = 5;
     private static final Duration POLL = Duration.ofMillis(2);
 
-    /// The result of one attempt: the acknowledged messages, and the log's persisted end at that time. `isCut` is
-    /// true if the power was cut immediately afterwards.
+    /// The result of one attempt to simulate a power failure. `durable` is the position up to which the log was
+    /// fsynced when sending stopped. `isCut` is true if the node was then killed, and false if the attempt must be
+    /// repeated.
     private record Sent(List<Acknowledged> acknowledged, long failed, long durable, boolean isCut) {}
 
     Side run(String setting, SendingApplication.Pace pace) throws Failure, IOException, InterruptedException {
@@ -54,8 +55,9 @@ record PowerCut(Trial trial, int messages) {
         return new Side(setting, acknowledged.size(), proof.lost(), failed, null, remark);
     }
 
-    /// Sends messages, then cuts the power; with `flush=async`, between two fsyncs. If the machine is too busy to
-    /// hit that window, skips the power cut unless `isLast` is set.
+    /// Sends messages, and then kills the node to simulate a power failure. With `flush=async`, the kill must
+    /// happen while some messages are not fsynced yet. If that moment is missed, the node is left running for
+    /// another attempt, unless `isLast` is true.
     private Sent send(NodePlan node, SendingApplication.Pace pace, boolean isLast)
             throws ClusterException, IOException, InterruptedException {
         try (var traffic = trial.send(TOPIC, pace)) {

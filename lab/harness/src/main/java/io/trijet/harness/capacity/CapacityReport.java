@@ -9,7 +9,8 @@ import java.util.Locale;
 ///
 /// `changes` counts the leader changes before the first planned one.
 record CapacityReport(String command, String contents, String machine, List<Row> rows, long changes) {
-    /// One action or measurement; `found` is its result.
+    /// One row of the report: what was measured, its cost in time or CPU (`value`), and details such as a size or
+    /// count (`found`).
     record Row(String what, String value, String found) {}
 
     static String time(long nanos) {

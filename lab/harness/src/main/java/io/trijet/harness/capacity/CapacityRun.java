@@ -49,7 +49,7 @@ final class CapacityRun {
         this.reported = reported;
     }
 
-    /// The rows of the report, and the number of leader changes before the first planned one.
+    /// The rows of the report, and the number of unplanned leader changes while the cluster was filled and queried.
     record Measured(List<Row> rows, long changes) {}
 
     Measured measure() throws Failure, InterruptedException {
@@ -138,8 +138,8 @@ final class CapacityRun {
         }
     }
 
-    /// Measures the slowest liveness check while offsets are being committed, which triggers a full checkpoint
-    /// every few seconds.
+    /// Measures the node's longest pause, as the slowest response to repeated liveness checks. Commits offsets
+    /// meanwhile, so that the node writes a full checkpoint every few seconds.
     private void longestWait(NodePlan node) throws Failure, InterruptedException {
         reported.accept("looking for pauses ...");
         var broker = admin.leaders().firstEntry();

@@ -152,7 +152,8 @@ record Contents(int topics, int groups, int queues) {
         }
     }
 
-    /// Retries while the request is rejected, for example during a leader change. The request is idempotent.
+    /// Sends a request, and retries while the broker rejects it, for example during a leader change. Throws if it
+    /// is still rejected after `TIMEOUT`.
     private static void ask(RemotingClient client, int code, Fields fields, MemorySegment body)
             throws IOException, Failure, InterruptedException {
         var answer = Polling.poll(

@@ -58,8 +58,8 @@ final class ChaosRun {
     /// The topic for version 5 (gRPC) clients.
     private static final String POPPED = "chaos-popped";
     private static final int QUEUES = 2;
-    /// The producers' load. The client keeps its defaults except for a shorter route polling interval; `trijet
-    /// failover` measures failover with the default interval.
+    /// The producers' thread count, send rate and message size. They refresh their routes more often than the
+    /// client's default; to measure failover with the default, use `trijet failover`.
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(3, Duration.ofMillis(15), 2_000, OptionalInt.of(1_000));
     /// The timeout for the first acknowledgement and deliveries. It exceeds the client's heartbeat interval of 30

@@ -22,7 +22,7 @@ final class OutageTimes {
         return until - fromNanos <= 0 ? 0 : Gaps.longestMillis(sent, fromNanos, until);
     }
 
-    /// Returns the longest time without an acknowledgement in the whole run.
+    /// Returns the longest time without an acknowledgement, from the first acknowledgement to the end of the run.
     static long longestMillis(List<SentMessage> sent) {
         long from = sent.stream()
                 .filter(SentMessage::isAcknowledged)

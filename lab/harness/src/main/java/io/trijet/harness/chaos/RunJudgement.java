@@ -28,8 +28,8 @@ final class RunJudgement {
 
     private RunJudgement() {}
 
-    /// The events of a run that are not part of the history that `HistoryChecker` checks. `noTopicCreated` is true
-    /// if the run tried to create topics and never succeeded.
+    /// The harness's own actions during a run: its event log and the faults that it injected. `noTopicCreated` is
+    /// true if the run tried to create topics and never succeeded.
     record RunCourse(RunLog runLog, List<FaultSpan> faults, FaultScene stage, boolean noTopicCreated) {
         boolean isVoid(boolean mayMiss) {
             if (mayMiss) return faults.stream().noneMatch(FaultSpan::bit);

@@ -111,9 +111,10 @@ public final class ClusterDirectory {
         return value;
     }
 
-    /// Brings the directory in line with the plan: rejects another cluster's data, creates a new cluster if there
-    /// is none, and rewrites the nodes' configuration (ports may have changed). A node whose data is gone is
-    /// reformatted; the others do not know that disk, so it starts as a learner. Returns the reformatted nodes.
+    /// Prepares the directory for starting the planned cluster. Creates the cluster if there is none, throws if the
+    /// directory holds a different one, and rewrites the nodes' configuration, because ports may have changed.
+    ///
+    /// Nodes whose data is missing are formatted again and rejoin as learners. Returns those nodes.
     public List<NodePlan> prepare(ClusterPlan plan, NodeCommand command) throws ClusterException, InterruptedException {
         try {
             Files.createDirectories(directory);
@@ -278,8 +279,9 @@ public final class ClusterDirectory {
         }
     }
 
-    /// Returns whether the node's configuration file may list all current members. One of the cluster's original
-    /// nodes fails to start if the file lists added members that it has not yet learned of.
+    /// Returns whether the node's configuration file may list all current members, rather than only the initial
+    /// ones. An initial member refuses to start if its configuration names a member that its data directory does
+    /// not record yet.
     private static boolean knowsAll(NodePlan node, boolean isInitial) throws IOException {
         return !isInitial || isEmpty(node.data()) || Files.exists(node.data().resolve(LATER_NODES));
     }

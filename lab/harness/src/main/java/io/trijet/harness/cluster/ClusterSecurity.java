@@ -34,8 +34,8 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
                 Optional.of(directory.resolve(ISSUER)).filter(_ -> isIssued(directory)));
     }
 
-    /// Creates the requested files that do not exist in `directory` yet. Existing files count as requested: a
-    /// cluster keeps its users.
+    /// Creates the credentials and TLS certificate that `options` requests, unless they exist in `directory`.
+    /// Existing files are used even if they are not requested, so that a restarted cluster stays secured.
     public static ClusterSecurity in(Path directory, Options options, NodeCommand command)
             throws ClusterException, InterruptedException {
         var user = directory.resolve(USER);

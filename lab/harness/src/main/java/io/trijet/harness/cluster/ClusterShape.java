@@ -10,7 +10,8 @@ public record ClusterShape(ClusterMode mode, int nodes, int shardCount, ClusterP
     /// The maximum number of shards that a node supports.
     public static final int MAXIMUM_SHARDS = 18;
 
-    /// The largest shard count whose ports fit in a `PortBlock` even with the maximum number of nodes.
+    /// The maximum number of shards in a local cluster with the maximum number of nodes. Each node needs one port
+    /// per shard, and all ports must fit in a `PortBlock`.
     public static final int SHARDS_OF_ANY_SIZE = 9;
 
     private static final String FIRST_BROKER_NAME = "broker-";

@@ -143,8 +143,8 @@ public final class NodeApiClient implements AutoCloseable {
         }
     }
 
-    /// Returns the messages from position `from` on that a leaderless node stores but does not serve (`GET
-    /// /v1/log/unserved`).
+    /// Queries the messages that a node has stored but cannot serve because it has no leader, starting at the log
+    /// position `from` (`GET /v1/log/unserved`).
     public UnservedRange unserved(NodePlan node, String brokerName, long from, Duration deadline)
             throws IOException, Rejected, InterruptedException {
         var path = "/v1/log/unserved?group=" + URLEncoder.encode(brokerName, StandardCharsets.UTF_8) + "&from=" + from;

@@ -50,8 +50,8 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
         return of("trijet.tools.arguments", DEFAULT_OPTIONS);
     }
 
-    /// Returns a command that uses the argument file named by `property` or, if that is unset, this JVM's class
-    /// path and the options `usual`.
+    /// Returns a JVM command that uses the argument file named by the given system property. If the property is
+    /// unset, the command uses this JVM's class path and the default options in `usual`.
     private static NodeCommand of(String property, List<String> usual) {
         var java = Path.of(System.getProperty("java.home"), "bin", "java");
         var file = System.getProperty(property);
@@ -70,7 +70,7 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
         return new NodeCommand(java, all);
     }
 
-    /// Returns a node's heap size, as given in its JVM options.
+    /// Returns the node's heap size for display: its `-Xmx` option, or a note that the JVM's default applies.
     public String heap() {
         return arguments()
                 .filter(argument -> argument.startsWith("-Xmx"))

@@ -39,10 +39,9 @@ public final class Findings {
 
     /// The guarantee of a replication mode, expressed as the violations that it allows.
     ///
-    /// `raft` allows no violations. `async` acknowledges before another node has the message: after a promotion,
-    /// messages that only the former master had are gone, including those already read from it. In `sync` a master
-    /// without a replica acknowledges nothing, but it still reports consumer offsets, and those are gone once
-    /// another node is promoted.
+    /// Mode `raft` allows none. Mode `async` acknowledges before replicating, so a promotion may lose messages,
+    /// even consumed ones. Mode `sync` loses no acknowledged message, but a promotion may lose the consumer offsets
+    /// that the old master stored while it had no replica.
     public record Guarantee(Set<ViolationKind> allowed, String text) {
         private static final Set<ViolationKind> LOST_WITH_THE_MASTER = EnumSet.of(
                 ViolationKind.LOST,

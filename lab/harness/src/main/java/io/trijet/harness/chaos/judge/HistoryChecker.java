@@ -224,13 +224,15 @@ public final class HistoryChecker {
         return places;
     }
 
-    /// Everything that a run recorded.
+    /// Everything that a chaos run recorded.
     ///
-    /// `delivery` (deliveries) and `observations` (offsets) are in arrival order. `contested` lists the terms with
-    /// more than one leader. `gone` lists the topics and groups that are missing although their creation was
-    /// acknowledged, and where. `wasLeaderAlone` is true if a leader was observed without a replica, and so could
-    /// not commit. `isIdentical` is true if the replicas' logs are equal byte for byte. `tagged` is the consumer
-    /// group that subscribed to only one tag.
+    /// `deliveries` and `observations` (polled offsets) are in arrival order. `contested` lists the terms with more
+    /// than one leader. `gone` describes the topics and groups that are missing although their creation was
+    /// acknowledged.
+    ///
+    /// `wasLeaderAlone` is true if a leader was observed without a replica, and so could not commit. `isIdentical`
+    /// is true if the replicas' logs are equal byte for byte. `tagged` is the consumer group that subscribed to
+    /// only one tag.
     public record History(
             List<SentMessage> sent,
             List<Replica> replicas,

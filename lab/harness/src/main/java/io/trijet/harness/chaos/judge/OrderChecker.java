@@ -20,7 +20,8 @@ import java.util.Optional;
 /// Checks the outcomes of orders and reminders against their sender's decisions. Pure.
 public final class OrderChecker {
     private static final Duration MAX_EARLY = Duration.ofSeconds(1);
-    /// How late a delayed message may be, counting only the time in which its shard acknowledged other sends.
+    /// The maximum time by which a delayed message may miss its due time. Periods in which its shard was
+    /// unavailable do not count.
     private static final Duration MAX_LATE = Duration.ofSeconds(2);
     /// The longest gap between two acknowledgements during which a shard still counts as available.
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(300);
@@ -118,8 +119,8 @@ public final class OrderChecker {
                     message.id() + " by " + late + " during which its broker name was acknowledging sends");
     }
 
-    /// Returns the message's store time on the consumer's clock, capped at its delivery time because the leader's
-    /// clock may be wrong.
+    /// Returns the time at which the leader stored the message. The leader's clock may be ahead, so the result is
+    /// never later than the message's delivery.
     private static long storedNanos(DeliveredMessage delivery) {
         return Math.min(delivery.storedNanos(), delivery.atNanos());
     }
