@@ -10,8 +10,8 @@ public interface Clock {
     /// display, never for timeouts.
     long wallMillis();
 
-    /// Returns a lower bound on the age of a timestamp taken from this clock, possibly by an earlier process or
-    /// while the clock was wrong. Age-based deletion must use this method.
+    /// Returns a lower bound on the age of a wall-clock timestamp. The bound holds even if the timestamp was taken
+    /// before a restart or while the clock was wrong. Age-based deletion must use this method.
     default long ageMillis(long timestampMillis) {
         return wallMillis() - timestampMillis;
     }

@@ -60,8 +60,8 @@ public interface Disk {
     /// Locks the directory until this process exits. Returns false if another process holds the lock.
     boolean lock(String name, String holder) throws IOException;
 
-    /// One open file, owned by the code that opened it. Calls from several threads must not overlap, except on
-    /// `map`'s result.
+    /// One open file, owned by the code that opened it. It is not thread-safe, but the segment returned by `map`
+    /// may be read concurrently.
     interface DiskFile extends AutoCloseable {
         long size() throws IOException;
 
@@ -78,8 +78,8 @@ public interface Disk {
         /// Asynchronous form of `fsync()`: `fsynced` runs on `lane`. Calls complete in order.
         void fsync(Lane lane, Fsynced fsynced);
 
-        /// Releases page cache: the bytes in `[position, position + window.byteSize())` were fsynced and are
-        /// unlikely to be read soon. `window` is the part of `map`'s result for that range.
+        /// Evicts a range of the file from the page cache. Called for data that is fsynced and unlikely to be
+        /// read soon. `window` is the memory-mapped view of the range, which starts at `position`.
         void releaseCache(long position, MemorySegment window) throws IOException;
 
         /// Maps the first `size` bytes read-only; the file must be at least that long. Later writes are visible.

@@ -6,9 +6,9 @@ package io.trijet.environment;
 /// State owned by a lane is accessed only by tasks on that lane, so it needs no locks. A task that throws terminates
 /// the lane: its state is no longer trusted, and the lane's creator stops the node.
 public interface Lane {
-    /// Enqueues internal work, such as completions and messages from other members; it is never rejected.
-    /// Thread-safe. If a task posts another, nothing else runs in between, so long-running work must use
-    /// `yieldThen`.
+    /// Enqueues internal work, such as a completion or a message from another member; it is never rejected.
+    /// Thread-safe. Posting does not yield to sockets and timers, so long-running work must use `yieldThen`
+    /// instead.
     void post(Runnable task);
 
     /// Enqueues a client's work. Returns false if the lane is full; the caller must then notify the client.
@@ -20,9 +20,9 @@ public interface Lane {
     /// Must be called on the lane.
     void defer(Runnable task);
 
-    /// Runs `rest` after the lane has polled its sockets and timers and run the ready tasks. Work whose duration
-    /// depends on the data continues this way, in steps of well under a millisecond, so that heartbeats and
-    /// requests wait for a few steps at most (`YieldedTasks`). Must be called on the lane.
+    /// Runs `rest` after the event loop has polled its sockets and timers and run the ready tasks. Long-running
+    /// work uses this to split itself into steps of well under a millisecond, so that it does not delay heartbeats
+    /// and requests. Must be called on the lane.
     void yieldThen(Runnable rest);
 
     /// Runs `task` at or after `deadlineNanos` of the environment's clock. Must be called on the lane.

@@ -44,8 +44,8 @@ public final class MemoryBudget {
         return new MemoryAccount(this, share);
     }
 
-    /// Returns the account that tracks the memory of all connection objects, in the `CLIENTS` category. Its owner
-    /// must close connections to free `overdueBytes`.
+    /// Returns the account that tracks the memory of client connections. When `overdueBytes` is positive, the
+    /// account's user must close connections to free that amount.
     public MemoryAccount connections() {
         return connections;
     }
@@ -54,8 +54,8 @@ public final class MemoryBudget {
         return used.get(slot(share));
     }
 
-    /// Returns a memory category's current limit: its own allocation plus, if it may use the common pool, the part
-    /// of the pool that other categories do not use.
+    /// Returns a memory category's current limit. For a pooled category, this includes the part of the common pool
+    /// that other categories are not using.
     public long limitBytes(MemoryShare share) {
         if (share.kind != MemoryShare.Kind.POOLED) return share.reservedBytes(heapBytes);
         long pool = poolBytes();
@@ -67,8 +67,8 @@ public final class MemoryBudget {
         return heapBytes / 100 * POOL_PERCENT;
     }
 
-    /// Returns the memory that a category may use without drawing on the common pool, including unused memory
-    /// borrowed from `STATE`.
+    /// Returns the memory that a category may use without drawing on the common pool. This is its reservation, plus
+    /// any memory that it may borrow from the unused reservation for replicated state.
     private long ownBytes(MemoryShare share) {
         long reserved = share.reservedBytes(heapBytes);
         if (share == MemoryShare.REQUESTS) return reserved;
@@ -77,8 +77,9 @@ public final class MemoryBudget {
         return reserved + (share == MemoryShare.CLIENTS ? ofConnections : loan - ofConnections);
     }
 
-    /// Returns the bytes that connections must free because the replicated state (`STATE`) now needs memory that
-    /// they had borrowed. Returns 0 while the heap as a whole has room.
+    /// Returns how many bytes must be freed by closing connections. Connections may borrow memory that is reserved
+    /// for replicated state, and must give it back when that state grows. Returns 0 while the heap as a whole has
+    /// room.
     public long overdueBytes() {
         long heapExcess = -(heapBytes / 100 * HEAP_PERCENT);
         for (var share : MemoryShare.values())

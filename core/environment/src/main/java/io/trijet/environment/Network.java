@@ -9,9 +9,9 @@ import java.lang.foreign.MemorySegment;
 /// received message was therefore sent by that member and is complete, but may be old. No message reaches two
 /// processes of a member.
 public interface Network {
-    /// The channel for nodes that are not members yet and request to join: the only channel on which their messages
-    /// are accepted. Like members, they have proved that they know the cluster's secret, and they may become
-    /// unreachable.
+    /// The channel on which nodes ask to join the cluster. It is the only channel that accepts messages from
+    /// non-members. They must authenticate with the cluster's secret, and their connections can break like those of
+    /// members.
     String JOINING = "cluster joining";
 
     /// Sends one message: `head` followed by `body`. Never blocks or throws: a message that cannot be sent counts

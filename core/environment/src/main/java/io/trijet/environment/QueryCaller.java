@@ -7,8 +7,8 @@ import java.util.function.Function;
 /// The caller of an operator's read-only query. Called on the shard's lane, with the result or with `failed`.
 @FunctionalInterface
 public interface QueryCaller<T> extends Consumer<T> {
-    /// Called when a step of the query throws; the exception is counted and logged. A caller that ignores this call
-    /// times out.
+    /// Called if the query fails with an exception, which is counted and logged elsewhere. The default does
+    /// nothing, so the requester times out.
     default void failed() {}
 
     /// Returns a caller that converts its result with `change` and passes it to this caller. Failures are passed on

@@ -29,8 +29,8 @@ record Anchors(Optional<MirroredPlace> lastCopy, SortedMap<String, QueueScan.Ent
         return new Anchors(lastCopy, newest);
     }
 
-    /// Returns the anchors (destination messages that prove the mirror's progress) after a new copy was stored. The
-    /// copy is the newest of them, so it replaces the anchor on its shard.
+    /// Returns the anchors updated for a newly stored copy. Anchors are destination messages whose presence proves
+    /// the mirror's progress. Only the newest on each shard is needed, so the copy replaces its shard's anchor.
     Anchors after(MirroredPlace copy) {
         var others = new TreeMap<>(originals);
         others.remove(copy.brokerName());

@@ -16,8 +16,8 @@ final class Backlog {
 
     private final MirrorParts parts;
     private final MessageQueue from;
-    /// A lower bound on the store time of uncopied messages. It may be too high for messages that predate the
-    /// mirror's start.
+    /// The store time of the oldest uncopied message as last measured, or the last time at which the backlog was
+    /// empty. Before the first measurement, it is the time at which copying started.
     private long oldestMillis;
 
     Backlog(MirrorParts parts, MessageQueue from) {

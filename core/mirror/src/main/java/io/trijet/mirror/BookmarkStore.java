@@ -47,7 +47,7 @@ final class BookmarkStore {
         return loading.orElseThrow();
     }
 
-    /// Writes the entries that have changed. The next call repeats a write that fails.
+    /// Stores the bookmarks that have changed. A failed write is retried by the next call.
     CompletableFuture<Void> save(SortedMap<MessageQueue, Optional<Bookmark>> bookmarks) {
         var written = load().thenCompose(_ -> {
             values(bookmarks).forEach((key, value) -> {

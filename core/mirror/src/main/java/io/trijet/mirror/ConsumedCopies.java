@@ -11,13 +11,14 @@ import java.util.function.Predicate;
 /// made of a message sent to the destination. Queried in the order of the destination's queue. An instance covers one
 /// group, one destination queue, and one source queue into which that queue may be mirrored.
 final class ConsumedCopies {
-    /// The current state of the source queue. The group has consumed all messages before `consumedEnd`. `offsetAt`
-    /// maps a time to an offset before which all messages were stored earlier.
+    /// A source queue in which to search for copies. The consumer group has consumed all messages before
+    /// `consumedEnd`. `offsetAt` returns the offset from which to search for messages stored at or after a given
+    /// time.
     record Origin(QueueScan queue, long consumedEnd, LongFunction<CompletableFuture<Long>> offsetAt) {}
 
     private final Predicate<CopyMark> isOfDestination;
-    /// The offset of the last destination message whose copy was searched for. The source queue has no copy of it
-    /// below `searchedTo`.
+    /// The destination offset of the message that the previous call to `has` looked for. A call for this or a later
+    /// message continues the scan of the source queue at `searchedTo`, instead of starting over.
     private long queriedOffset = Long.MAX_VALUE;
 
     private long searchedTo;

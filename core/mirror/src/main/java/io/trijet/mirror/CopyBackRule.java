@@ -13,14 +13,14 @@ import java.util.concurrent.CompletableFuture;
 /// The messages do not distinguish a rebuilt site from a third site. So a copy goes back only if its mirror has
 /// recorded the destination as its source (`PairRegistry`), or if the operator names that mirror.
 final class CopyBackRule {
-    /// The interval between lookups of another mirror's source cluster. Lookups are repeated because that mirror
-    /// may register its source later, such as after an upgrade.
+    /// How long to cache the finding that another mirror does not read from this mirror's destination. The finding
+    /// can change, because that mirror may register its source cluster later, for example after an upgrade.
     private static final long LOOKUP_INTERVAL_NANOS = Duration.ofMinutes(5).toNanos();
     /// The maximum number of inbound mirrors that are remembered. Their names come from untrusted message
     /// properties.
     private static final int MAX_MIRRORS = 16;
-    /// The factor by which the count of skipped copies must grow before it is reported again. In a chain of mirrors
-    /// it grows forever.
+    /// The factor by which the number of skipped messages must grow before the warning about them is repeated. This
+    /// limits the warnings when mirrors are chained, where messages are skipped all the time.
     private static final int REPORT_GROWTH_FACTOR = 10;
 
     /// The cached state of a mirror that copies into the source.
@@ -46,8 +46,8 @@ final class CopyBackRule {
         return named.filter(names -> names.matches(mirror)).isPresent();
     }
 
-    /// Returns true if messages written by the given mirror are never copied back, so their originals need not be
-    /// looked up.
+    /// Returns true if messages written by the given mirror are known to be excluded from copying, so that their
+    /// originals need not be looked up.
     boolean ignores(String mirror) {
         return known(mirror).equals(Optional.of(false));
     }
@@ -59,8 +59,8 @@ final class CopyBackRule {
                 .map(one -> one.isFromDestination);
     }
 
-    /// Returns whether a copy created by this mirror may be copied back, given that the destination lacks its
-    /// original.
+    /// Returns whether messages that the given mirror wrote to the source may be copied back if the destination
+    /// lacks their originals. By default, this is allowed only if that mirror reads from the destination.
     CompletableFuture<Boolean> permits(String mirror) {
         var known = known(mirror);
         if (known.isPresent()) return completedFuture(known.get());
@@ -84,8 +84,8 @@ final class CopyBackRule {
         if (inbound != null) inbound.skippedCount++;
     }
 
-    /// Warns about messages written by other mirrors that were not copied back. The count is an upper bound: the
-    /// destination may have some originals, and a retry counts messages again.
+    /// Warns about messages from other mirrors that this mirror has skipped. The reported count is an upper bound,
+    /// because the destination may already have some of them, and retries count them again.
     void report(boolean isLast) {
         mirrors.forEach((mirror, inbound) -> {
             if (inbound.skippedCount <= inbound.reportedCount * (isLast ? 1 : REPORT_GROWTH_FACTOR)) return;

@@ -39,7 +39,8 @@ final class CopyIndex {
         if (runs.size() > maxRuns) runs.pollFirstEntry();
     }
 
-    /// Evicts all entries. Called when the history of the queue, or of one of its source queues, may have changed.
+    /// Evicts all entries. Called when the destination queue or one of its source queues may have been truncated or
+    /// recreated.
     void clear() {
         runs.clear();
         clearCount++;

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 record CopyMark(String mirror, String brokerName, int queueId, long offset) {
     /// The property that holds the source location of a copy.
     static final String PLACE = "MIRRORED_FROM";
-    /// The property that holds the copy's topic. An application may pass all properties on to a message of another
-    /// topic, which is not a copy.
+    /// The property that holds the topic to which a message was mirrored. If an application republishes the message
+    /// with all its properties to another topic, the mismatch shows that no mirror wrote the new message.
     static final String TOPIC = "MIRRORED_TOPIC";
     static final String MIRROR_NAME = "[A-Za-z0-9_-]{1,64}";
     private static final String SEPARATOR = "/";

@@ -11,8 +11,8 @@ import java.util.Set;
 
 /// The properties of a mirrored message: keys, tag and the application's properties, plus the `Provenance`. Pure.
 final class CopyProperties {
-    /// The property that holds how many of a message's properties were dropped, largest first, to fit the mirror's
-    /// own properties within the size limit.
+    /// The property that holds the number of properties dropped from a mirrored message. The largest ones are
+    /// dropped if the mirror's own properties would not fit otherwise.
     static final String LEFT_OUT = "MIRRORED_LEFT_OUT";
     /// The maximum size of a copy's properties, leaving room for those that the destination adds.
     static final int MAX_BYTES = MessageProperties.MAX_BYTES - 256;

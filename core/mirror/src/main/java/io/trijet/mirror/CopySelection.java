@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
 /// Selects, among consecutive messages of a source queue, those that the destination needs: all except the copies whose
 /// originals it has, or has deleted, and those that the `CopyBackRule` excludes. One instance per selection.
 final class CopySelection {
-    /// The result of a selection. `wanted` holds the messages to copy, by offset. `held` holds destination messages
-    /// that prove it still has the originals of the skipped messages. `excluded` has an entry for each message that
-    /// `CopyBackRule` excludes: the name of the mirror that wrote it.
+    /// The result of deciding which source messages to copy. `wanted` has the messages to copy, by offset. `held`
+    /// has originals found at the destination, as evidence that their copies can be skipped. `excluded` has one
+    /// mirror name for each message that was skipped because of the mirror that wrote it.
     record Selected(SortedMap<Long, QueueScan.Entry> wanted, List<QueueScan.Entry> held, List<String> excluded) {}
 
-    /// A queue that a mirror has read.
+    /// The mirror that wrote a copy, and the queue from which it read the original.
     private record Origin(String mirror, MessageQueue queue) {}
 
     private final String topic;
@@ -59,8 +59,9 @@ final class CopySelection {
                 provenance(copy).mark().mirror(), provenance(copy).original().queue(topic));
     }
 
-    /// Returns whether two originals were stored so close in time that their queue cannot have lost data in
-    /// between.
+    /// Returns whether the originals of two mirrored messages were stored in order, less than `HISTORY_CHANGE`
+    /// apart. Any outage that loses data is assumed to last longer. A queue that still has the later original
+    /// therefore cannot have lost the earlier one.
     private static boolean continues(Provenance earlier, Provenance later) {
         long gapMillis = later.originalMillis() - earlier.originalMillis();
         return later.mark().offset() > earlier.mark().offset()
@@ -68,8 +69,9 @@ final class CopySelection {
                 && gapMillis < MirrorParts.HISTORY_CHANGE.toMillis();
     }
 
-    /// Decides which of a sequence of mirrored messages to copy back. If the destination still has the original of
-    /// the last one, it has lost none of them, so the others need no lookup.
+    /// Decides which messages in a sequence written by another mirror must be copied back. The last message is
+    /// checked first: if the destination still has its original, no earlier original was lost, and nothing is
+    /// copied.
     private CompletableFuture<Void> selectRun(List<QueueScan.Entry> run) {
         var last = provenance(run.getLast());
         if (rule.ignores(last.mark().mirror())) return Steps.inTurn(run, this::select);
@@ -91,8 +93,8 @@ final class CopySelection {
         });
     }
 
-    /// Decides whether to copy back a message whose original the destination lacks. `isLost` is false if retention
-    /// or an operator has deleted the original.
+    /// Decides whether to copy a mirrored message back to the destination, which no longer has the original. If
+    /// `isLost` is false, the original is assumed to have expired or been deleted on purpose, and is not restored.
     private CompletableFuture<Void> selectAbsent(QueueScan.Entry copy, boolean isLost) {
         var mirror = origin(copy).mirror;
         return hasAny(provenance(copy).earlier()).thenCompose(isThere -> {

@@ -37,8 +37,8 @@ public final class DeadLetterCopier {
     public static final String GROUP = "CID_RMQ_SYS_TRIJET_TAKEOVER";
 
     private static final Tunable PAGE_MESSAGES = new Tunable("DeadLetterCopier.PAGE_MESSAGES", 32, 1);
-    /// The properties that are removed from a copy, which would otherwise wait for its delivery time or transaction
-    /// again, or be rejected.
+    /// The properties that are removed from a copied message. They would make the new broker delay it, treat it as
+    /// a half message, or reject it.
     private static final List<String> REMOVED_PROPERTIES = List.of(
             PropertyNames.DELAY_LEVEL,
             PropertyNames.TIMER_DELAY_SECONDS,
@@ -60,8 +60,8 @@ public final class DeadLetterCopier {
     /// The new cluster's topics when copying began, by topic and broker name.
     private final Map<String, Map<String, TopicConfig>> existing = new TreeMap<>();
 
-    /// Creates a copier from cluster `old` to cluster `own`. `ours` holds the broker names of `own`, which the name
-    /// servers of `old` may list too.
+    /// Creates a copier from the old cluster to the new one, `own`. The clusters may share name servers, so `ours`
+    /// lists the new cluster's broker names to tell them apart.
     public DeadLetterCopier(
             MirrorSite old,
             MirrorSite own,
@@ -106,14 +106,14 @@ public final class DeadLetterCopier {
                 }));
     }
 
-    /// Returns the first offset to copy, given the committed offset of `GROUP`. A committed offset beyond the end
-    /// shows that the queue has lost messages, so any of its offsets may have been reused.
+    /// Returns the first offset to copy, which is normally the copier's committed offset. If that is beyond the
+    /// end, the queue has lost messages and may have reused offsets, so copying restarts from the beginning.
     public static long firstUncopied(long committed, long minOffset, long maxOffset) {
         return committed > maxOffset ? minOffset : Math.max(minOffset, committed);
     }
 
-    /// Returns the range of offsets still to copy. Resets a committed offset beyond the end immediately, because
-    /// new messages would hide the loss from a later pass.
+    /// Returns the range of offsets still to copy. A committed offset beyond the queue's end means that the queue
+    /// was truncated. It is reset immediately, because it would look valid again once the queue grows.
     private CompletableFuture<SiteQueues.Extent> uncopied(MessageQueue queue) {
         return old.committed(GROUP, queue)
                 .thenCompose(committed -> old.extent(queue).thenCompose(extent -> {

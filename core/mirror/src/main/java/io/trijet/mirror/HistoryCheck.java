@@ -14,16 +14,16 @@ import java.util.concurrent.CompletableFuture;
 /// recovery, a rebuilt site and a recreated topic on any broker.
 final class HistoryCheck {
     private static final long IDLE_NANOS = Duration.ofSeconds(10).toNanos();
-    /// The delay between checks of an idle queue, per byte that a check reads. It limits that traffic to about 4
-    /// KB/s.
+    /// The delay between data-loss checks of an idle queue, per byte that a check reads. It limits their traffic to
+    /// about 4 KB/s.
     private static final long IDLE_NANOS_PER_BYTE = 250_000;
 
     private final MirrorParts parts;
     private final MessageQueue from;
     /// The start time of the last successful check of the destination.
     private long checkedNanos;
-    /// The number of calls to `backdate`. If it grows during a check, the messages to verify have changed, so the
-    /// result is not cached.
+    /// The number of calls to `backdate`. A running check uses it to detect that more messages need verification,
+    /// in which case it does not cache its result.
     private long backdateCount;
 
     private long checkedBytes;
@@ -48,8 +48,8 @@ final class HistoryCheck {
         checkedNanos = parts.timer().nanos() - MirrorParts.HISTORY_CHANGE.toNanos();
     }
 
-    /// Moves the time of the last check back to `nanos`. Called when further destination messages must be verified,
-    /// which were last seen at that time and which the last check did not cover.
+    /// Treats the last successful check as no more recent than `nanos`, so that its cached result expires sooner.
+    /// Called when the mirror starts to rely on more destination messages, which were last seen at that time.
     void backdate(long nanos) {
         backdateCount++;
         if (nanos - checkedNanos < 0) checkedNanos = nanos;
@@ -62,7 +62,8 @@ final class HistoryCheck {
         });
     }
 
-    /// Returns whether a check has failed because a message was lost, rather than deleted.
+    /// Returns whether a check has detected data loss in either cluster. Messages removed by retention do not
+    /// count.
     boolean hasSeenLoss() {
         return hasSeenLoss;
     }
@@ -81,9 +82,9 @@ final class HistoryCheck {
                 .find(from, bookmark.nextOffset() - 1, entry -> entry.storedMillis() == bookmark.lastMillis());
     }
 
-    /// Returns whether the destination still has the messages that prove the progress in `bookmark`. A success is
-    /// cached for `HISTORY_CHANGE`, the shortest outage in which a cluster can lose data. If one of those messages
-    /// was deleted, the check fails as long as the source has messages to copy again.
+    /// Returns whether the destination still has the messages that the bookmark refers to. If retention has removed
+    /// one, the check passes only if the source has removed the copied messages too. A success is cached for
+    /// `HISTORY_CHANGE`, because an outage that loses data is assumed to last longer.
     CompletableFuture<Boolean> holdsAtDestination(Bookmark bookmark) {
         if (ageNanos() < MirrorParts.HISTORY_CHANGE.toNanos()) return completedFuture(true);
         long beganNanos = parts.timer().nanos();
@@ -106,8 +107,8 @@ final class HistoryCheck {
                 });
     }
 
-    /// Returns the progress from which to resume after a copy found at the destination. Returns empty if the source
-    /// has lost the original, or if the destination has lost an earlier message that the copy refers to.
+    /// Returns a bookmark for resuming right after the given mirrored message at the destination. Returns empty if
+    /// that is unsafe, because the source has lost the original or the destination has lost earlier messages.
     CompletableFuture<Optional<Bookmark>> after(QueueScan.Entry copy) {
         var provenance = copy.provenance().orElseThrow();
         return lookUp(new StoredBookmark(

@@ -22,8 +22,8 @@ import java.util.function.ToLongFunction;
 /// letters, delayed messages and undecided transactions. If the source cannot count them, the warning says so.
 final class LeftBehind {
     private final MirrorParts parts;
-    /// Whether a request for pending message counts got no response, after which no more are sent. A broker may
-    /// ignore a request code that it does not know.
+    /// Whether the source failed to respond to a request for pending message counts. If so, no more are sent,
+    /// because some brokers silently ignore unknown request codes.
     private boolean isSourceSilent;
 
     LeftBehind(MirrorParts parts) {
@@ -39,8 +39,8 @@ final class LeftBehind {
                 }));
     }
 
-    /// Warns about a group's retries and dead letters, which are not mirrored. POP retries are excluded: they stay
-    /// in their original queue, and the group resumes before them at the destination.
+    /// Warns about a group's retry messages and dead letters, which are not mirrored. POP retries are not counted,
+    /// because they stay in their original queue and are redelivered at the destination.
     CompletableFuture<Void> ofGroup(
             String group, Set<String> topics, Map<MessageQueue, ConsumeStats.Progress> progress) {
         boolean hasOffsets = progress.keySet().stream().anyMatch(queue -> topics.contains(queue.topic()));

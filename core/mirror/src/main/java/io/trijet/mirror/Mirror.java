@@ -24,10 +24,12 @@ public final class Mirror {
     private static final int INTERVALS_BETWEEN_BOOKMARKS = 6;
     private static final long POLL_NANOS = Duration.ofMillis(200).toNanos();
 
-    /// `name` distinguishes mirrors. `topics` and `groups` are comma-separated names that may contain `*`. A
-    /// `bytesPerSecond` of 0 means unlimited. Once per `interval` the mirror reports its status and copies the
-    /// groups' offsets. `copyBack` names the mirrors whose copies are copied if the destination lacks their
-    /// originals; without it `CopyBackRule` decides.
+    /// The settings of a mirror, which is identified by `name`. `topics` and `groups` are comma-separated names
+    /// that may contain `*`. A `bytesPerSecond` of 0 means unlimited. `interval` is the time between status reports
+    /// and between offset syncs.
+    ///
+    /// `copyBack` lists other mirrors whose messages may be copied if the destination lacks them. By default, these
+    /// are the mirrors that run in the opposite direction.
     public record Options(
             String name,
             String topics,
@@ -56,8 +58,8 @@ public final class Mirror {
         /// Receives a notice or warning for the operator.
         void note(String text);
 
-        /// Receives the status of every source queue. Every message acknowledged there before `askedNanos` is
-        /// copied or counted as waiting, unless the count is unknown.
+        /// Receives the status of every source queue. Unless a queue's backlog is unknown, its status accounts
+        /// for every message that the source acknowledged before `askedNanos`.
         void report(long askedNanos, List<QueueStatus> queues);
     }
 
@@ -70,7 +72,8 @@ public final class Mirror {
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private final long startedMillis;
     private final ConcurrencyLimiter turns;
-    /// Serializes the rounds that discover and create topics; `translating` serializes those that copy offsets.
+    /// Ensures that only one round of topic discovery runs at a time. `translating` does the same for offset
+    /// translation.
     private final ConcurrencyLimiter discovering = new ConcurrencyLimiter(1);
     private final ConcurrencyLimiter translating = new ConcurrencyLimiter(1);
 
@@ -182,9 +185,9 @@ public final class Mirror {
         return translating.take(() -> progress.copy(pairing.topics(), isLast));
     }
 
-    /// Commits the copiers' offsets and then stores their bookmarks (verifiable records of progress). The order
-    /// matters: after a data loss, the old bookmark reveals the loss, so it must remain until the committed offset
-    /// is rewound.
+    /// Commits each copier's offset, and then stores its bookmark (a verifiable record of its progress). The order
+    /// matters after a data loss: until the rewound offset is committed, only the old bookmark shows that the
+    /// previous offset is invalid.
     private CompletableFuture<Void> saveBookmarks() {
         var all = new TreeMap<MessageQueue, Optional<Bookmark>>();
         for (var topic : pairing.topics())
@@ -198,8 +201,8 @@ public final class Mirror {
                 .toList();
     }
 
-    /// Checks whether all queues are fully copied, including queues that were added meanwhile. If so, returns the
-    /// `changeCount` at that time.
+    /// Checks whether all queues are fully copied, including newly added ones. Returns empty if not; otherwise
+    /// returns the current `changeCount`, with which the caller can detect a later data loss.
     private CompletableFuture<Optional<Long>> caughtUp() {
         return timer.after(POLL_NANOS).thenCompose(_ -> {
             if (!copiers().stream().allMatch(QueueCopier::isIdle)) return completedFuture(Optional.empty());

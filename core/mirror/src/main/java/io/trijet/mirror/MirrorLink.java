@@ -12,7 +12,7 @@ public interface MirrorLink {
     /// A request with its timeout.
     record Call(int code, Fields fields, MemorySegment body, long timeoutNanos) {}
 
-    /// Sends a request. The result completes later on the mirror's thread, with a frame that stays valid. Without a
-    /// response it fails with a `SiteException`; the request may still be executed, even afterwards.
+    /// Sends a request. The future completes asynchronously on the mirror's thread, with a response that the caller
+    /// may retain. If no response arrives, it fails with a `SiteException`, but the request may still be executed.
     CompletableFuture<Frame> send(Address to, Call call);
 }

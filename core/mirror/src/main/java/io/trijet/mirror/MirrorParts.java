@@ -9,11 +9,12 @@ import java.time.Duration;
 /// operator.
 record MirrorParts(
         String name, SiteQueues source, SiteQueues destination, MirrorTimer timer, MirrorNotes notes, Tuning tuning) {
-    /// The maximum assumed clock skew between the sites. A search by time misses a copy whose timestamp precedes
-    /// its original's by more.
+    /// The maximum assumed clock skew between the two clusters. A search for a message's copy starts this long
+    /// before the original's store time, so a larger skew can make it miss the copy.
     static final long MAX_CLOCK_SKEW_MILLIS = Duration.ofMinutes(5).toMillis();
 
-    /// The minimum time for which a site is assumed to be unavailable when it loses data.
+    /// The assumed minimum duration of an outage in which a cluster loses data. Two successful reads that are
+    /// closer together than this cannot have a data loss between them.
     static final Duration HISTORY_CHANGE = Duration.ofSeconds(1);
 
     /// Formats a queue for notices and error messages.

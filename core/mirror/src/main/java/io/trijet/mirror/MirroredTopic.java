@@ -75,7 +75,8 @@ final class MirroredTopic {
     }
 
     /// Applies a mapping of source queues to destination queues, and returns the new copiers, which the caller must
-    /// start. Stops the copiers of removed queues, unless their whole shard is missing, since it may only be down.
+    /// start. Stops the copiers of removed or remapped queues. Copiers of a missing shard keep running, because the
+    /// shard may just be down.
     List<QueueCopier> pair(QueuePairs agreed, QueueCopier.Shared shared) {
         pairs = agreed;
         copiers.entrySet().removeIf(entry -> {

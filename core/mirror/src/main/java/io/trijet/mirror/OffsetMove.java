@@ -33,8 +33,8 @@ record OffsetMove(
         });
     }
 
-    /// Fails unless every message before `begin` is either consumed or deleted. The search for the new offset
-    /// started at `begin` on that assumption.
+    /// Fails unless every message before offset `begin` is consumed or deleted. The search for the group's new
+    /// offset skipped those messages, so committing its result would otherwise lose them.
     private CompletableFuture<Void> confirmBegin(SiteQueues destination, long committed) {
         if (begin <= Math.max(0, committed)) return Steps.done();
         return destination.extent(target).thenAccept(extent -> {

@@ -39,11 +39,11 @@ final class OffsetTranslator {
         }
     }
 
-    /// The source offsets that were last translated to the `targets`, at a time when all messages before them were
-    /// copied.
+    /// The inputs of a completed offset translation: the group's source offsets, the destination queues and the
+    /// topic's change counter. The translation need not be repeated while they stay the same.
     private record Done(Map<MessageQueue, Long> offsets, List<MessageQueue> targets, long changeCount) {
-        /// Captures the group's source offsets. An offset beyond a queue's end predates a data loss, so it
-        /// counts as 0.
+        /// Captures the group's source offsets. An offset beyond a queue's end means that the queue was
+        /// truncated, and is treated as 0.
         static Done of(MirroredTopic topic, SortedMap<MessageQueue, ConsumeStats.Progress> here) {
             var offsets = OffsetTranslator.offsets(topic, here);
             offsets.replaceAll(
@@ -52,7 +52,8 @@ final class OffsetTranslator {
         }
     }
 
-    /// The group's progress at the source and the destination, not older than `askedNanos`.
+    /// The group's progress at the source (`here`) and at the destination (`there`), fetched no earlier than
+    /// `askedNanos`.
     private record Seen(
             SortedMap<MessageQueue, ConsumeStats.Progress> here,
             SortedMap<MessageQueue, ConsumeStats.Progress> there,
@@ -142,8 +143,8 @@ final class OffsetTranslator {
         return offsets;
     }
 
-    /// Returns the group's progress at the destination. A group without offsets there was never used, so it first
-    /// gets all settings of the source.
+    /// Returns the group's progress at the destination. If the group has no offsets there, it is considered unused,
+    /// and is first created or overwritten with the source's settings.
     private CompletableFuture<SortedMap<MessageQueue, ConsumeStats.Progress>> prepareDestination(GroupConfig config) {
         return destination.progress(group).thenCompose(there -> {
             if (!there.isEmpty()) return completedFuture(there);
@@ -187,8 +188,8 @@ final class OffsetTranslator {
                 others(target, partners(topic, target, round), offsets));
     }
 
-    /// Computes the group's new offset in one destination queue. Returns empty if that would move the group back,
-    /// or before messages that were already popped there.
+    /// Computes the group's new offset in one destination queue. Returns empty if consumers at the destination have
+    /// already pulled or popped beyond that offset.
     private CompletableFuture<Optional<OffsetMove>> plan(
             MirroredTopic topic, MessageQueue target, ProgressSearch.AtSource progress, ConsumeStats.Progress there) {
         var queues = parts.destination();
@@ -221,8 +222,9 @@ final class OffsetTranslator {
                 .anyMatch(queue -> now.getOrDefault(queue.getKey(), NONE).oldestOffset() < queue.getValue());
     }
 
-    /// Reports that the group's offset stops at a message that it has not consumed at either site. Reports once per
-    /// queue, because with mirrors in both directions most rounds stop at a message in transit.
+    /// Notifies the operator that the group's destination offset cannot advance past a message that it has not
+    /// consumed in either cluster. This is reported only once per queue, because it is common when mirroring in
+    /// both directions.
     private void reportHeld(MessageQueue target, long offset) {
         if (reported.add(target))
             parts.notes()

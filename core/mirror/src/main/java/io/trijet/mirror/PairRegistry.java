@@ -51,7 +51,7 @@ record PairRegistry(SiteCalls calls) {
                 .thenApply(_ -> all);
     }
 
-    /// Returns whether the entry under `key` records one of the given name servers as its mirror's source.
+    /// Returns whether the mirror registered under `key` reads from one of the given name servers.
     CompletableFuture<Boolean> hasSource(String key, List<Address> nameServers) {
         var parts = new HashSet<String>();
         return new SiteTable(calls, NAMESPACE)

@@ -62,8 +62,9 @@ final class PlaceLookup {
         return Optional.of(offset < extent.begin() ? new Result.Deleted() : new Result.Missing());
     }
 
-    /// Caches the page that holds the offset, or else the queue's offset range. An empty pull may come from a
-    /// lagging replica, so only the range proves that a message is missing.
+    /// Fetches and caches the messages at the offset. If the pull returns none, also fetches the queue's offset
+    /// range. An empty pull alone does not prove that a message is missing, because it may come from a lagging
+    /// replica.
     private CompletableFuture<Void> load(MessageQueue queue, long offset) {
         return site.calls().hasBroker(queue.brokerName()).thenCompose(isThere -> {
             if (!isThere) return Steps.done().thenRun(() -> extents.put(queue, NO_QUEUE));
@@ -72,8 +73,8 @@ final class PlaceLookup {
         });
     }
 
-    /// Reads from the offset into the cache. Pages include message bodies, so a full page is read only for a caller
-    /// that moves forward through the queue.
+    /// Pulls messages from the offset into the cache. To save bandwidth, only one message is pulled, unless the
+    /// caller is scanning forward through the queue.
     private CompletableFuture<Void> read(MessageQueue queue, long offset) {
         var last = pages.get(queue);
         var read = last != null && offset >= last.end ? site.read(queue, offset) : site.read(queue, offset, 1);

@@ -36,8 +36,8 @@ final class ProgressCopier {
         queueTurns = new ConcurrencyLimiter(parts.tuning().get(QUEUES_AT_ONCE));
     }
 
-    /// Runs one round. A group whose request is rejected does not block the others, but fails the round at its end.
-    /// `isLast` marks the final round before a takeover.
+    /// Copies the offsets and settings of all selected groups once. If one group fails, the others are still
+    /// copied, and the returned future then fails. `isLast` marks the final call before the mirror exits.
     CompletableFuture<Void> copy(List<MirroredTopic> topics, boolean isLast) {
         var source = parts.source().calls();
         return new PairRegistry(source)

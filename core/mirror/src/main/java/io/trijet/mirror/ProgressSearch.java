@@ -14,17 +14,20 @@ import java.util.function.ToLongFunction;
 /// It examines every message in turn, using the `CopyIndex` where possible. A binary search would be wrong: an
 /// abandoned send may be stored after later ones.
 final class ProgressSearch {
-    /// A consumer group's progress at the source. `wanted` returns its next offset in the queue from which a
-    /// message was mirrored; that offset does not apply if the source has lost the message (`isLost`). For other
-    /// destination messages, `others` returns whether the group has consumed a copy at the source.
+    /// The lookups that determine whether a consumer group has already consumed a destination message at the
+    /// source.
+    ///
+    /// For a message that this mirror copied, `wanted` returns the group's offset in the original's queue, and
+    /// `isLost` whether the source has lost the original. For a message that went in the opposite direction,
+    /// `others` returns whether the group has consumed its copy at the source.
     record AtSource(
             String mirror,
             ToLongFunction<CopyMark> wanted,
             Function<MirroredPlace, CompletableFuture<Boolean>> isLost,
             Function<QueueScan.Entry, CompletableFuture<Boolean>> others) {}
 
-    /// The result of a search. `isHeld` is true if this mirror did not copy the message at `nextOffset`, or if the
-    /// source has lost its original.
+    /// The offset at which the group resumes in the destination queue. `isHeld` is true if the search was blocked
+    /// by an unconsumed message that this mirror did not copy, or that the source has lost.
     record Stop(long nextOffset, boolean isHeld) {}
 
     private final QueueScan queue;
@@ -81,8 +84,9 @@ final class ProgressSearch {
         });
     }
 
-    /// Skips the consumed messages among consecutive copies that end before `end`; `mark` is the source location of
-    /// the first. Returns the first unconsumed one, if any.
+    /// Advances the search through a range of consecutively mirrored messages, skipping those consumed at the
+    /// source. Returns the position of the first unconsumed one, or empty on reaching `end`. `mark` is the source
+    /// location of the range's first message.
     private Optional<Stop> skipConsumed(CopyMark mark, long end) {
         at += Math.clamp(source.wanted.applyAsLong(mark) - mark.offset(), 0, end - at);
         return at < end ? Optional.of(new Stop(at, false)) : Optional.empty();

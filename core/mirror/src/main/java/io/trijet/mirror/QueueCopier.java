@@ -28,7 +28,8 @@ final class QueueCopier {
     /// The resources that all copiers of a mirror share.
     record Shared(MirrorParts parts, ConcurrencyLimiter turns, Throttle throttle, BookmarkStore bookmarks) {}
 
-    /// Two paired queues. `index` is shared by all copiers that write to `to`.
+    /// A source queue and the destination queue that it is copied to. All copiers with the same destination queue
+    /// share one `index`.
     record Pair(MessageQueue from, MessageQueue to, CopyIndex index, CopyBackRule rule) {}
 
     private final MirrorParts parts;
@@ -40,7 +41,7 @@ final class QueueCopier {
     private final QueueProgress progress;
     private final Backlog backlog;
     private long seenEnd;
-    /// A lower bound on the time at which the last page was requested.
+    /// The time at which the last pull from the source was started, or slightly earlier.
     private long askedNanos;
     private int maxAtOnce;
     private long copiedCount;
@@ -103,8 +104,8 @@ final class QueueCopier {
         });
     }
 
-    /// Retries a rejected long poll as a plain read, which a broker still serves at its limit of waiting pulls. If
-    /// the rejection had another cause, the read fails too.
+    /// Retries a rejected long poll as a plain pull, after a backoff. A broker that has too many long polls waiting
+    /// still serves plain pulls. If the rejection had another cause, the retry fails too.
     private CompletableFuture<SiteQueues.Pulled> readLater(SiteException failure) {
         if (failure.kind() != SiteException.Kind.REFUSED) throw failure;
         return parts.timer()
@@ -159,8 +160,8 @@ final class QueueCopier {
                 .thenApply(_ -> read);
     }
 
-    /// Reads the page after `last`, and fails if the source has lost `last` meanwhile. Only a batch's last message
-    /// is verified later, so a batch must not span a data loss.
+    /// Pulls the messages that follow the given one, and fails if the source has lost that message in the meantime.
+    /// Later checks verify only the last message of a batch, so they would miss a data loss in its middle.
     private CompletableFuture<SiteQueues.Pulled> readAfter(StoredMessage last) {
         long sinceNanos = askedNanos;
         askedNanos = parts.timer().nanos();
@@ -264,8 +265,8 @@ final class QueueCopier {
         return progress.confirm();
     }
 
-    /// Commits the mirror's offset, so that the source shows its progress. If this fails, the copies at the
-    /// destination hold the same information.
+    /// Commits the mirror's consumer offset at the source, where it shows the mirror's progress. A failure is
+    /// ignored, because the progress can also be recovered from the messages at the destination.
     CompletableFuture<Void> commit() {
         long nextOffset = copiedTo();
         if (nextOffset < 0 || nextOffset == committedOffset) return Steps.done();

@@ -73,7 +73,8 @@ record QueuePairs(SortedMap<String, Targets> bySource) {
                 .map(targets -> new MessageQueue(from.topic(), targets.broker, targets.queueIds.get(from.queueId())));
     }
 
-    /// Returns the number of pairs. It never decreases, so it orders the versions of one mirror's pairs.
+    /// Returns the number of mapped source queues. A mirror's mapping never shrinks, so of two versions the one
+    /// with the higher count is newer.
     int count() {
         return bySource.values().stream()
                 .mapToInt(targets -> targets.queueIds.size())

@@ -50,8 +50,8 @@ final class QueueProgress {
         bookmark = Optional.of(next);
     }
 
-    /// Adds destination messages whose presence later checks must verify. They were seen at `sinceNanos` or later,
-    /// and may have been lost since.
+    /// Records originals that were found at the destination, so that later checks can detect their loss.
+    /// `sinceNanos` is the time at which the lookup for them started.
     void addAnchors(List<QueueScan.Entry> originals, long sinceNanos) {
         advance(bookmark().with(bookmark().anchors().with(originals)));
         if (!originals.isEmpty()) history.backdate(sinceNanos);
@@ -102,8 +102,9 @@ final class QueueProgress {
                 .thenAccept(QueueProgress::require);
     }
 
-    /// Verifies that the destination has lost no earlier copies, after a batch was stored at `offset`, no earlier
-    /// than `sinceNanos`. The batch itself is left to a later check, although it may already be lost.
+    /// Called after the destination has stored a batch at `offset`. Fails if the destination has lost earlier
+    /// mirrored messages; the batch itself is verified by a later check. `sinceNanos` is the time at which the
+    /// batch was sent.
     CompletableFuture<Void> confirmSent(long offset, long sinceNanos) {
         if (bookmark()
                 .anchors()

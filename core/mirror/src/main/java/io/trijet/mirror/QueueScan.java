@@ -39,7 +39,8 @@ final class QueueScan {
         }
     }
 
-    /// All messages from the requested offset up to `nextOffset`. `check` fails if the site has lost them since.
+    /// The messages returned by one pull, which end before `nextOffset`. Calling `check` verifies that the cluster
+    /// has not lost them since.
     record Page(List<Entry> entries, long nextOffset, Supplier<CompletableFuture<Void>> check) {}
 
     private final LongFunction<CompletableFuture<Page>> pages;

@@ -18,12 +18,14 @@ import java.util.function.Predicate;
 /// seem to have expired, or were deleted with their topic, are not made again; and without a stored bookmark, only the
 /// end of a long run of skipped copies is checked.
 final class ResumePoint {
-    /// How far back to search for the last copies among the messages that other producers sent to the queue.
+    /// The number of messages at the end of a queue that are searched for this mirror's latest copies. Other
+    /// producers may have written to the queue after them.
     private static final long LOOKBACK_MESSAGES = 2_000;
-    /// The maximum number of messages to read backwards to reach the last stored progress, which is normally under
-    /// a minute old.
+    /// The maximum distance, in messages, between a stored bookmark and the committed offset. An older bookmark is
+    /// ignored, because all messages in between would have to be read. Bookmarks are normally under a minute old.
     private static final long BOOKMARK_WITHIN = 1_000_000;
-    /// The number of messages before the committed offset that the first step of a backward search reads: one pull.
+    /// The number of messages that a backward scan of the source queue reads in its first step. They fit in one
+    /// pull.
     private static final long ORIGINAL_WITHIN = 32;
 
     private final MirrorParts parts;
@@ -43,8 +45,8 @@ final class ResumePoint {
         to = pair.to();
     }
 
-    /// Returns where to resume, given the verified progress `known`: at that point, or after later copies whose
-    /// acknowledgements were lost.
+    /// Returns where to resume, starting from a verified bookmark. The result is further ahead if the destination
+    /// has stored later messages whose acknowledgements were lost.
     CompletableFuture<Bookmark> from(Bookmark known) {
         long begin = known.anchors().lastCopy().map(copy -> copy.offset() + 1).orElse(0L);
         return parts.destination()
@@ -69,8 +71,9 @@ final class ResumePoint {
                                         }))));
     }
 
-    /// Returns the starting point for copying the whole queue. If the source has deleted messages that were never
-    /// copied, the point lies below its minimum offset, so that the copier counts them as missed.
+    /// Returns the starting point for copying the whole queue. This is the queue's minimum offset, or the mirror's
+    /// committed offset if that is lower. In the latter case, the copier reports the deleted messages in between as
+    /// missed.
     private CompletableFuture<Bookmark> beginning(SiteQueues.Extent source) {
         if (source.begin() == 0) return completedFuture(Bookmark.at(0));
         return parts.source()
@@ -95,8 +98,8 @@ final class ResumePoint {
         });
     }
 
-    /// Returns this mirror's copies near the end of the destination queue, newest original first. Queue order is
-    /// not enough, because an abandoned send may be stored after later ones.
+    /// Returns the messages that this mirror wrote near the end of the destination queue, sorted by their source
+    /// store time, newest first. Sorting is needed because a send that timed out may be stored after later sends.
     private CompletableFuture<List<QueueScan.Entry>> lastCopies(long begin, long end, long minOriginalOffset) {
         var byAge = Comparator.comparingLong(Provenance::originalMillis)
                 .thenComparingLong(copy -> copy.mark().offset());
@@ -123,8 +126,9 @@ final class ResumePoint {
         return narrow(copies, 0, copies.size(), Optional.empty());
     }
 
-    /// Searches exponentially between `low` and `high` for the newest copy that passes verification against both
-    /// clusters. `best` is the resume point after the copy at `high`. Resuming after any verified copy is safe.
+    /// Finds a recent mirrored message after which copying can safely resume. `copies` is sorted newest first, and
+    /// the indexes from `low` up to `high` are probed by exponential search. Returns `best`, the result so far, if
+    /// no probed message passes the data-loss check.
     private CompletableFuture<Optional<Bookmark>> narrow(
             List<QueueScan.Entry> copies, int low, int high, Optional<Bookmark> best) {
         if (low == high) return completedFuture(best);
@@ -134,9 +138,9 @@ final class ResumePoint {
                         found.isPresent() ? narrow(copies, low, index, found) : narrow(copies, index + 1, high, best));
     }
 
-    /// Searches for the resume point near the mirror's committed offset at the source. The destination may have
-    /// been restored or replaced, so that offset is trusted only if the destination has the last message that had
-    /// to be copied before it.
+    /// Finds the resume point from the mirror's committed offset at the source. The destination may have been
+    /// restored or replaced since that commit, so this first checks that it still has the last message copied
+    /// before the offset.
     private CompletableFuture<Optional<Bookmark>> byCommitted(SiteQueues.Extent source, SiteQueues.Extent target) {
         return parts.source().committed(parts.source().reader(), from).thenCompose(committed -> {
             if (committed <= source.begin() || committed > source.end()) return completedFuture(Optional.empty());
@@ -147,9 +151,9 @@ final class ResumePoint {
         });
     }
 
-    /// Verifies the committed offset by reading the source backwards from it. The scan may stop at `known`, up to
-    /// which progress is already verified. That stopping point is checked again after the scan, in case the source
-    /// has lost data meanwhile.
+    /// Checks that the messages before the committed offset have reached the destination, by scanning the source
+    /// backwards, and returns the resume point. Messages before the verified bookmark, `known`, need no check.
+    /// Fails if the source loses data during the scan.
     private CompletableFuture<Optional<Bookmark>> walkBack(
             long committed, Optional<Bookmark> known, SiteQueues.Extent source, SiteQueues.Extent target) {
         long begin = Math.min(
@@ -168,8 +172,9 @@ final class ResumePoint {
         });
     }
 
-    /// Returns whether older messages may be assumed to be copied, and warns if so. A queue that holds only copies
-    /// would otherwise be read in full at every start.
+    /// Returns whether to assume that messages older than the scanned range have been copied, and warns if so.
+    /// Without this assumption, a queue filled only by another mirror would be scanned in full at every start.
+    /// Returns false if data loss was detected.
     private boolean acceptsUnchecked() {
         if (history.hasSeenLoss()) return false;
         parts.notes()
@@ -179,8 +184,9 @@ final class ResumePoint {
         return true;
     }
 
-    /// A backward scan of the source to the last message that had to be copied. It collects proof that the
-    /// destination already has the later messages.
+    /// A backward scan of the source queue for the newest message that this mirror is responsible for copying. It
+    /// skips messages that came from the destination, and records their originals so that later checks can detect
+    /// their loss.
     private final class WalkBack {
         private final long begin;
         private long end;
@@ -246,10 +252,11 @@ final class ResumePoint {
                         }));
     }
 
-    /// Returns whether copies missing at the destination may be assumed to have expired, and warns if so. Copying
-    /// them again would never end if the destination has the shorter retention. Returns false after signs of data
-    /// loss. An `original` that must be copied back is such a sign, but only in the first search, because that sign
-    /// never goes away.
+    /// Returns whether to assume that a message missing at the destination has expired there, and warns if so.
+    /// Without this assumption, a destination with shorter retention would receive the same messages forever.
+    ///
+    /// Returns false if data loss was detected. The first search also suspects data loss if the message originally
+    /// came from the destination. Later searches do not, or they would copy the queue again every time.
     private boolean acceptsExpiry(QueueScan.Entry original) {
         if (history.hasSeenLoss() || (isFirstSearch && original.provenance().isPresent())) return false;
         parts.notes()

@@ -25,8 +25,8 @@ record SiteEdits(SiteCalls calls) implements EditTransport {
         return new EditClient(this).apply(List.of(edit), ExpectedState.ANY).thenAccept(this::requireApplied);
     }
 
-    /// Applies edits that were derived from the `planned` differences. Returns false, and changes nothing, if one of
-    /// the resources has changed since it was read. Any other failure is a `SiteException`.
+    /// Applies the edits, provided that each resource still has the `before` state given in `planned`. Otherwise
+    /// changes nothing and returns false. Any other failure is a `SiteException`.
     CompletableFuture<Boolean> applyIfUnchanged(List<? extends Edit> edits, List<? extends Difference> planned) {
         return new EditClient(this).apply(edits, ExpectedState.of(planned)).thenApply(result -> {
             if (result instanceof EditRejection.Conflict) return false;
@@ -55,9 +55,9 @@ record SiteEdits(SiteCalls calls) implements EditTransport {
                 .thenApply(response -> code == RequestCode.APPLY_EDITS ? requireKnownOutcome(response) : response);
     }
 
-    /// Throws a retriable exception if the controller's error has no structured rejection reason, so the edit's
-    /// outcome is unknown. Not used for RocketMQ-style fallback requests, which earlier releases reject without
-    /// such a reason.
+    /// Returns the response to an `APPLY_EDITS` request, or throws a retriable exception if it is neither a success
+    /// nor a definite rejection. This does not suit RocketMQ's admin requests, which older Trijet versions reject
+    /// with a generic error code.
     private static Response requireKnownOutcome(Response response) {
         if (response.code() != ResponseCode.SUCCESS
                 && EditResponses.failure(response) instanceof EditResult.Unknown unknown)

@@ -36,8 +36,8 @@ public final class SiteException extends RuntimeException {
                 Objects.requireNonNullElse(response.remark(), ""));
     }
 
-    /// Returns the exception for a failed edit. The response code decides its kind, because RocketMQ rejects an
-    /// unsupported attribute with `SYSTEM_ERROR`, which a retry does not cure.
+    /// Returns the exception for a failed edit, classified by its response code. `SYSTEM_ERROR` counts as
+    /// permanent, because RocketMQ uses it to reject unsupported attributes.
     static SiteException of(EditResult.Failed failed) {
         return of("the edit failed", failed.code(), failed.remark());
     }

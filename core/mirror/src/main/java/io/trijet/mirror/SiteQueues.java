@@ -59,9 +59,9 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
         return pull(queue, offset, tuning.get(MAX_MESSAGES), WAIT_MILLIS);
     }
 
-    /// Pulls as consumer group `reader`, and retries as the admin tools' group if a valid offset gets
-    /// `PULL_OFFSET_MOVED`. After a forced recovery, nodes of earlier versions return that code to all groups
-    /// except the tools' group.
+    /// Pulls messages from the queue. If a valid offset is rejected with `PULL_OFFSET_MOVED`, retries with the
+    /// admin tools' consumer group. This works around older Trijet versions, which return that code to all other
+    /// groups after a forced recovery.
     private CompletableFuture<Pulled> pull(MessageQueue queue, long offset, int max, long waitMillis) {
         return pull(reader, queue, offset, max, waitMillis)
                 .thenCompose(pulled -> pulled.isMoved && offset >= pulled.begin && offset <= pulled.end
@@ -181,9 +181,9 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
         return queryCommitted(group, queue, response -> SiteCalls.number(response, "offset"));
     }
 
-    /// Returns the committed offset like `committed`, but treats a 0 from RocketMQ 4 as no offset (-1). That
-    /// version reports 0 for a group without an offset while the queue's first message is in memory; later such a
-    /// group would start at the end.
+    /// Returns the group's committed offset, or -1 if it may have none. RocketMQ 4 can report 0 for a group that
+    /// has never committed, so its 0 becomes -1. The caller then commits explicitly; otherwise the group could
+    /// later start at the end of the queue.
     CompletableFuture<Long> surelyCommitted(String group, MessageQueue queue) {
         return queryCommitted(group, queue, response -> {
             long offset = SiteCalls.number(response, "offset");

@@ -65,8 +65,9 @@ final class TopicCopier {
         }
     }
 
-    /// A topic to create with the given attributes, on the destination shards that lack it. `copies` holds its
-    /// configs on the other shards; the first of them, if any, is the template.
+    /// A topic to create on the destination shards that lack it. `attributes` names the attributes to copy.
+    /// `copies` has the topic's existing configs on other destination shards; the first one, if any, serves as the
+    /// template.
     private record Creation(Model topic, SortedMap<String, TopicConfig> copies, List<String> attributes) {
         Edit.PutTopic edit(List<String> brokers) {
             var patch = ConfigPatch.NONE;
@@ -140,8 +141,8 @@ final class TopicCopier {
         return changes;
     }
 
-    /// Returns whether the topic's configs at the destination may be left from this mirror's failed creation,
-    /// rather than belong to an unrelated topic.
+    /// Returns whether the topic at the destination looks like the remainder of this mirror's failed attempt to
+    /// create it, rather than an unrelated topic with the same name.
     private boolean isPartlyCreated(Model topic, Map<String, TopicConfig> copies) {
         return unfinished.contains(topic.name())
                 && !topic.isStrict
@@ -162,8 +163,8 @@ final class TopicCopier {
                         batch, one -> orReport(create(one), "topic " + one.topic.name() + " cannot be created")));
     }
 
-    /// Creates one topic, and retries without the last attribute as long as the broker rejects it. A broker that is
-    /// merely busy must not get fewer attributes.
+    /// Creates one topic. After each rejection, drops the least widely supported attribute and retries. Other
+    /// failures, such as a busy broker, are rethrown.
     private CompletableFuture<Boolean> create(Creation creation) {
         return Steps.orElse(tryCreate(List.of(creation)), failure -> {
             if (creation.attributes.isEmpty() || failure.kind() != SiteException.Kind.REFUSED) throw failure;
@@ -211,8 +212,8 @@ final class TopicCopier {
                 });
     }
 
-    /// Turns a permanent failure into a notice and the result true, so that a rejected topic does not block the
-    /// others.
+    /// Returns the result of the change. A permanent failure is reported to the operator and yields true, so that
+    /// one rejected topic does not block the others.
     private CompletableFuture<Boolean> orReport(CompletableFuture<Boolean> change, String what) {
         return Steps.orElse(change, failure -> {
             if (failure.isTransient()) throw failure;

@@ -71,8 +71,9 @@ final class TopicPairing {
                 }));
     }
 
-    /// Warns about shards that appear in the recorded queue mapping, but not in the source's broker list. RocketMQ
-    /// omits a broker that is down, so only the mapping reveals one that was down at startup.
+    /// Warns about shards that were mirrored earlier but are missing from the source's broker list. RocketMQ does
+    /// not list brokers that are down, so a broker that is down when the mirror starts would otherwise go
+    /// unnoticed.
     private void reportUnlisted(String key, String pairs) {
         if (PairRegistry.topicOf(key, parts.name()).filter(this::isWanted).isEmpty()) return;
         for (var broker : QueuePairs.parse(pairs).bySource().keySet())

@@ -20,7 +20,8 @@ final class UnlistedGroups {
         this.parts = parts;
     }
 
-    /// Checks the next few topics, or all in the last round.
+    /// Warns about groups that consume a mirrored topic but are missing from the source's group list. Each call
+    /// checks the next few topics; the final call checks all.
     CompletableFuture<?> report(OffsetTranslator.Round round, Predicate<String> isMissed) {
         var topics = round.topics();
         int count = round.isLast() ? topics.size() : Math.min(TOPICS_PER_ROUND, topics.size());

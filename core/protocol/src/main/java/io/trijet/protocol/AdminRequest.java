@@ -178,8 +178,8 @@ public sealed interface AdminRequest extends Request {
 
     record ViewMessage(long physicalOffset, Optional<String> topic)
             implements AdminRequest, OfMessage, OperatorRequest<List<StoredMessage>> {
-        /// The prefix of the remark for a missing message. It is part of the protocol, which has no response code
-        /// for that case.
+        /// The prefix of the error message for a message that does not exist. It must not change: callers match
+        /// on it, because the protocol has no response code for this case.
         public static final String NO_MESSAGE = "there is no message at physical offset ";
 
         @Override

@@ -47,8 +47,8 @@ final class BinaryHeader {
                 body);
     }
 
-    /// Decodes only code, flags and opaque, even if remark and fields are malformed. Empty if the header is
-    /// shorter than that.
+    /// Decodes only the fixed part of the header, so it succeeds even if the remark or fields are malformed.
+    /// Returns empty if the header is too short.
     static Optional<Frame> decodeHead(byte[] header) {
         if (header.length < HEAD_BYTES) return Optional.empty();
         return Optional.of(new Frame(

@@ -14,7 +14,7 @@ public sealed interface CallOutcome<T> {
 
     record Rejected<T>(Reason reason, String message) implements Failure<T> {}
 
-    /// The change is in the leader's log, but its disk or the other replicas have not confirmed it.
+    /// The change is in the leader's log, but is not known to be flushed to disk or replicated.
     record Unconfirmed<T>(String message) implements Failure<T> {}
 
     /// No readable response arrived, so the request may or may not have been executed.

@@ -19,8 +19,8 @@ import java.util.function.Function;
 /// and the result is the union of all passes.
 public final class CatalogPages {
     static final int PAGE = 2_000;
-    /// The number of times a table that keeps changing is read in full before the combined result is accepted,
-    /// provided that it has at least the reported number of entries.
+    /// The number of attempts to read all pages without a concurrent change. After that, the union of all attempts
+    /// is accepted, provided that it has at least as many entries as the broker reports.
     static final int STRICT_PASSES = 5;
 
     static final int MAX_PASSES = 50;

@@ -24,7 +24,8 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
         CATALOG_AND_BROKER,
         /// Cluster-wide state, held by the first shard: routes, clients and key-value entries.
         NODE,
-        /// The shard named by the sending member. Clients are rejected.
+        /// An internal request between cluster members, whose sender chooses the shard. It is rejected if a
+        /// client sends it.
         MEMBERS
     }
 
@@ -34,8 +35,9 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
         ANY_REPLICA,
         /// The leader; without one the request waits.
         LEADER,
-        /// The leader; without one the request is rejected. An offset commit that had waited might overwrite a
-        /// newer one, and consumers repeat their commits anyway.
+        /// Only the leader; if there is none, the request is rejected instead of waiting. Used for offset
+        /// commits, because a delayed commit could overwrite a newer one, and consumers repeat their commits
+        /// anyway.
         PRESENT_LEADER,
         /// The leader, once the first record of its term is committed, because the response reveals the log's high
         /// watermark.
@@ -85,9 +87,8 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
         }
     }
 
-    /// Returns the permissions that the sender needs, all of which are required; if there are none, any user may
-    /// send the request. `request` must have been decoded by this command. `cluster` is the cluster's resource in
-    /// policies.
+    /// Returns all permissions that the sender needs; an empty list means that any user may send the request. The
+    /// request must have been decoded by this command. `cluster` is the ACL resource that represents this cluster.
     @SuppressWarnings("unchecked")
     public List<RequiredAccess> needs(Request request, Resource cluster) {
         return ((RequestPermissions<Request>) needs).of(request, cluster);

@@ -70,8 +70,9 @@ public sealed interface ConsoleRequest extends Request {
                             .orElse(List.of())),
                     cluster(UPDATE)));
 
-    /// Requests the events after number `after` of the process that started at `startedMillis`, or no events if `after`
-    /// is negative.
+    /// Requests a node's recent events and quota violations. `after` is the number of the last event already
+    /// received, or negative to request no events. Event numbers restart with the node, so `startedMillis`
+    /// identifies the run that the number belongs to.
     record DescribeNodeActivity(long startedMillis, long after)
             implements ConsoleRequest, OperatorRequest<NodeActivity> {
         @Override
@@ -113,8 +114,8 @@ public sealed interface ConsoleRequest extends Request {
         }
     }
 
-    /// Requests the delivery attempts of the given groups or, if the list is empty, of the groups whose attempts
-    /// all fail.
+    /// Requests the delivery attempt counts of the given groups. An empty list selects the groups in which nearly
+    /// all attempts fail.
     record DescribeAttempts(List<String> groups) implements ConsoleRequest, OperatorRequest<GroupAttempts> {
         @Override
         public WireForm<GroupAttempts> wire() {

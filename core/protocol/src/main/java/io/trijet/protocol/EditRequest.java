@@ -52,7 +52,8 @@ public sealed interface EditRequest extends Request.Encodable, JsonBody {
         return !edits.stream().allMatch(edit -> edit instanceof Edit.OfConfig<?>);
     }
 
-    /// Validates the edits and returns a `Preview`. Needs only the permission to read the resources.
+    /// Validates the edits and returns a `Preview`. Edits of users, policies and settings need read permission on
+    /// the cluster; others need no permission.
     record PreviewEdits(List<Edit> edits) implements EditRequest {
         public PreviewEdits {
             edits = List.copyOf(edits);
@@ -69,7 +70,8 @@ public sealed interface EditRequest extends Request.Encodable, JsonBody {
         }
     }
 
-    /// Applies the edits. With `isForOperator`, the sender is a member that has authorized a user of its HTTP API.
+    /// Applies the edits. `isForOperator` is true if a cluster member sends the request on behalf of an HTTP API
+    /// user whom it has already authorized.
     record ApplyEdits(List<Edit> edits, ExpectedState expected, boolean isForOperator) implements EditRequest {
         public ApplyEdits {
             edits = List.copyOf(edits);
@@ -85,7 +87,8 @@ public sealed interface EditRequest extends Request.Encodable, JsonBody {
             return isGuarded(edits) ? RequestCode.APPLY_GUARDED_EDITS : RequestCode.APPLY_EDITS;
         }
 
-        /// Omits the digests of resources that are not edited, so that several requests can share one expected state.
+        /// Encodes the request, including the expected state of only those resources that it edits. Callers can
+        /// therefore pass one large `ExpectedState` to several requests.
         @Override
         public JsonObject toJson() {
             var digests = new TreeMap<String, String>();

@@ -64,8 +64,8 @@ public final class FrameCodec {
         };
     }
 
-    /// Encodes the response to a request. The header is binary for Java clients, which read both encodings, and
-    /// otherwise has the request's encoding.
+    /// Encodes the response to a request. The header is binary for Java clients from version 4.1.0 on, which read
+    /// both encodings, and otherwise has the request's encoding.
     public static MemorySegment encodeResponse(Frame request, Response response) {
         return new FrameWriter().response(request.replyFormat(), response);
     }

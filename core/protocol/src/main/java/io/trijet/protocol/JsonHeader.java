@@ -19,7 +19,7 @@ final class JsonHeader {
         return new JsonHeaderReader(header, limits).read(body);
     }
 
-    /// Decodes only code, flags and opaque. Remark and fields may be invalid, as long as their strings and
+    /// Decodes the header without its remark and fields. These may be invalid, as long as their strings and
     /// brackets are closed.
     static Frame decodeHead(byte[] header) throws MalformedFrameException {
         return new JsonHeaderReader(header, Limits.DEFAULT).readHead();
@@ -76,7 +76,8 @@ final class JsonHeader {
         sink.put((byte) '"');
     }
 
-    /// Writes the short escape if there is one, so that a forwarded header does not grow.
+    /// Writes the JSON escape sequence for a byte. Prefers two-character escapes, so that a header does not grow
+    /// when it is forwarded.
     private static void encodeEscape(byte b, ByteSink sink) {
         sink.put((byte) '\\');
         int letter = SHORT_ESCAPED.indexOf(b);

@@ -116,7 +116,7 @@ final class JsonHeaderReader {
             return Fields.NONE;
         }
         at++;
-        // The binary form is never longer: quotes, colon and comma make room for the lengths.
+        // The binary form rarely needs more space: its length prefixes replace the quotes, colon and comma.
         var block = new ByteSink(header.length - at + 16);
         int count = 0;
         if (skipIf('}')) return Fields.NONE;

@@ -11,9 +11,9 @@ public final class PullSysFlag {
     public static final int SUBSCRIPTION = 1 << 2;
     public static final int LITE_PULL = 1 << 4;
 
-    /// The name of a Trijet-specific header field of pulls and offset commits (not a flag bit). It is `true` if the
-    /// client has verified, by comparing messages, that its offset is valid in the queue's current history. A lossy
-    /// recovery or a restore starts a new history.
+    /// The name of a Trijet-specific header field of pulls and offset commits (not a flag bit). After a restore or
+    /// other data loss, an old offset may refer to a different message. A client sets this field to `true` to
+    /// declare that its offset is known to be valid.
     public static final String OFFSET_VERIFIED = "offsetVerified";
 
     private PullSysFlag() {}

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 ///
 /// Text form: `broker-a=8,broker-b=8`. A broker name contains neither a comma nor an equals sign.
 public record QueueSet(List<Range> ranges) {
-    /// A Trijet-specific field of a route response: the queues over which the topic's FIFO message groups were
-    /// originally distributed. It is present if the topic keeps as many groups as possible on their queues when
-    /// queues are added or removed.
+    /// A Trijet-specific header field of a route response, which lists the queues that a FIFO topic originally had.
+    /// `KeyPlacement` uses it to keep most message groups on their queues when queues are added or removed. It is
+    /// absent for topics that do not use this placement.
     public static final String ORIGINAL_FIELD = "trijetOriginalQueues";
 
     /// The queues 0 to `count - 1` of one shard.

@@ -75,8 +75,8 @@ public sealed interface RegistrationRequest extends Request {
     /// One broker process (master or slave) of a shard. Clients connect to `address`; `id` 0 is the master.
     record Replica(String cluster, String broker, long id, String address) {}
 
-    /// Registers a broker with either all of its topics or the changed ones. `mayActForMaster` is set for version 5
-    /// brokers, whose slaves report the topics while there is no master.
+    /// Registers a broker with either all of its topics or the changed ones. `mayActForMaster` is true for RocketMQ
+    /// 5 brokers, where a slave may supply the topic list while the master is down.
     record RegisterBroker(
             Replica replica, String haAddress, boolean mayActForMaster, long timeoutMillis, TopicConfigs topics)
             implements RegistrationRequest {

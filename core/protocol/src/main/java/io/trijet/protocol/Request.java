@@ -32,8 +32,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /// A decoded request from a client or tool: one record per command, with typed and validated fields. This interface has
-/// the requests that carry messages or refer to individual ones; the others are in `ConsumerRequest`, `CatalogRequest`,
-/// `RegistrationRequest`, `AdminRequest`, `UserRequest` and `SettingsRequest`.
+/// the requests that carry messages or refer to individual ones; the others are in subinterfaces such as
+/// `ConsumerRequest`, `CatalogRequest` and `AdminRequest`.
 ///
 /// A request is declared in one place: a row in the `COMMANDS` of its interface, and its record beside them.
 ///
@@ -144,10 +144,10 @@ public interface Request {
         Request withBody(MemorySegment other);
     }
 
-    /// A request that identifies a message by its log position. The topic to authorize is known only once the
+    /// A request that identifies a message by its physical offset. The topic to authorize is known only once the
     /// message has been read.
     interface OfMessage extends Request {
-        /// Returns the message's log position, or -1 if the request identifies no message.
+        /// Returns the message's physical offset, or -1 if the request identifies no message.
         long physicalOffset();
 
         /// Returns the actions of which at least one must be allowed on the message's topic.
@@ -249,8 +249,8 @@ public interface Request {
         }
     }
 
-    /// Pops messages from one queue, or from all queues if `queueId` is negative. `fromEnd` selects where a group
-    /// without an offset starts in a queue whose first messages have been deleted.
+    /// Pops messages from one queue, or from all queues if `queueId` is negative. With `fromEnd`, a new group
+    /// starts at the end of a queue, unless the queue still has all its messages.
     record Pop(
             String group,
             String topic,

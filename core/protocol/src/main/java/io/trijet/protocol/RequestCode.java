@@ -105,9 +105,9 @@ public final class RequestCode {
     public static final int READ_INDEX = 4003;
     /// A Trijet extension, sent between cluster members.
     public static final int CHANGE_NODES = 4004;
-    /// A Trijet extension.
+    /// A Trijet extension that changes dynamic settings or quotas.
     public static final int CHANGE_SETTINGS = 4005;
-    /// A Trijet extension.
+    /// A Trijet extension that reads dynamic settings and quotas.
     public static final int GET_SETTINGS = 4006;
     /// A Trijet extension, sent between cluster members.
     public static final int CHANGE_SETTINGS_FOR_OPERATOR = 4007;
@@ -148,7 +148,7 @@ public final class RequestCode {
     /// A Trijet extension, sent by admin tools.
     public static final int DECIDE_TRANSACTION = 4065;
 
-    /// Trijet extensions: see `EditRequest`.
+    /// A Trijet extension that previews metadata changes; the next three codes apply them (see `EditRequest`).
     public static final int PREVIEW_EDITS = 4080;
 
     public static final int APPLY_EDITS = 4081;

@@ -33,8 +33,8 @@ public sealed interface Result
         return null;
     }
 
-    /// The result of a send whose messages are stored starting at `queueOffset`. A code other than success gives
-    /// the reason why they are not committed yet.
+    /// The result of a send whose messages were appended starting at `queueOffset`. A code other than success, such
+    /// as `FLUSH_SLAVE_TIMEOUT`, means that they are not committed yet.
     record Sent(
             int code,
             @Nullable String remark,
@@ -66,7 +66,8 @@ public sealed interface Result
     /// The times in a message's receipt handle after its invisible time has changed.
     record Invisible(long poppedMillis, long invisibleMillis) implements Result {}
 
-    /// A topic's route. `original` is the set of queues over which its message groups were first spread.
+    /// A topic's route. For a FIFO topic, `original` is its initial set of queues, which is needed to map message
+    /// groups to queues (`KeyPlacement`).
     record Routed(TopicRoute route, Optional<QueueSet> original) implements Result {}
 
     /// The result of a pop that exceeded a quota. Usage is within the quota again after `waitNanos`.

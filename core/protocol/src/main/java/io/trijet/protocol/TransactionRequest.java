@@ -60,9 +60,9 @@ public sealed interface TransactionRequest extends Request {
         }
     }
 
-    /// Records an operator's decision to commit or roll back a transaction, provided that the list of decisions
-    /// still ends at `verdictEnd`. This proves that the sender has seen all earlier decisions, so neither a retry
-    /// nor a second operator can decide a transaction twice.
+    /// Records an operator's decision to commit or roll back a transaction. `verdictEnd` is the end of the list of
+    /// decisions as the sender last read it; the request fails if the list has grown since. This keeps a retry or a
+    /// second operator from deciding a transaction twice.
     record DecideTransaction(String topic, String messageId, Stage stage, long index, boolean isCommit, long verdictEnd)
             implements TransactionRequest {
         public Fields fields() {

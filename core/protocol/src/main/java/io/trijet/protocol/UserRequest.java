@@ -156,7 +156,8 @@ public sealed interface UserRequest extends Request {
     /// Lists the policy entries whose subject and resource contain the filters. `isOwnOnly` omits entries inherited
     /// from roles.
     record ListAcls(String subjectFilter, String resourceFilter, boolean isOwnOnly) implements UserRequest {
-        /// A Trijet-specific header field, which RocketMQ and earlier versions ignore.
+        /// The Trijet-specific header field that excludes policies inherited from roles. RocketMQ and earlier
+        /// Trijet versions ignore it.
         public static final String OWN_ONLY = "ownOnly";
     }
 }

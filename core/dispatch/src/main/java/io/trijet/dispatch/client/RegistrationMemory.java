@@ -66,7 +66,8 @@ public final class RegistrationMemory {
     }
 
     /// Returns an error if there is not enough memory to add or replace a local client's registration; otherwise
-    /// empty. A registration that does not grow may exceed the memory budget for clients, up to a hard ceiling.
+    /// empty. A replacement that is no larger than the old registration is rejected only if registrations already
+    /// fill a quarter of the heap.
     Optional<String> rejection(@Nullable Client before, Client after) {
         if (after.equals(before)) return Optional.empty();
         boolean grows = before == null || unsharedBytes(after) > unsharedBytes(before);
@@ -75,18 +76,20 @@ public final class RegistrationMemory {
         return fits ? Optional.empty() : Optional.of(account.reject());
     }
 
-    /// Returns whether the memory ceiling is reached, so that no more registrations may be copied from other nodes.
+    /// Returns whether registrations fill a quarter of the heap, in which case no more may be copied from other
+    /// nodes.
     public boolean isAtCeiling() {
         return account.heldBytes() >= ceilingBytes;
     }
 
-    /// Returns whether enough memory is free to request skipped registrations from other nodes again.
+    /// Returns whether registrations use less than 75% of their memory ceiling. Registrations of other nodes that
+    /// were dropped for lack of memory can then be requested again.
     public boolean isWellBelowCeiling() {
         return account.heldBytes() < ceilingBytes / 4 * 3;
     }
 
-    /// Accounts for the client, and returns an equal one that shares its groups with other registrations. The
-    /// caller keeps the result until it calls `release`.
+    /// Charges the client's registration to the memory budget. Returns an equal client whose group data is shared
+    /// with identical registrations; the caller must store that instance, and later pass it to `release`.
     public Client retain(Client client) {
         var known = shared.computeIfAbsent(Groups.of(client), Shared::new);
         account.reserve(known.references++ == 0 ? unsharedBytes(client) : ownBytes(client));

@@ -37,8 +37,8 @@ public final class RemoteClients {
     private final Map<String, Map<Place, Client>> consumers = new TreeMap<>();
     private final Map<String, Map<Place, Client>> producers = new TreeMap<>();
 
-    /// The registrations, sorted by client id. Each takes one tree entry, as in `ClientRegistry`, because
-    /// `RegistrationMemory` counts local and remote ones alike.
+    /// The registrations, sorted by client id. The map has the same shape as the one for local clients in
+    /// `ClientRegistry`, so that one memory estimate fits both.
     private final SortedMap<Place, Client> byId = new TreeMap<>(BY_ID);
 
     private final RegistrationMemory memory;

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// The response goes back to the node that forwarded the request. Closing this connection closes the client's
 /// connection there; a request that is returned unexecuted may be served elsewhere.
 public final class ForwardedConnection implements RemoteClientConnection {
-    /// The maximum size of a forwarded response: far below the limit between nodes, and larger than any frame that
-    /// clients accept.
+    /// The maximum size of a response to a forwarded request. It is larger than any frame that clients accept, and
+    /// far below the size limit for messages between nodes.
     static final int MAX_ANSWER_BYTES = 24 << 20;
 
     private final Network network;
@@ -26,7 +26,7 @@ public final class ForwardedConnection implements RemoteClientConnection {
     private final CloseListeners closings = new CloseListeners();
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    /// Keeps everything of `request` except the frame.
+    /// Creates the connection for a request that node `via` has forwarded. The request's frame is not retained.
     ForwardedConnection(Network network, NodeId via, ForwardedMessage.Request request) {
         this.network = network;
         this.via = via;

@@ -38,12 +38,13 @@ public final class Forwarder {
 
     private static final long POLL_NANOS = 10_000_000L;
     private static final long QUIET_NANOS = 1_000_000_000L;
-    /// The remaining timeout of requests to a former leader. A live node responds or returns the request much
-    /// sooner, and a hung one never does.
+    /// How long a request that was sent to the old leader may still wait after a leader change. A healthy node
+    /// responds much sooner, and waiting longer for a hung one is pointless.
     private static final long FORMER_LEADER_NANOS = 200_000_000L;
 
-    /// A request to forward, which counts `bytes` against the limits until it ends. If `isForLeader` is set, it may
-    /// be redirected to the next leader; otherwise only the target node can serve it.
+    /// A request to forward. Its size, `bytes`, counts against the forwarding limits until the request ends. If
+    /// `isForLeader` is set, the request may be redirected after a leader change; otherwise only the target node
+    /// can serve it.
     private record Outgoing(ArrivedRequest request, int shard, NodeId leader, boolean isForLeader, long bytes) {}
 
     /// A forwarded request that awaits its response until `endNanos`.
@@ -68,8 +69,8 @@ public final class Forwarder {
     private final boolean electsLeaders;
     private volatile List<ShardEndpoint> shards = List.of();
     private long nextId;
-    /// The last time a request was forwarded. While `whenQuiet` is waiting, any client activity on this node also
-    /// updates it.
+    /// The last time at which clients still depended on this node: it forwarded a request, or `whenQuiet` found it
+    /// in use.
     private long busyNanos;
 
     public Forwarder(NodeConfig config, Environment environment) {
@@ -103,8 +104,8 @@ public final class Forwarder {
         network.onReceive(CHANNEL, lane, new Incoming());
     }
 
-    /// Forwards a request, and relays the response as if it were this node's. Closes the client's connection if the
-    /// request budget expires first. The request's bytes are copied. Thread-safe.
+    /// Forwards a copy of the request to the leader, and relays the response to the client. Closes the client's
+    /// connection if no response arrives within the request timeout (`Limit.REQUEST_BUDGET`). Thread-safe.
     public void forward(ArrivedRequest request, int shard, NodeId leader) {
         forward(request, shard, leader, true);
     }
@@ -163,8 +164,8 @@ public final class Forwarder {
         meter.set(BrokerMetric.FORWARDED_WAITING, waiting.size());
     }
 
-    /// Runs `then` on the lane once no request awaits a leader's response, including one-way requests that this
-    /// node tracks for its clients. Used for shutdown. This takes at most `Limit.REQUEST_BUDGET`, unless more
+    /// Waits until all forwarded requests have ended, including tracked one-way requests, and then runs the
+    /// callback on the forwarder's thread. Used for shutdown. The wait is at most one request timeout, unless more
     /// requests are forwarded meanwhile. Thread-safe.
     public void whenAnswered(Runnable then) {
         oneWay.close();
@@ -174,8 +175,9 @@ public final class Forwarder {
         });
     }
 
-    /// Runs `then` on the lane once clients have moved to the leaders on other nodes, or at `endNanos` at the
-    /// latest. They have moved when, for one second, `isUnused` was true and no request was forwarded. Thread-safe.
+    /// Waits until clients have stopped using this node, and then runs the callback on the forwarder's thread. The
+    /// wait ends after one second in which `isUnused` was true and nothing was forwarded, or at `endNanos` at the
+    /// latest. Thread-safe.
     public void whenQuiet(BooleanSupplier isUnused, long endNanos, Runnable then) {
         lane.post(() -> {
             busyNanos = clock.nanos();
@@ -282,7 +284,8 @@ public final class Forwarder {
             for (var shard : shards) shard.reached(member);
         }
 
-        /// Gives up on the requests in flight to a disconnected member. They may have been executed.
+        /// Stops waiting for responses from a disconnected member. The outcome of the requests in flight to it
+        /// is unknown.
         @Override
         public void lost(NodeId member) {
             connected.remove(member);

@@ -37,9 +37,9 @@ public final class OneWayRequests {
                 "forwarded", limits.count(Limit.MAX_FORWARDED) / 2, limits.get(Limit.MAX_FORWARDED_BYTES) / 2);
     }
 
-    /// Converts a one-way request that needs the leader into a two-way request, so that this node can retry it
-    /// after a leader change. Returns other requests unchanged, including offset commits, whose retry could undo a
-    /// later commit.
+    /// Converts a one-way request for the leader into a two-way request, so that this node can retry it after a
+    /// leader change. Offset commits are not converted, because a retry could overwrite a later commit. Nothing is
+    /// converted during a shutdown, or while too many converted requests are pending.
     public ArrivedRequest adopt(ArrivedRequest request) {
         var command = request.command();
         boolean isEligible = request.isOneWay() && command.needsLeader() && command.by() != By.PRESENT_LEADER;
@@ -76,9 +76,9 @@ public final class OneWayRequests {
         };
     }
 
-    /// The stand-in connection for a one-way request that this node has converted to two-way. It discards the
-    /// response, but counts a rejected send in the metrics, because the leader does not know that the send was
-    /// one-way.
+    /// The connection that receives and discards the response to a one-way request that was converted to two-way.
+    /// It updates the metric for rejected one-way sends, which the leader cannot do because it sees a two-way
+    /// request.
     private final class Adoption implements Connection {
         private final Connection client;
         private final long bytes;

@@ -14,7 +14,8 @@ final class SeenRequests {
     static final int WINDOW = 65_536;
     private static final int MAX_PROCESSES = 3;
 
-    /// The window of each process, keyed by its `boot` id, least recently used first.
+    /// The recently seen request ids for each run of the other node's process, keyed by boot id. The least recently
+    /// used entry comes first.
     private final LinkedHashMap<Long, Window> windows = new LinkedHashMap<>(4, 1, true);
 
     /// Records the request, and returns true if it has not been seen before.
@@ -40,7 +41,7 @@ final class SeenRequests {
             return true;
         }
 
-        /// Clears the slots of the ids from `first` to `last`, inclusive.
+        /// Marks the ids from `first` to `last`, inclusive, as not seen.
         private void forget(long first, long last) {
             if (last - first >= WINDOW) seen.clear();
             else for (long id = first; id <= last; id++) seen.clear(slot(id));

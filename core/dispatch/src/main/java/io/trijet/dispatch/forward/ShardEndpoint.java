@@ -12,24 +12,25 @@ import java.util.function.Consumer;
 
 /// One shard of this node, as seen by the `RequestRouter`. Thread-safe.
 public interface ShardEndpoint {
-    /// Handles a request for the shard. On the shard's lane it is handled before this returns; on any other thread
-    /// it is copied and submitted to that lane, or rejected as busy if the lane is full.
+    /// Handles a request for the shard. If called on the shard's own thread, it handles the request directly.
+    /// Otherwise it queues a copy for that thread, or rejects the request as busy if the queue is full.
     void handle(ArrivedRequest request);
 
     /// Handles a client's response to a request from this node.
     void answered(Frame answer, Connection client);
 
-    /// Called when a request must be routed again because `leader` is unreachable. Either it was never sent, or it
-    /// is safe to repeat. Takes ownership of `own`.
+    /// Called when a forwarded request must be routed again because the leader is unreachable. The request either
+    /// was never sent or is safe to repeat. The shard may retain it without copying.
     void unsent(ArrivedRequest own, NodeId leader);
 
-    /// Called when node `by` returns a forwarded request unexecuted, because it is not the shard's leader. Takes
-    /// ownership of `own`.
+    /// Called when another node returns a forwarded request unexecuted, because that node is not the shard's
+    /// leader. The shard may retain the request without copying.
     void givenBack(ArrivedRequest own, NodeId by);
 
     /// Called when a member becomes reachable. Resumes the requests that wait to be forwarded to it.
     void reached(NodeId member);
 
-    /// Looks up a message as `MessageFinder.find` does; `whenFound` is called on `lane`.
+    /// Looks up the message that the request refers to, and checks that the sender may access it. The callback runs
+    /// on the given lane.
     void find(Request.OfMessage request, ArrivedRequest by, Lane lane, Consumer<Found> whenFound);
 }

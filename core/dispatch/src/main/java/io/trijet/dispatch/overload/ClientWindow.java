@@ -29,8 +29,8 @@ public final class ClientWindow {
         return count.get() == 0;
     }
 
-    /// Runs `resume` once when the window is open, on any thread, possibly during this call. It should only post a
-    /// task.
+    /// Runs `resume` once, as soon as the connection may start another request. The callback may run on any thread,
+    /// even during this call, so it should only schedule a task.
     public void whenOpen(Runnable resume) {
         waiter.set(resume);
         wake();

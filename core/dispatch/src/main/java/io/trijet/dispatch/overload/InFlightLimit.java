@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /// the limit, several get equal parts, and some is always left for the next (dynamic thresholds; Choudhury and Hahne,
 /// 1998). Thread-safe.
 public final class InFlightLimit {
-    /// The maximum number of requests in flight per protocol. The total for remoting and gRPC is below the defaults
-    /// of `max-forwarded`, `max-parked` and `lane-limit`.
+    /// The maximum number of requests in flight per protocol. It is chosen so that remoting and gRPC together stay
+    /// below the node's default queue limits (`max-forwarded`, `max-parked` and `lane-limit`).
     static final Tunable MAX_COUNT = new Tunable("InFlightLimit.MAX_COUNT", 4096, 16);
     static final Tunable MIN_BYTES = new Tunable("InFlightLimit.MIN_BYTES", 2 << 20, 4096);
     static final long MAX_BYTES = 16 << 20;
@@ -48,7 +48,7 @@ public final class InFlightLimit {
         limitBytes = minBytes;
     }
 
-    /// Creates the window of a new connection.
+    /// Creates the flow-control window for a new connection.
     public ClientWindow newWindow() {
         return new ClientWindow(this);
     }

@@ -14,11 +14,13 @@ final class OneWayBacklog {
     private static final int MARK_REQUESTS = 8192;
     private static final int MARKS = 8;
 
-    /// The tolerated backlog, in units of `MARK_REQUESTS`. It leaves a quarter of the client's queue free.
+    /// The number of requests that may queue up in the client before one-way sends are dropped, as a multiple of
+    /// `MARK_REQUESTS`. This is three quarters of the queue length at which the Java client hangs.
     private static final int WAITING_MARKS = 6;
 
-    /// The minimum number of one-way sends between two timestamp samples. Request ids alone would overestimate the
-    /// client's queue, because they count all requests of its process.
+    /// The minimum number of one-way sends between two timestamp samples. Samples are spaced by request id, but ids
+    /// also count the client's other requests. Without this minimum, a few one-way sends could be mistaken for a
+    /// long queue.
     private static final int MIN_MARK_SENDS = 128;
 
     /// The born timestamps of the most recently sampled sends, oldest first.
@@ -46,9 +48,9 @@ final class OneWayBacklog {
         return isExcess;
     }
 
-    /// Returns how long a one-way send may have waited before it is dropped, or 0 until there are enough samples.
-    /// This is the time the client takes to issue the tolerated backlog, estimated from the recent samples and from
-    /// all samples, whichever is longer. The latter includes the pause before a burst.
+    /// Returns how long a one-way send may wait before it is dropped, or 0 if the client's request rate is not
+    /// known yet. The limit is the time that the client needs to fill three quarters of its send queue. The rate is
+    /// measured over two windows, and the lower rate is used, so that a burst after a pause is tolerated.
     private long maxWaitMillis(long bornMillis) {
         if (markMillis.size() <= MARKS) return 0;
         return Math.max(

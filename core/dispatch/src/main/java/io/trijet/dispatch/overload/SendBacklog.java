@@ -11,27 +11,28 @@ import org.jspecify.annotations.Nullable;
 public final class SendBacklog {
     static final long STANDING_NANOS = 1_000_000_000L;
 
-    /// The time after which a backlog is considered over if the node has not paused reading. Also applies if every
-    /// send has seemed late for this long and the client's timestamps are implausible.
+    /// The timeout for a connection's backlog of unread sends. The backlog is considered over once the node has
+    /// kept up with the client for this long. It is also reset after this time if every send appears late and the
+    /// client's clock seems to have stopped or gone back.
     static final long TIMEOUT_NANOS = 3_000_000_000L;
 
-    /// The time after which the backlog estimate is reset if every send has seemed late, even with plausible
-    /// timestamps, because clock drift may be the cause.
+    /// How long every send may appear late before the delay estimate is reset. A delay that persists for this long
+    /// may be caused by clock drift rather than by queueing.
     static final long MAX_ALL_LATE_NANOS = 30_000_000_000L;
 
-    /// The tolerance for out-of-order timestamps from a client's threads. A real clock advances by more than this
-    /// during `TIMEOUT_NANOS`.
+    /// The tolerated jitter in a client's send timestamps, which come from several threads. Timestamps are
+    /// distrusted if they go back by more than this, or advance by less than this within `TIMEOUT_NANOS`.
     static final long SLACK_MILLIS = 500;
 
-    /// The number of further sends that are rejected without parsing, within `UNREAD_NANOS` after one is rejected
-    /// as late. They have waited about as long.
+    /// The number of sends that are rejected without being parsed after one send is rejected for waiting too long.
+    /// They were queued right behind it, so they are assumed to be late too. This applies only for `UNREAD_NANOS`.
     static final int UNREAD_SENDS = 63;
 
     static final long UNREAD_NANOS = 50_000_000L;
 
     private static final long UNKNOWN = Long.MAX_VALUE;
 
-    /// A connection whose transport reports its backlog.
+    /// A connection that tracks how far the node has fallen behind in reading its sends.
     public interface Source {
         SendBacklog backlog();
     }
@@ -76,8 +77,8 @@ public final class SendBacklog {
         hasPaused = true;
     }
 
-    /// Called when the node has read all available input. Ends a new backlog, but not a persistent one, most of
-    /// which is queued in the client.
+    /// Called when the node has read all available input from the connection. This ends a backlog that is less than
+    /// a second old. An older one continues, because most of its sends are still queued in the client.
     public void drained() {
         if (state == State.GROWING) state = State.NONE;
     }
@@ -86,9 +87,9 @@ public final class SendBacklog {
         return state != State.NONE;
     }
 
-    /// Records a send's born timestamp, and returns whether to shed it for having waited longer than
-    /// `maxWaitNanos`. Late sends are first served for `graceNanos`, because a burst ends by itself (as in CoDel,
-    /// RFC 8289).
+    /// Records a send's born timestamp, and returns whether to reject the send because it has waited longer than
+    /// `maxWaitNanos`. Rejections start only after sends have been late for `graceNanos`, so that a short burst is
+    /// served (as in CoDel, RFC 8289).
     public boolean isLate(long bornMillis, long nowNanos, long maxWaitNanos, long graceNanos) {
         long lagMillis = nowNanos / 1_000_000 - bornMillis;
         if (lagMillis < leastLagMillis) {
@@ -147,8 +148,8 @@ public final class SendBacklog {
         hasGoneBack = false;
     }
 
-    /// Returns whether the backlog has ended. Delays are measured from the start of a backlog, so ending one too
-    /// early would hide the delay accumulated so far.
+    /// Returns whether to stop tracking the backlog, because the node has caught up or the client's timestamps seem
+    /// unreliable. The conditions are conservative, because stopping resets the measured delay to zero.
     private boolean isOver(long bornMillis, long nowNanos) {
         boolean isDoubtful = hasGoneBack || bornMillis < inTimeBornMillis + SLACK_MILLIS;
         return nowNanos - pausedNanos > TIMEOUT_NANOS

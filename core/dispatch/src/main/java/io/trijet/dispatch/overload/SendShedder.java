@@ -25,8 +25,9 @@ public final class SendShedder {
     private static final Response BUSY =
             Response.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] max-send-wait exceeded; send less at once");
 
-    /// How long late sends are served before shedding starts. The official asynchronous producer still accepts a
-    /// response one second after its timeout.
+    /// How long the node keeps serving sends that have waited too long before it starts rejecting them. Such sends
+    /// can still succeed, because the official asynchronous producer accepts a response up to a second after its
+    /// timeout.
     static final long GRACE_NANOS = 2_500_000_000L;
 
     /// The version code of RocketMQ 5.3.0, from which the Java client queues one-way sends instead of blocking the

@@ -11,7 +11,8 @@ final class MessageCounts {
 
     private MessageCounts() {}
 
-    /// Returns the number of messages that can be delimited. Malformed data is detected later, when it is decoded.
+    /// Counts messages by following their size prefixes, and stops at a size that is too small. Malformed data is
+    /// rejected later, when it is decoded.
     static long count(MemorySegment messages) {
         long count = 0;
         for (long at = 0; at + MIN_BYTES <= messages.byteSize(); count++) {

@@ -28,7 +28,8 @@ final class PullQuotas {
 
     /// Receives the quota decision for a pull.
     interface Outcome {
-        /// Called if the pull is within its quotas. The response to `counted` is charged to them.
+        /// Called if the pull is within its quotas. The given request is wrapped so that its response is
+        /// charged to those quotas.
         void serve(ArrivedRequest counted);
 
         /// Called on the lane when a throttled pull's delay is over and its quotas must be checked again.

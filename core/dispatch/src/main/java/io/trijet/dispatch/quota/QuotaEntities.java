@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 record QuotaEntities(List<Entity> all, @Nullable String group) {
     record Entity(SettingScope who, QuotaTable.Limits limits, Usage usage) {}
 
-    /// An exceeded quota. Without further traffic, `entity` is within it again after `waitNanos`. `group` is the
-    /// consumer group that is throttled, if any.
+    /// A quota that an entity has exceeded. `waitNanos` is how long the entity must pause to get back within the
+    /// quota. `group` is the throttled consumer group, or null for a send.
     record Violation(
             Entity entity,
             QuotaKind kind,

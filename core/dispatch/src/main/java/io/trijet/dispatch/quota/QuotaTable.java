@@ -19,12 +19,13 @@ final class QuotaTable {
     static final QuotaTable EMPTY = new QuotaTable(SettingsTable.EMPTY);
 
     private final SettingsTable settings;
-    /// The quotas of `*`, for each kind of entity that has any quotas.
+    /// The default quotas (set for the name `*`) by entity kind, such as user or topic. A kind without any quotas
+    /// has no entry.
     private final Map<Kind, Limits> defaults = new EnumMap<>(Kind.class);
     /// A cache of parsed quotas. It holds only scopes that appear in the settings.
     private final Map<SettingScope, Limits> parsed = new ConcurrentHashMap<>();
 
-    /// The quotas of one user, client or topic.
+    /// The quotas of one user, client, topic or consumer group.
     record Limits(Map<QuotaKind, Long> values) {
         Limits {
             values = Map.copyOf(values);

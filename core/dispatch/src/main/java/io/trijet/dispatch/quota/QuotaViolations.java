@@ -30,7 +30,7 @@ public final class QuotaViolations {
     private static final int MAX_GROUPS = 20;
     private static final Logger LOG = LoggerFactory.getLogger(QuotaViolations.class);
 
-    /// The number of requests that were throttled and rejected because an entity exceeded a quota.
+    /// The numbers of delayed requests and of rejected requests, for one quota of one entity.
     public record Total(SettingScope who, QuotaKind kind, long slowed, long rejected) {}
 
     private record Key(SettingScope who, QuotaKind kind) {}
@@ -133,7 +133,7 @@ public final class QuotaViolations {
                 tally.rejected);
     }
 
-    /// Returns the totals since the node started, sorted by entity and quota.
+    /// Returns the totals of all tracked violations, sorted by entity and quota.
     public List<Total> all() {
         return tallies.entrySet().stream()
                 .map(each -> new Total(

@@ -77,7 +77,7 @@ public final class Quotas {
         if (hadQuotas) held.release();
     }
 
-    /// Releases everything that is delayed, and stops throttling. Called before the node stops.
+    /// Resumes all delayed requests and responses, and stops throttling. Called before the node stops.
     public void close() {
         table = QuotaTable.EMPTY;
         held.close();
@@ -98,8 +98,9 @@ public final class Quotas {
         return table.isEmpty();
     }
 
-    /// Passes a request to `onward` during this call, or to `later` on the lane, or rejects it. A pull or pop may
-    /// outlive its frame, so its body, normally empty, is copied.
+    /// Applies the quotas to a request, which is then passed on, delayed or rejected. A request that may proceed at
+    /// once goes to `onward` during this call. A delayed pull or pop goes to `later` when its delay ends, on the
+    /// lane. Pulls and pops are copied, because they may outlive their frame.
     public void admit(
             ArrivedRequest request, int shard, Consumer<ArrivedRequest> onward, Consumer<ArrivedRequest> later) {
         switch (request.content()) {

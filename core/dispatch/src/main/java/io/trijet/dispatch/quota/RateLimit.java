@@ -11,10 +11,11 @@ import java.util.concurrent.atomic.AtomicReference;
 final class RateLimit {
     static final long SECOND = 1_000_000_000L;
 
-    /// The bucket's state as of `seenNanos`: the usage so far is paid off at `paidNanos`.
+    /// The state of the token bucket at time `seenNanos`. `paidNanos` is the time at which the bucket will be full
+    /// again if nothing more is taken.
     private record State(long perSecond, long paidNanos, long seenNanos) {
-        /// Returns the state at `nowNanos`, with the debt reduced by the elapsed time and rescaled if the rate has
-        /// changed.
+        /// Returns the state at `nowNanos`, after refilling the bucket for the elapsed time. If the rate has
+        /// changed, the remaining refill time is recomputed for the new rate.
         State at(long newPerSecond, long nowNanos) {
             long backNanos = seenNanos - nowNanos;
             // Another thread read the clock later but updated first, so the interval is already credited.
@@ -56,7 +57,7 @@ final class RateLimit {
         state.updateAndGet(before -> before.at(perSecond, nowNanos).with(amount));
     }
 
-    /// Returns whether the bucket has no debt, which makes it equivalent to a new one.
+    /// Returns whether the token bucket is full, which makes it equivalent to a new one.
     boolean isIdle(long nowNanos) {
         var now = state();
         return now.at(now.perSecond, nowNanos).owedNanos() == 0;

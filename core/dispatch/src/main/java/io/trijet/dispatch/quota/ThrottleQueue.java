@@ -48,8 +48,8 @@ final class ThrottleQueue {
         room = new PendingRequestLimit("held-back", tuning.get(MAX), tuning.get(MAX_BYTES));
     }
 
-    /// Schedules the task for `untilNanos`, or an earlier `release`. Returns false, without running the task, if
-    /// the queue is full or closed.
+    /// Delays the task until `untilNanos`, or until `release` is called. Returns false, without running the task,
+    /// if the queue is full or closed.
     boolean hold(long untilNanos, long bytes, Runnable task) {
         boolean fits = memory.heldBytes() + bytes <= ASSURED_BYTES || memory.hasRoom(bytes);
         if (isClosed || !fits || !room.tryAcquire(bytes)) return false;

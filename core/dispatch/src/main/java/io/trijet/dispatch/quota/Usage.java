@@ -6,7 +6,8 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 
-/// How much a user, client or topic has recently sent and received, and over which connections. Thread-safe.
+/// How much a user, client, topic or consumer group has recently sent and received, and over which connections.
+/// Thread-safe.
 final class Usage {
     private final Map<QuotaKind, RateLimit> rates = new EnumMap<>(QuotaKind.class);
     private final OpenConnections connections;
@@ -24,7 +25,7 @@ final class Usage {
         return connections;
     }
 
-    /// Returns whether this entry has no debt and no active connection, so that it can be evicted.
+    /// Returns whether this entry can be evicted: all its token buckets are full, and it has no active connection.
     boolean isIdle(long nowNanos) {
         return rates.values().stream().allMatch(rate -> rate.isIdle(nowNanos)) && connections.isIdle(nowNanos);
     }

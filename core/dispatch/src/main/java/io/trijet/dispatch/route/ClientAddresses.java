@@ -31,9 +31,9 @@ public final class ClientAddresses {
         return addresses.get(shard < addresses.size() ? shard : 0);
     }
 
-    /// Returns whether the address at which a request arrives identifies its shard, because every member has one
-    /// address per shard. Members that are down do not count, since they route no clients. Always true behind a
-    /// load balancer: a request may arrive at any node, so the shards that this node leads are no hint.
+    /// Returns whether a request's shard can be inferred from the address at which it arrived. This requires every
+    /// connected member to have a separate address per shard. Behind a load balancer the result is always true,
+    /// because the alternative, guessing from the shards that this node leads, does not work there.
     public boolean addressIdentifiesShard() {
         return sharing.isEmpty() || config.publicAddress().isPresent();
     }
@@ -52,9 +52,9 @@ public final class ClientAddresses {
         sharing.remove(member);
     }
 
-    /// Records the addresses that a member advertises: one per shard, or one for all. An empty list means the
-    /// address in this node's configuration. While a shard is being added, the member may have one shard more or
-    /// fewer than this node.
+    /// Records the client addresses that a member advertises: one per shard, or a single one for all shards. If the
+    /// list is empty, the member's configured address is used. While a shard is being added, the list may have one
+    /// entry too many or too few.
     public void report(NodeId member, List<Address> addresses) {
         if (addresses.isEmpty()) reported.remove(member);
         else reported.put(member, List.copyOf(addresses));

@@ -25,16 +25,16 @@ import java.util.function.BooleanSupplier;
 /// give up at a second such response, so a new connection is always served. A connection is tracked from its first
 /// heartbeat; tools send none and are never moved. See decision 87.
 public final class ClientMoves {
-    /// The minimum age of a connection before its client is asked to reconnect elsewhere. If a client reaches this
-    /// node again, this gives the load balancer time to learn that the node should be avoided.
+    /// The minimum age of a connection before its client is asked to reconnect to another node. The delay gives the
+    /// load balancer time to stop sending clients back to this node.
     static final long AVOIDED_NANOS = 2_000_000_000L;
 
-    /// The minimum age of a connection before its client is asked to reconnect merely because the shard's leader is
-    /// on another node. Shorter than the clients' heartbeat interval.
+    /// The minimum age of a connection before its client is asked to reconnect just to avoid forwarding to the
+    /// leader's node. It is shorter than the clients' heartbeat interval.
     static final long FORWARDING_NANOS = 20_000_000_000L;
 
-    /// The delay before this node closes a moved client's old connection, which the client leaves open. Longer than
-    /// any long poll on that connection.
+    /// How long this node keeps a connection open after asking its client to reconnect. The client never closes the
+    /// old connection itself. The delay lets its long polls finish.
     static final long LINGER_NANOS = 45_000_000_000L;
 
     /// The producer group that every client registers, even one that only consumes.
@@ -43,7 +43,8 @@ public final class ClientMoves {
     private static final Response GO_AWAY =
             Response.reject(ResponseCode.GO_AWAY, "reconnect: another node can serve this client better");
 
-    /// A tracked connection. `sinceNanos` is the time of its first heartbeat, or of the last request to reconnect.
+    /// A tracked connection. `sinceNanos` is the time of its first heartbeat, and is reset whenever `hasLeft` is
+    /// updated. `hasLeft` means that the client was asked to reconnect and is assumed to have done so.
     private record Known(long sinceNanos, boolean isProducer, boolean hasLeft) {}
 
     private final boolean isBalanced;
@@ -62,8 +63,8 @@ public final class ClientMoves {
         lane = environment.lanes().apply(config.shards().getFirst());
     }
 
-    /// Returns whether clients should use another node. A node that still leads a shard is never avoided, so not
-    /// all nodes can be avoided at once.
+    /// Returns whether clients should use another node. This is false while the node leads any shard, so there is
+    /// always a node that accepts clients.
     public boolean isAvoided() {
         return yields.getAsBoolean() && leads.isNoneHere();
     }
@@ -101,8 +102,9 @@ public final class ClientMoves {
         return frame.language() == Language.JAVA && frame.replyFormat().supportsGoAway();
     }
 
-    /// Returns whether the frame is a heartbeat and the shard's leader is on another node. Such a move is not
-    /// urgent, so it waits for a request whose failure no application would notice.
+    /// Returns whether the frame is a heartbeat for a shard whose leader is on another node. Redirecting the client
+    /// is not urgent in that case, so it is done only on a heartbeat, whose failure the application would not
+    /// notice.
     private boolean isDetour(Frame frame, int shard) {
         if (frame.code() != RequestCode.HEART_BEAT) return false;
         var lead = leads.of(shard);

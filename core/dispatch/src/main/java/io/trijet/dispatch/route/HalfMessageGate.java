@@ -19,7 +19,7 @@ final class HalfMessageGate {
     private volatile OptionalLong lastAdmittedNanos = OptionalLong.empty();
     private volatile boolean isClosed;
 
-    /// Rejects the request and returns false if it is a half message and the gate is closed.
+    /// Returns whether the request may proceed. Once shutdown has begun, half messages are rejected here.
     boolean admit(ArrivedRequest request) {
         boolean isHalf = request.content() instanceof Request.Send send
                 && (send.sysFlag() & MessageSysFlag.TRANSACTION_MASK) == MessageSysFlag.TRANSACTION_PREPARED;
@@ -35,8 +35,8 @@ final class HalfMessageGate {
         return true;
     }
 
-    /// Closes the gate, and runs `then` on the lane when the grace period is over, or immediately if no half
-    /// message was ever admitted.
+    /// Stops accepting half messages, and runs the callback on the lane once open transactions have had
+    /// `GRACE_NANOS` to finish. Runs it immediately if this node never accepted a half message.
     void close(Lane lane, Runnable then) {
         isClosed = true;
         var last = lastAdmittedNanos;

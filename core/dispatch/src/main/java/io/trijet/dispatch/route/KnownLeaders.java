@@ -45,9 +45,9 @@ public final class KnownLeaders {
         return counts ? reported(shard, own) : Optional.empty();
     }
 
-    /// Returns the time until which a route request should wait for the shard's leader, or empty if this node is in
-    /// contact with the leader. The wait ends `holdNanos` after the leader was lost, which allows for an election,
-    /// or sooner if another member reports a leader.
+    /// Returns how long a route request should wait for a leader election, as a deadline, or empty if this node
+    /// knows the leader. The deadline is `holdNanos` after contact with the old leader was lost, or earlier if
+    /// another member reports a leader.
     public OptionalLong settledNanos(int shard, long holdNanos) {
         var own = leads.of(shard);
         if (own.leader().isPresent()) return OptionalLong.empty();
@@ -69,8 +69,9 @@ public final class KnownLeaders {
         return node.equals(self) || detector.health(node).state() != MemberHealth.State.DOWN;
     }
 
-    /// Returns false if the shard was added later and the node may not have opened it yet. Such a node does not
-    /// know the broker name, and would route its requests to the first shard.
+    /// Returns whether the node is known to have opened the shard. This can be false only for a shard that was
+    /// added to an existing cluster. A node that does not know the new shard would misroute its requests to the
+    /// first shard.
     public boolean hasOpened(NodeId node, int shard) {
         return node.equals(self)
                 || config.added().of(shard).isEmpty()

@@ -38,8 +38,8 @@ import java.util.function.Consumer;
 
 /// Routes each authorized request to its shard. Thread-safe.
 public final class RequestRouter {
-    /// A response header field with which the first shard reports that the other shards have completed a deletion
-    /// too.
+    /// A response header field that marks the deletion of a topic or group as complete on all shards, so that the
+    /// router need not send it to the others.
     public static final String DELETION_COMPLETE = "trijetDeletionComplete";
 
     private static final String NOT_YET = "this node has not opened that broker name yet: use another node";
@@ -105,14 +105,15 @@ public final class RequestRouter {
             request.answer(RequestGuard.FAILED);
     }
 
-    /// Submits an internal request of this node. The result is delivered on the lane `caller`, within the request
-    /// budget.
+    /// Submits a request that this node itself originates. The result is delivered on the caller's lane, within the
+    /// request timeout.
     public void submit(Request.Encodable content, int shard, Lane caller, Consumer<Result> reply) {
         var pending = new PendingResult(config.own().broker(), result -> caller.post(() -> reply.accept(result)));
         send(shard, frames.submitted(content, new Submission(Optional.empty(), Optional.empty(), pending), pending));
     }
 
-    /// Returns a rejection for edits while the leader may run a version that does not know them.
+    /// Returns an error for an `EditRequest` until the cluster upgrade is finished, because the leader may not
+    /// support it yet.
     private Optional<Response> levelFault(ArrivedRequest request) {
         if (!(request.content() instanceof EditRequest)) return Optional.empty();
         return level.rejection(FeatureLevel.ACCOUNTS, "edits")
@@ -175,9 +176,9 @@ public final class RequestRouter {
         else request.connection().close(NOT_YET);
     }
 
-    /// Sends a topic or group request to the first shard, which holds the catalog, and then to any other shards
-    /// that it affects. In a deletion, a shard thus removes its data only after the catalog has stopped new writes.
-    /// From feature level 5 on, the controller contacts the other shards itself.
+    /// Sends a topic or group request to the first shard, which stores the metadata. Below feature level 5, a
+    /// deletion is then sent to the other affected shards; at later levels the controller does that. This order
+    /// stops new writes before any data is removed.
     private void dispatchCatalogRequest(ArrivedRequest request, int address) {
         var meant = addressing.shardsOf(request, address);
         var named = meant.size() == 1 ? addressing.naming(request, meant.getFirst()) : request;
@@ -206,20 +207,21 @@ public final class RequestRouter {
         send(shard, own.replyingTo(replyTo));
     }
 
-    /// Sends a request to one shard of the cluster, wherever its leader is, on behalf of a client. Delivers the
-    /// response, or the fact that the outcome is unknown, on `caller` within the request budget.
+    /// Sends a request to a shard on behalf of a client, forwarding it to the leader if necessary. The callback
+    /// runs on the caller's lane within the request timeout, with the response, or with empty if the outcome is
+    /// unknown.
     public void send(
             int shard, int code, Fields fields, Address onBehalfOf, Lane caller, Consumer<Optional<Frame>> whenKnown) {
         send(shard, requestFrame(code, fields, Response.NO_BODY), onBehalfOf, caller, whenKnown);
     }
 
-    /// Sends an arbitrary request frame to a shard. Delivers the response on `caller`, or empty if the outcome is
-    /// unknown.
+    /// Sends an arbitrary request frame to a shard. The callback runs on the caller's lane with the response, or
+    /// with empty if the outcome is unknown.
     public void send(int shard, Frame wanted, Address onBehalfOf, Lane caller, Consumer<Optional<Frame>> whenKnown) {
         frames.read(wanted, replyConnection(onBehalfOf, caller, whenKnown)).ifPresent(request -> send(shard, request));
     }
 
-    /// Sends an internal request to the shard `caller`; `whenKnown` is called on that shard's lane.
+    /// Sends an internal request to the caller's own shard. The callback runs on that shard's lane.
     public void sendToOwnShard(ShardContext caller, int code, Fields fields, Consumer<Optional<Frame>> whenKnown) {
         sendToOwnShard(caller, requestFrame(code, fields, Response.NO_BODY), whenKnown);
     }
@@ -245,7 +247,8 @@ public final class RequestRouter {
         return new Frame(HeaderEncoding.ROCKETMQ, code, Language.JAVA, FrameCodec.VERSION, 0, 0, null, fields, body);
     }
 
-    /// Looks up a message of any shard as `MessageFinder.find` does; `whenFound` is called on `caller`.
+    /// Looks up a message in the shard that its physical offset belongs to, and checks that the sender may access
+    /// it. The callback runs on the caller's lane.
     public void find(Request.OfMessage request, ArrivedRequest by, Lane caller, Consumer<Found> whenFound) {
         int shard = addressing.shardAt(request.physicalOffset());
         shards.get(shard < shards.size() ? shard : ShardSelector.FIRST).find(request, by, caller, whenFound);

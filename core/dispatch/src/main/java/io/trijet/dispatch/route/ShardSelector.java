@@ -60,8 +60,9 @@ public final class ShardSelector {
         return !brokers.isEmpty() && request.fields().indexOf(fieldOfName(request), brokers) >= 0;
     }
 
-    /// Returns the shards whose topics and subscription groups the request refers to. While some member has one
-    /// address for all shards, a request without a broker name is ambiguous, and applies to all shards.
+    /// Returns the shards that a topic or group request applies to. This is normally one shard, identified by the
+    /// request's broker name or by the address at which it arrived. If neither identifies a shard, the request
+    /// applies to all.
     List<Integer> shardsOf(ArrivedRequest request, int address) {
         boolean isOne = isNamed(request) || addresses.addressIdentifiesShard();
         return isOne
@@ -69,8 +70,8 @@ public final class ShardSelector {
                 : IntStream.range(0, config.shards().size()).boxed().toList();
     }
 
-    /// Returns the request with the target's broker name added, so that the first shard knows which shard it refers
-    /// to.
+    /// Returns the request with the target shard's broker name added. The first shard handles metadata requests for
+    /// all shards, and needs the name to tell them apart.
     ArrivedRequest naming(ArrivedRequest request, int shard) {
         if (config.shards().size() == 1 || isNamed(request)) return request;
         var fields = Fields.builder()
@@ -94,8 +95,9 @@ public final class ShardSelector {
         return request.fields().indexOf(BROKER_NAME, config.shards()) >= 0;
     }
 
-    /// Returns the shard that the field names. Tools and clients before RocketMQ 5 send no broker name; while some
-    /// member has one address for all shards, their requests go to the first shard that this node leads.
+    /// Returns the shard whose broker name is in the given header field. Clients and tools before RocketMQ 5 omit
+    /// that field. Their requests go to shard 0 if each shard has its own address, and otherwise to the
+    /// lowest-numbered shard that this node leads.
     private int named(Fields fields, String field) {
         int number = fields.indexOf(field, config.shards());
         if (number >= 0) return number;

@@ -45,8 +45,8 @@ public record Acl(String user, List<PolicyEntry> custom, List<PolicyEntry> defau
         return new Acl(user, replaced(custom, changes.custom), replaced(defaults, changes.defaults));
     }
 
-    /// Returns the union of this ACL and `others`. Access that any of them allows is granted, unless a more
-    /// specific entry, or another for the same resource, denies it.
+    /// Returns the union of this ACL and `others`. Where entries conflict, the one with the more specific resource
+    /// wins; for the same resource, a denial wins.
     public Acl and(Collection<Acl> others) {
         return new Acl(user, joined(custom, others, Acl::custom), joined(defaults, others, Acl::defaults));
     }

@@ -16,7 +16,8 @@ public record OperatorAccess(Action onCluster, Optional<List<RequiredAccess.ToRe
         return new OperatorAccess(action, Optional.empty());
     }
 
-    /// Requires either `onCluster` on the cluster, or one of `onGroup` on the consumer group.
+    /// Returns a requirement that is met by permission for either the given cluster action or one of the given
+    /// actions on the consumer group.
     public static OperatorAccess toGroup(Action onCluster, String group, Action... onGroup) {
         var ofGroup = new RequiredAccess.ToResource(
                 new Resource(Resource.Type.GROUP, group), EnumSet.copyOf(List.of(onGroup)));

@@ -12,8 +12,8 @@ public final class SecretPlaceholders {
     public static final String NOT_A_SECRET = "contains a placeholder (a variable or template expression)"
             + " instead of a secret: replace it with the secret itself";
 
-    /// The placeholder syntax of shells and Compose; Jinja, Go templates and GitHub Actions; ERB and Ruby; SOPS and
-    /// Ansible Vault.
+    /// A regular expression for the placeholders of common tools: shells, Compose, Jinja, Go templates, GitHub
+    /// Actions, ERB, Ruby, SOPS and Ansible Vault.
     private static final String EXPRESSION = "\\$\\{[A-Za-z_].*|\\$\\([A-Za-z_<].*\\)|\\$?\\{\\{.*}}|\\{%.*%}|<%.*%>"
             + "|#\\{\\w.*}|ENC\\[.*]|\\$ANSIBLE_VAULT;.*";
 

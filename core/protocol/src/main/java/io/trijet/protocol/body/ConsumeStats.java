@@ -9,11 +9,12 @@ import java.util.TreeMap;
 
 /// Progress of a consumer group by queue (RocketMQ: `ConsumeStats`).
 public record ConsumeStats(SortedMap<MessageQueue, Progress> queues, double consumeTps) implements JsonBody {
-    /// Progress in one queue. `lastTimestamp` is the store time of the message before `consumerOffset`.
+    /// A group's progress in one queue. `lastTimestamp` is the store time of the message before `consumerOffset`.
     ///
     /// The last three components are Trijet extensions for POP groups, which acknowledge in any order.
-    /// `oldestOffset` is the offset of the oldest unconsumed message, `retried` counts the in-flight messages that
-    /// were popped more than once, and `shown` says how RocketMQ's tools see those retries.
+    /// `oldestOffset` is the offset of the oldest unconsumed message. `retried` counts the in-flight messages that
+    /// were popped more than once. `shown` holds the offset adjustments that make those retries visible to
+    /// RocketMQ's tools.
     public record Progress(
             long brokerOffset,
             long consumerOffset,
@@ -31,8 +32,8 @@ public record ConsumeStats(SortedMap<MessageQueue, Progress> queues, double cons
             return Math.max(0, pullOffset - consumerOffset);
         }
 
-        /// Returns the number of messages from one of the group's offsets to the end of the queue. An offset beyond
-        /// the end predates a data loss, so any message may be unread, and the result is an upper bound.
+        /// Returns the number of messages from the given offset to the end of the queue. An offset beyond the
+        /// end means that the queue was truncated, in which case all messages are counted as unread.
         public long countFrom(long offset) {
             return offset > brokerOffset ? brokerOffset : brokerOffset - offset;
         }
@@ -53,10 +54,9 @@ public record ConsumeStats(SortedMap<MessageQueue, Progress> queues, double cons
 
     /// Offset adjustments that present POP retries as RocketMQ's tools expect them.
     ///
-    /// RocketMQ moves a failed message to a retry topic, and its tools treat every message below `consumerOffset`
-    /// as consumed. Trijet retries a popped message in its own queue, but reports it as moved: `inRetryTopic`
-    /// raises the consumer offset of the topic's queue, and `fromTopics` the end of the retry topic's queue. Only
-    /// the JSON has the raised values.
+    /// RocketMQ moves a failed message to a retry topic, whereas Trijet retries it in place. The JSON form imitates
+    /// the move: `inRetryTopic` is added to the consumer offset of the original queue, and `fromTopics` is added to
+    /// the end offset of the retry queue.
     public record ShownRetries(long inRetryTopic, long fromTopics) {
         public static final ShownRetries NONE = new ShownRetries(0, 0);
     }

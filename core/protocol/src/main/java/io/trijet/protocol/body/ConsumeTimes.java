@@ -8,8 +8,8 @@ import java.util.TreeMap;
 
 /// Lag of a consumer group in time, by queue (RocketMQ: `QueryConsumeTimeSpanBody`).
 public record ConsumeTimes(SortedMap<MessageQueue, Span> queues) implements JsonBody {
-    /// Store times of the queue's first, last and last consumed message, and how long the next one has been
-    /// waiting; in milliseconds.
+    /// The store times of a queue's oldest, newest and last consumed messages. `delay` is how long the next
+    /// unconsumed message has been waiting. All values are in milliseconds.
     public record Span(long first, long last, long consumed, long delay) {
         private JsonObject toJson(MessageQueue queue) {
             return JsonObject.builder()

@@ -8,10 +8,12 @@ import java.util.List;
 /// What one replica of a broker name knows about a consumer group besides its offsets. The rates are messages per
 /// second over the last minute: sent to the group's topics, and delivered to the group.
 public record GroupActivity(double sentPerSecond, double deliveredPerSecond, List<Queue> queues) implements JsonBody {
-    /// The group's activity in one queue. `reader` is the address that pulled last, `readMillisAgo` ago;
-    /// `lockOwner` is the client that consumes the queue in order. Either may be empty. `standsMillis` is how long
-    /// the group's offset has been stalled despite a backlog. If `isHeld` is set, it is instead how long a POP
-    /// consumer has been processing the oldest message.
+    /// The group's activity in one queue. `reader` and `readMillisAgo` give the client address and age of the last
+    /// pull. `lockOwner` is the client that has locked the queue for ordered consumption. Both strings may be
+    /// empty.
+    ///
+    /// `standsMillis` is how long the group's offset has been stalled despite a backlog or, if `isHeld` is set, how
+    /// long a POP consumer has been processing the oldest message.
     public record Queue(
             String topic,
             int queueId,

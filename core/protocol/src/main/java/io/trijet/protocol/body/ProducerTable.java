@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /// All producers of a broker, by group (RocketMQ: `ProducerTableInfo`).
 public record ProducerTable(SortedMap<String, List<Producer>> groups) implements JsonBody {
-    /// One producer's connection; `address` without the port.
+    /// One producer's connection. `address` does not include the port.
     public record Producer(String clientId, String address, Language language, int version, long lastUpdate) {
         JsonObject toJson() {
             return JsonObject.builder()

@@ -31,8 +31,8 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
         otherHttp = List.copyOf(otherHttp);
     }
 
-    /// Derives the addresses from the file's values by key. As on the node, a `TRIJET_KEY` environment variable
-    /// overrides the file.
+    /// Derives the addresses from the settings in a node's configuration file. Environment variables such as
+    /// `TRIJET_MEMBERS` override the file, as they do for the node.
     public static ClusterAddresses of(Map<String, String> written, Map<String, String> environment) {
         var values = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         written.forEach((name, value) -> values.put(name, WrittenValue.plain(value)));

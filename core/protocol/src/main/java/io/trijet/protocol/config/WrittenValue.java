@@ -22,11 +22,11 @@ public final class WrittenValue {
                 : trim(COMMENT.matcher(trimmed).replaceFirst(""));
     }
 
-    /// Parses a path like `plain`, and replaces `~`, `${user.home}` and `${HOME}` with the home directory.
+    /// Parses a path: removes quotes and a trailing comment, and expands `~`, `${user.home}` and `${HOME}`. For
+    /// backward compatibility, a path that exists exactly as written is returned unchanged.
     ///
-    /// A path that exists exactly as written is used unchanged, for backward compatibility. A `#` after a space may
-    /// start a comment or be part of a directory name. If such a directory exists, for example as the parent of an
-    /// unformatted data directory, the value is rejected as ambiguous.
+    /// An unquoted value such as `/disk #2/data` is rejected as ambiguous if the directory `/disk #2` exists,
+    /// because the `#` could also start a comment.
     public static String path(String text, String home, Predicate<String> exists) {
         if (exists.test(text.strip())) return text.strip();
         var trimmed = trim(text);

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 
 /// One resource before and after a list of edits. The two are equal if the edits leave it unchanged.
 public sealed interface Difference {
-    /// Returns the same key as `Edit.resource`.
+    /// Returns the key of the resource, such as `topic:orders`. It matches `Edit.resource`.
     String resource();
 
     SortedMap<String, ?> before();

@@ -126,7 +126,7 @@ public sealed interface Edit {
         }
     }
 
-    /// Deletes a config, and the state that the selected shards hold for it. Succeeds if it does not exist.
+    /// Changes the fields that are present in `user`, and keeps the others.
     record AlterUser(UserInfo user) implements OfAccess {
         @Override
         public String name() {

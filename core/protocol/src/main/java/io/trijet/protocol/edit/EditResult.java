@@ -5,8 +5,8 @@ import java.util.List;
 
 /// The outcome of previewing or applying a list of edits.
 public sealed interface EditResult permits Preview, EditResult.Applied, EditResult.Failed {
-    /// The edits are committed, or had nothing to change. `differences` has only topics and consumer groups, which
-    /// every user may read.
+    /// The edits are committed, or had nothing to change. `differences` covers only topics and consumer groups,
+    /// because the sender may not be allowed to read other resources.
     record Applied(List<String> brokerNames, List<Difference> differences) implements EditResult {}
 
     /// An error, with RocketMQ's response code and a message for the user.

@@ -63,8 +63,8 @@ public final class MessageCodec {
         return at + buffer.position();
     }
 
-    /// Writes the message at the buffer's position, and advances it. Until the optimizing compiler has run, a
-    /// buffer is several times faster than a segment, which matters because a batch is encoded without yielding.
+    /// Writes the message at the buffer's position, and advances the position. A `ByteBuffer` is used because it is
+    /// several times faster than a `MemorySegment` before JIT warm-up, and encoding a batch blocks the event loop.
     public static void encode(ByteBuffer target, MessageDraft message, MessagePlacement placement) {
         assert message.properties().encodedBytes() <= MessageProperties.MAX_BYTES : "properties too long";
         int at = target.position();
@@ -155,9 +155,9 @@ public final class MessageCodec {
         copy.set(INT, bodyLengthAt(copy, at) - 12, reconsumeTimes(copy, at) + times);
     }
 
-    /// Returns the position or physical offset of the earlier message that this one refers to, or 0 if there is
-    /// none. With a transaction flag, that is the half message; without one, it is the delayed message that became
-    /// due.
+    /// Returns the log position or physical offset of the message from which this one was derived, or 0 if there is
+    /// none. For a transactional message, that is its half message. For a delayed message, it is the original that
+    /// was stored until the delivery time.
     public static long preparedTransactionOffset(MemorySegment bytes, long at) {
         return bytes.get(LONG, bodyLengthAt(bytes, at) - 8);
     }

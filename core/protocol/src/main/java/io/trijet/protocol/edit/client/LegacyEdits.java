@@ -52,8 +52,8 @@ final class LegacyEdits {
         return calls.result(compare(edits).thenApply(found -> Previews.of(calls.brokers(), found)));
     }
 
-    /// Applies the edits. Reads a resource's current state only if an edit must be merged or compared with it, so
-    /// other edits need no read permission.
+    /// Applies the edits. A resource is read first only if its edit must be merged with the current config or has
+    /// an expected state. Other edits therefore need no read permission.
     CompletableFuture<EditResult> apply(List<Edit> edits, ExpectedState expected) {
         if (expected.digests().isEmpty() && edits.stream().allMatch(LegacyEdits::setsWholeGroup))
             return overwrite(edits);

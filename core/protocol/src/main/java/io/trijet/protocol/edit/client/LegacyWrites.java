@@ -49,9 +49,9 @@ record LegacyWrites(LegacyCalls calls) {
         return differences.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /// Returns whether to send an extra request with which Trijet creates the new topic on all shards in one step.
-    /// A shard-by-shard creation can be interrupted, and repeating it would not add the missing shards. In a batch,
-    /// the request is sent only for FIFO and priority topics.
+    /// Returns whether to create a new topic on all shards in one step, using an extra request that Trijet
+    /// supports. An interrupted shard-by-shard creation would leave the topic on only some shards, even after a
+    /// retry. When several topics are written together, this is done only for FIFO and priority topics.
     private boolean isCreatedAtOnce(Difference.OfTopic topic, int batchSize) {
         var configs = topic.after().values();
         return topic.before().isEmpty()
@@ -68,8 +68,9 @@ record LegacyWrites(LegacyCalls calls) {
         return toBroker(first, RequestCode.UPDATE_AND_CREATE_TOPIC, fields, Response.NO_BODY);
     }
 
-    /// Writes the changed topics to one shard. The newly `created` topics are written too, because RocketMQ has
-    /// created them on the first broker only, and a send may have auto-created them with other settings.
+    /// Writes the changed topics to one shard. Topics already sent through `createAtOnce` (`created`) are written
+    /// again: RocketMQ applies that request to one broker only, and a producer may have auto-created the topic with
+    /// other settings.
     private CompletableFuture<Void> putTopics(
             String broker, List<Difference.OfTopic> topics, List<Difference.OfTopic> created) {
         boolean isFirst = broker.equals(calls.brokers().getFirst());
