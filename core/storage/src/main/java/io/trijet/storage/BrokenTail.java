@@ -78,8 +78,8 @@ final class BrokenTail {
         return isTrusted ? length : RecordLayout.HEADER_BYTES;
     }
 
-    /// Returns true if the next record starts inside the invalid record, in the sector of `at`. That proves that
-    /// the invalid record's length field is corrupt.
+    /// Returns true if the sector at position `at` holds the header of the next record, although the invalid record
+    /// claims to extend past it. The invalid record's length field is then corrupt, which rules out a torn write.
     private boolean holdsSuccessor(long at, long recordEnd, int crc) throws IOException {
         long size = Math.min(sectorEnd(at) - at + RecordLayout.HEADER_BYTES, files.available(at));
         var bytes = MemorySegment.ofArray(new byte[(int) size]);

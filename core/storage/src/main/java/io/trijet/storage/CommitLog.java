@@ -124,8 +124,9 @@ public final class CommitLog implements Log {
         }
     }
 
-    /// Clears a closed log's note that it has lost records and must refetch them, because an operator accepts the
-    /// loss. The replica then counts toward the quorum again without them. Returns false if there is no such note.
+    /// Accepts, at an operator's request, that the records which this replica lost to corruption will not be
+    /// refetched. The replica then counts toward the quorum again. The log must be closed. Returns false if no
+    /// records are marked as lost.
     public static boolean acceptLoss(Disk shard) throws IOException {
         var notes = new RecoveryNotes(shard);
         if (notes.damage().isEmpty()) return false;
@@ -266,8 +267,8 @@ public final class CommitLog implements Log {
         }
     }
 
-    /// Advances the durable mark (the stored fsync position) and does the other follow-up work of an fsync. Runs
-    /// after the listener was notified, because only the next startup needs the mark.
+    /// Does the bookkeeping after an fsync, such as saving the fsynced position to disk. Only crash recovery needs
+    /// that position, so the listener is notified before this runs.
     private void afterFsync(LogPoint point) {
         try {
             restartPoint.moveTo(point);

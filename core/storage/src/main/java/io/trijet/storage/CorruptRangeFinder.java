@@ -26,7 +26,7 @@ final class CorruptRangeFinder {
 
     private LogPoint point;
     private long cursor;
-    // Position of the record that is being read, once its end is known.
+    // The position of the record whose payload is being read; `NOWHERE` between records.
     private long record = NOWHERE;
     private long recordEnd;
     private int stored;

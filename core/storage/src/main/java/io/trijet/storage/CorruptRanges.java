@@ -75,9 +75,9 @@ final class CorruptRanges {
         }
     }
 
-    /// Starts to overwrite a corrupt range with `records`. Returns true if a repair is in progress, or false,
-    /// without writing, if they are not the missing records. The range stays listed until the records are durable
-    /// and were read back.
+    /// Starts to overwrite a corrupt range with `records`. Returns false, without writing, if they are not the
+    /// missing records. If another repair is in progress, does nothing and returns true. The range counts as
+    /// corrupt until the records are durable and were read back.
     boolean repair(CorruptRange corruptRange, MemorySegment records) throws IOException {
         if (isRepairing) return true;
         if (!known.contains(corruptRange) || !files.fits(corruptRange, records)) return false;
@@ -157,13 +157,13 @@ final class CorruptRanges {
         if (known.isEmpty()) store(notes::clearSuspect);
     }
 
-    /// Drops the ranges above `end`, where the log is truncated. A range that crosses `end` is found again at the
-    /// next startup, because its position is noted on disk.
+    /// Forgets the corrupt ranges that reach above `end`, where the log is truncated. If part of such a range lies
+    /// below `end`, the next startup finds it again, because its position is saved on disk.
     void truncateTo(long end) {
         if (known.removeIf(corruptRange -> corruptRange.after().position() > end)) publish();
     }
 
-    /// Drops the ranges below the log's new start.
+    /// Forgets the corrupt ranges that start below the log's new start.
     void deleteBelow(long start) {
         if (known.removeIf(corruptRange -> corruptRange.before().position() < start)) publish();
     }

@@ -128,8 +128,8 @@ public final class DataDirectory {
         return take(root, expected, List.of(), holder);
     }
 
-    /// Locks the directory and checks its identity like the other overload, but allows the stored shard list to
-    /// lack trailing shards that are listed in `added`.
+    /// Locks the directory and checks its identity like the other overload. `added` names the shards that were
+    /// added to the running cluster, which may still be missing from the end of the directory's shard list.
     public static Identity take(Disk root, Identity expected, Collection<String> added, String holder)
             throws IOException {
         if (!root.lock(LOCK, holder)) {

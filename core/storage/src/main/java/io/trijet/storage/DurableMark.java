@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// A file that stores up to which position the log is certainly durable. Damage below it is bit rot; above it,
-/// it is a torn tail. The mark also carries terms that the history could not store on a full disk: it is
+/// it may be a torn tail. The mark also carries terms that the history could not store on a full disk: it is
 /// rewritten in place, which needs no free space.
 ///
 /// Two slots, each in its own sector; the valid one with the higher sequence number wins. One slot is rewritten after
@@ -50,8 +50,8 @@ final class DurableMark implements AutoCloseable {
     private static final int START_BYTES = 16;
     private static final int SLOT_DISTANCE = 4096;
     private static final int FILE_BYTES = 2 * SLOT_DISTANCE;
-    /// The maximum number of term start positions in one slot of this file. The stored fsync position does not
-    /// advance while more terms than this are missing from the log's history file.
+    /// The maximum number of term start positions that fit into this file. They are stored here while the disk is
+    /// too full to rewrite the log's history file. If there are more, the saved fsync position stops advancing.
     static final int MAX_RECENT_TERMS = (SLOT_DISTANCE - RECENT_STARTS) / START_BYTES;
 
     /// The content of one of the file's two slots: the point up to which the log is durable, and any terms not yet
@@ -70,7 +70,7 @@ final class DurableMark implements AutoCloseable {
     private int slot;
     /// A newer durable position, to be written once the previous one has been fsynced; null if there is none.
     private @Nullable LogPoint waiting;
-    /// Fires when the written slot must be fsynced; null if nothing is pending.
+    /// The timer for the next fsync of this file; null if none is scheduled.
     private @Nullable Timer timer;
     private boolean fsyncing;
     private boolean closed;
@@ -152,8 +152,8 @@ final class DurableMark implements AutoCloseable {
         return List.of(readSlot(file, 0), readSlot(file, 1));
     }
 
-    /// Reads a slot, or returns empty if it is corrupt. A slot that was never written is valid and has sequence 0,
-    /// which is lower than that of any mark.
+    /// Reads one of the file's two slots, or returns empty if it is corrupt. If the second slot was never written,
+    /// it counts as valid with sequence number 0, so that any written slot takes precedence.
     private static Optional<Slot> readSlot(DiskFile file, int index) throws IOException {
         var bytes = MemorySegment.ofArray(new byte[SLOT_DISTANCE]);
         long offset = (long) index * SLOT_DISTANCE;
@@ -231,8 +231,8 @@ final class DurableMark implements AutoCloseable {
         return point;
     }
 
-    /// Returns true if the stored position can advance, which requires that the terms not yet saved in the log's
-    /// history file fit into one slot of this file.
+    /// Returns true if a new fsync position can be saved. Any term start positions that are missing from the log's
+    /// history file must be saved with it, so this is false if too many are missing.
     boolean canMove() {
         return history.unstoredBelow(Long.MAX_VALUE)
                 .map(recent -> recent.starts().size() <= MAX_RECENT_TERMS)

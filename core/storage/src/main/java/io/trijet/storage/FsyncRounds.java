@@ -16,7 +16,8 @@ import java.util.Optional;
 ///
 /// Owned by the log's lane.
 final class FsyncRounds {
-    /// The maximum number of rounds in flight. Further requests are combined into the next round.
+    /// The maximum number of group commits (rounds of fsyncs) in flight. Further requests are combined into the
+    /// next one.
     static final Tunable MAX_ROUNDS = new Tunable("FsyncRounds.MAX_ROUNDS", 32, 1);
 
     private final StorageContext context;
@@ -30,7 +31,7 @@ final class FsyncRounds {
     private boolean hasDeferredRequest;
     private boolean stopped;
 
-    /// Callbacks for the result, on the lane.
+    /// Callbacks for completed and failed fsyncs, which run on the log's lane (single-threaded executor).
     interface Outcome {
         void reached(LogPoint point);
 
@@ -70,8 +71,8 @@ final class FsyncRounds {
         return generation;
     }
 
-    /// Requests that the log become durable up to `end`, the end of the written bytes. Returns the number of bytes
-    /// that the new round covers, or 0 if earlier rounds cover them or the request is deferred.
+    /// Starts the fsyncs that make the log durable up to `end`, the end of the written bytes. Returns the number of
+    /// bytes that no earlier fsync covers. Returns 0 and defers the request if too many fsyncs are in flight.
     long request(LogPoint end) {
         long requested =
                 waiting.isEmpty() ? persisted.position() : waiting.getLast().position();
@@ -92,7 +93,8 @@ final class FsyncRounds {
         return wanted;
     }
 
-    /// Invalidates the rounds in flight because the log is truncated at `end` or, if `isNewStart`, reset to it.
+    /// Discards the results of the fsyncs in flight, because the log is truncated at `end`. `isNewStart` is true if
+    /// the log is instead reset to be empty at that point.
     void truncateTo(LogPoint end, boolean isNewStart) {
         generation++;
         waiting.clear();

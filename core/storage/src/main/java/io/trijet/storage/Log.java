@@ -34,7 +34,7 @@ public interface Log extends AutoCloseable {
     /// Returns the end of the bytes that survive a power cut (RocketMQ: `flushedWhere`).
     long persistedEnd();
 
-    /// Returns the term, position and checksum of the last record, for comparison with the leader's log.
+    /// Returns the term, end position and checksum of the last record, for comparison with the leader's log.
     LogPoint lastPoint();
 
     /// Returns the `LogPoint` at which the record before `position` ends. `position` must be a record boundary in
@@ -48,8 +48,8 @@ public interface Log extends AutoCloseable {
     /// if there is none.
     Optional<LostRange> damage();
 
-    /// Declares that this replica has refetched all lost records that matter (see `damage`), although its log is
-    /// still shorter than before: the remaining records were never acknowledged.
+    /// Ends the recovery from lost records (see `damage`), because this replica again has every acknowledged
+    /// record. Its log may still be shorter than before, if some of the lost records were never acknowledged.
     void refetched();
 
     /// Returns the corrupt ranges that are still in the log, oldest first. This replica does not count toward the
@@ -81,8 +81,8 @@ public interface Log extends AutoCloseable {
     void startScrubbing();
 
     /// Appends one record and returns the new `end`. `payload` writes its bytes in place and is passed their
-    /// position. A record that does not fit into the segment goes, after padding, to the next one. Nothing is
-    /// written to the file before `write`.
+    /// position. If the record does not fit into the current segment, that segment is padded and the record starts
+    /// the next one. Records are buffered until `write` is called or the buffer is full.
     long append(RecordKind kind, long term, int payloadBytes, Payload payload) throws IOException;
 
     /// Returns true if the log can grow by `bytes`: they fit into preallocated segments, or the disk has free space
@@ -119,12 +119,13 @@ public interface Log extends AutoCloseable {
     /// of this is durable on return. Requires that `recallViews` returned true.
     long truncateTo(long position) throws IOException;
 
-    /// Deletes whole segments that end at or below `position`.
+    /// Deletes the whole segments that end at or below `position`, but never the last fsynced one. Does nothing if
+    /// the disk is too full to save the new start.
     void deleteBelow(long position) throws IOException;
 
-    /// Advances the log's start to `first`, the start of another replica's log. The local record at that position
-    /// may be corrupt. Returns false and changes nothing if `first` is not between the start and the persisted end,
-    /// or if an intact local record contradicts it.
+    /// Deletes the log below `first`, the point at which another replica's log starts. Unlike `deleteBelow`, this
+    /// works even if the local record there is corrupt. Returns false and changes nothing if the point is outside
+    /// the fsynced part of this log, or does not match an intact local record.
     boolean beginAt(LogPoint first) throws IOException;
 
     /// Deletes every segment and resets the log to empty, for a replica that is too far behind. The next record

@@ -26,8 +26,9 @@ record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, Mappe
         return new CorruptRangeFinder(from, until, segments.segmentBytes(), history::termBefore);
     }
 
-    /// Returns a point before `position` from which a scan for corruption can start: the start of a segment whose
-    /// first record is intact, because that record's header identifies its predecessor.
+    /// Returns the nearest point before `position` from which a scan for corruption can start. A scan needs the
+    /// previous record's checksum, which every record header holds. So this is the start of the nearest segment
+    /// whose first record is intact, or else the log's start.
     LogPoint intactPointBefore(long position) {
         for (long at = segments.startOf(position); at > base().position(); at -= segments.segmentBytes()) {
             try {

@@ -171,8 +171,9 @@ final class LogHistory {
         changed(0);
     }
 
-    /// Resets the history for an empty log at `point`. The point's term stays listed although the log has no record
-    /// of it: without it no common prefix with another replica's log could be found until the first record arrives.
+    /// Resets the history for an empty log that starts at `point`. The term of that point is listed although the
+    /// log has no record of it. Replicas compare their term lists to find where their logs match, which would fail
+    /// with an empty list.
     void resetTo(LogPoint point) {
         base = point;
         terms.clear();

@@ -22,7 +22,8 @@ final class LogTail implements AutoCloseable {
     private final Consumer<IOException> failed;
     private final TailBuffer batch;
     private final SegmentPreallocator preallocator;
-    /// The position up to which the log could grow when free space was last measured; reset to 0 by each write.
+    /// The cached result of the last free space check: the position up to which the log can grow. Each write resets
+    /// it to 0.
     private long measuredEnd;
     private long lastTerm;
     private long copiedConfigurations;

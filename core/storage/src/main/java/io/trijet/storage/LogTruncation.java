@@ -8,9 +8,9 @@ import java.lang.foreign.MemorySegment;
 
 /// Truncates the log so that no crash can bring the tail back.
 ///
-/// First copies the tail to `diverged/`, then lowers the durable mark, so that nothing above the truncation point
-/// counts as damage, then deletes the bytes from the end backwards. Each step is durable before the next, so a crash
-/// leaves the whole old tail, a prefix of it, or none of it.
+/// First copies the tail to `diverged/`. Then lowers the durable mark, so that nothing above the truncation point
+/// counts as damage. Then deletes the later segments, and zeroes the truncated bytes in the last remaining one. Each
+/// step is durable before the next, so a crash leaves the whole old tail, a prefix of it, or none of it.
 final class LogTruncation {
     private static final Tunable CHUNK_BYTES = new Tunable("LogTruncation.CHUNK_BYTES", 1 << 16, 512);
 

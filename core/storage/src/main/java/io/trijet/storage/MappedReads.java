@@ -102,10 +102,12 @@ final class MappedReads {
         return records(segment, position, room, whole);
     }
 
-    /// Returns the length of the longest prefix of whole records that fits into `maxBytes`, or the size of the
-    /// first record if that is larger. `room` is the number of bytes available; `bytes` must contain at least the
-    /// first `maxBytes` of them, and at least one header. An invalid length ends the scan and is left for the
-    /// view's reader to detect.
+    /// Returns the total size of the leading whole records that fit into `maxBytes`, or the size of the first
+    /// record if even that does not fit. The scan stops at an invalid length field, which the reader of the records
+    /// detects later.
+    ///
+    /// `room` is the number of log bytes available. Only the first `maxBytes` of them, and at least one header,
+    /// need to be loaded into `bytes`.
     static long wholeRecords(MemorySegment bytes, long room, long maxBytes) {
         assert bytes.byteSize() >= Math.min(room, maxBytes)
                 : "only " + bytes.byteSize() + " of " + Math.min(room, maxBytes) + " bytes are loaded";

@@ -82,9 +82,9 @@ final class Recovery {
         return new Recovered(segments, end, corruptRanges);
     }
 
-    /// Saves the term history and advances the durable mark (the stored fsync position) to `end`. If the disk is
-    /// too full for the history, the new terms go into the mark's file. If they do not fit there, the mark stays
-    /// unchanged, and the next startup recovers the same tail again.
+    /// Saves the terms' start positions, and records that the log is fsynced up to `end`. On a full disk, the new
+    /// terms are stored in the preallocated `DurableMark` file instead of the history file. If they do not fit
+    /// there either, nothing is recorded, and the next startup repeats the recovery.
     private void moveMark(LogPoint end) throws IOException {
         try {
             history.save();
@@ -229,9 +229,11 @@ final class Recovery {
         return scan.step().isEmpty() ? Optional.empty() : scan.step();
     }
 
-    /// Records a corrupt tail above the stored fsync position as lost, and saves it if the disk has room. That
-    /// position lags behind the actual fsyncs, so the tail may have been acknowledged, and a replica that forgot it
-    /// could elect a leader that lacks it. A log without replicas only reports the loss.
+    /// Handles a log tail that is corrupt rather than torn: marks it as lost, so that it is refetched, and copies
+    /// it to `diverged/` if there is space. Without replicas, nothing is marked for refetching.
+    ///
+    /// The tail may have been acknowledged, because the saved fsync position lags behind the actual fsyncs. If this
+    /// replica dropped it silently, it could vote for a leader that lacks acknowledged records.
     private void noteDamagedTail(LogPoint good, DamagePolicy policy) throws IOException {
         try (var files = files()) {
             var tail = new BrokenTail(files, good.position());
@@ -332,9 +334,11 @@ final class Recovery {
         context.meter().add(StorageMetric.RECOVERED_BYTES, end - from);
     }
 
-    /// Zeroes the bytes after `end`, and returns true if any needed it. Writes whole pages, because an unreadable
-    /// page cannot be partially overwritten; if `end` is in such a page, starts where the unreadable part starts.
-    /// After a torn tail it checks the whole segment, because stale bytes would later look like corruption.
+    /// Zeroes leftover bytes after the log's end, which would later look like corruption. Returns true if there
+    /// were any. After a torn write the whole rest of the segment is checked, otherwise only the part near `end`.
+    ///
+    /// An unreadable page cannot be partially overwritten, so whole pages are written. If `end` lies in such a
+    /// page, zeroing begins at the first unreadable byte.
     private boolean zeroAfter(Segments segments, long end, boolean isTorn) throws IOException {
         var found = segments.at(end);
         if (found.isEmpty()) return false;

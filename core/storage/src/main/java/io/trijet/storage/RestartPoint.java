@@ -6,7 +6,7 @@ import java.io.IOException;
 /// Stores the state from which recovery starts: the log's history, and the durable mark.
 ///
 /// On a full disk the mark carries the terms that the history cannot store. If there are too many, the mark does not
-/// advance; damage above it is then treated as a torn tail. Owned by the log's lane.
+/// advance; recovery then truncates the log at any damage above it. Owned by the log's lane.
 final class RestartPoint {
     /// The minimum free space for saving the log's history file. With less, saving is skipped, because a failed
     /// write would stop the node.
@@ -44,8 +44,8 @@ final class RestartPoint {
         if (mark.canMove() && hasRoomForMark()) mark.setDurably(persisted);
     }
 
-    /// Stores `first`, in the segment at `firstSegment`, as the log's new start. Fsyncs the durable mark (the
-    /// stored fsync position) first, so that the start is never above the mark after a power failure.
+    /// Saves `first` as the log's new start; `firstSegment` is the position of its segment. The fsynced position is
+    /// saved beforehand, so that recovery after a power failure never finds it below the start.
     void beginAt(LogPoint first, long firstSegment, LogPoint persisted) throws IOException {
         assert first.position() <= persisted.position()
                 : "new start " + first + " above the persisted end " + persisted;

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class ScrubPace {
     private final AtomicLong freeAtNanos = new AtomicLong(Long.MIN_VALUE);
 
-    /// Reserves `stepNanos` of the shared time budget for one step, and returns how long the scrubber must wait
-    /// before its next step.
+    /// Charges one read to the shared rate limit, and returns how long the scrubber must wait before its next read.
+    /// `stepNanos` is the read's size divided by the configured rate.
     long pauseAfter(long nowNanos, long stepNanos) {
         return freeAtNanos.updateAndGet(free -> Math.max(free, nowNanos) + stepNanos) - nowNanos;
     }

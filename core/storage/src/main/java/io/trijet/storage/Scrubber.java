@@ -62,8 +62,8 @@ final class Scrubber {
     private final class Schedule {
         boolean isRunning;
         long dueNanos;
-        /// The number of completed full scans (`passes`) at the start of the current scan; the next field holds
-        /// it for the last complete scan.
+        /// The number of the scrubber pass in which the current scan began. `completeIn` is the number of the
+        /// pass in which the last finished scan began.
         long begunIn;
 
         long completeIn = -1;
@@ -77,8 +77,8 @@ final class Scrubber {
             begunIn = passes;
         }
 
-        /// Ends the current scan. Increments `passes` once both the log and the additional registered files
-        /// were read in full since the last increment.
+        /// Ends the current scan and schedules the next. The log and the additional files are scanned
+        /// independently, so a pass is counted only once both have been read in full since the previous pass.
         void end(long now) {
             isRunning = false;
             dueNanos = now + config.passEvery().toNanos();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class PendingAppends {
     private static final Tunable FIRST_CAPACITY = new Tunable("PendingAppends.FIRST_CAPACITY", 1024, 1);
 
-    /// The number of extra records that `hasReserve` allows beyond the limit.
+    /// The number of small periodic records that are still accepted once the limit on pending records is reached.
     static final int RESERVE_COUNT = 4096;
 
     private static final long MAX_OVERDUE_NANOS = 30_000_000_000L;
@@ -43,8 +43,8 @@ public final class PendingAppends {
                 context.tuning());
     }
 
-    /// Creates the queue. `isBackedUp` tests the oldest record's deadline to decide whether new records are
-    /// rejected.
+    /// Creates the queue. The predicate `isBackedUp` receives the oldest record's deadline, and returns true if
+    /// that record is so overdue that new ones must be rejected.
     PendingAppends(int maxCount, long maxBytes, LongPredicate isBackedUp, Tuning tuning) {
         this.maxCount = maxCount;
         this.maxBytes = maxBytes;
@@ -71,9 +71,11 @@ public final class PendingAppends {
         return count > 0 && isBackedUp.test(deadlines[head]);
     }
 
-    /// Returns whether the oldest pending record is so far past its deadline that new records must be rejected. In
-    /// `raft` mode records never expire, so the leader retains requests that their senders have abandoned and
-    /// resent. This check bounds their memory that the budget does not track, such as cancelled gRPC calls.
+    /// Returns whether new records must be rejected because the oldest uncommitted one is overdue: by 30 s, or at
+    /// all if request memory is exhausted.
+    ///
+    /// In `raft` mode pending records never time out, so requests pile up when clients give up and resend. The
+    /// memory budget alone cannot bound them, because it does not track everything, such as cancelled gRPC calls.
     private static boolean isTooLate(long overdueNanos, MemoryBudget memory) {
         return overdueNanos >= MAX_OVERDUE_NANOS || (overdueNanos >= 0 && !memory.hasRoom(MemoryShare.REQUESTS, 0));
     }
@@ -92,7 +94,7 @@ public final class PendingAppends {
         bytes += size;
     }
 
-    /// Completes all records that end at or below `safeEnd` with `SAFE`.
+    /// Completes all records that end at or below the high watermark, `safeEnd`, as committed.
     void safe(long safeEnd, LongConsumer deadlinesMet) {
         while (count > 0 && ends[head] <= safeEnd) {
             if (sizes[head] > 0) deadlinesMet.accept(deadlines[head]);

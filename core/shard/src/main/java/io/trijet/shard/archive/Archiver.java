@@ -36,10 +36,11 @@ import org.slf4j.LoggerFactory;
 /// Moves the oldest kept messages to the archive once they take too much space, and drops expired ones from the
 /// archive.
 ///
-/// Owned by the shard's lane. The leader logs an object's name as released, uploads a file to that object, and then
-/// logs that the archive has the file. Only once that is committed do replicas delete their local files
-/// (`KeptArchive`), each after it has seen the object. So after any failure the log names every object that the shard
-/// has stored, and `ObjectDeleter` deletes those that belong to no file.
+/// Owned by the shard's lane. The leader first logs an object's name as *released*, which schedules it for deletion. It
+/// then uploads a file to that object, and logs that the archive has the file, which cancels the deletion. Only once
+/// that is committed do replicas delete their local files (`KeptArchive`), each after it has seen the object. So after
+/// any failure the log names every object that the shard has stored, and `ObjectDeleter` deletes those that belong to
+/// no file.
 ///
 /// Below feature level 4 nothing can be released: files are stored, and none is dropped or deleted.
 public final class Archiver {
@@ -74,7 +75,8 @@ public final class Archiver {
     /// True while an upload is in flight, or its log record is pending.
     private boolean isStoring;
 
-    /// The archive's file count and end position at the last full check, and the time of that check.
+    /// The archive's file count when it was last checked for expired and lost files. The next two fields hold its
+    /// end position then, and the time of the check.
     private int seenCount;
 
     private long seenEnd;
@@ -85,8 +87,8 @@ public final class Archiver {
 
     private long backoffUntilNanos;
 
-    /// The object name that all attempts to upload one file share. Valid only during the leadership that started at
-    /// log position `leadsFrom`.
+    /// The object name chosen for a file's upload, which retries of the upload reuse. It is valid only in the
+    /// leader term that chose it; `leadsFrom` is the log position at which that term began.
     private record Reservation(String object, long leadsFrom, long from, long to, int checksum) {
         boolean isFor(KeptArchive.Upload upload, long currentLeadsFrom) {
             return leadsFrom == currentLeadsFrom
@@ -106,9 +108,9 @@ public final class Archiver {
         deleter = new ObjectDeleter(context, sources.machine, names, this::graceMillis);
     }
 
-    /// Returns the longest grace period (the delay before an unused object is deleted) configured on any node. It
-    /// is unlimited until the settings are known to be current, because a node that was down may have missed an
-    /// increase.
+    /// Returns how long an unused object is retained before it is deleted: the longest grace period configured on
+    /// any node. The result is unlimited until this node has the current settings, because the period may have been
+    /// raised while the node was down.
     private long graceMillis() {
         return sources.knowsSettings.getAsBoolean()
                 ? sources.retention.agreement().largest(ComparedSetting.ARCHIVE_GRACE)
@@ -138,7 +140,8 @@ public final class Archiver {
         return sources.level.current() >= FeatureLevel.OWNERSHIP;
     }
 
-    /// Returns whether a full check is due: once per retention interval, and after each change of the archive.
+    /// Returns whether it is time to check the archive for expired and lost files. That happens once per retention
+    /// interval, and after each change of the archive.
     private boolean isDue(int count, long end) {
         long now = context.clock().nanos();
         boolean isSame = count == seenCount && end == seenEnd;

@@ -48,7 +48,8 @@ final class ObjectDeleter {
         machine.propose(new StateChange.ObjectsReleased(context.clock().wallMillis(), objects), whenKnown);
     }
 
-    /// Starts a round of deletions. Spares `reserved`, the object to which this leader may still upload a file.
+    /// Starts deleting the unused objects whose grace period has passed. Skips the object named by `reserved`,
+    /// because this leader may still upload a file to it.
     void deleteDue(ObjectStorage archive, Optional<String> reserved) {
         if (inFlight > 0) return;
         var done = new ArrayList<String>();
@@ -98,7 +99,7 @@ final class ObjectDeleter {
                 if (--inFlight == 0) forget(done);
             }
 
-            // Leaves the object marked as released, so that a later round retries the deletion.
+            // Leaves the object scheduled for deletion, so that a later round retries it.
             @Override
             public void failed(IOException why) {
                 logger.warn(

@@ -17,11 +17,10 @@ record ObjectNames(String prefix) {
         return prefix + String.format(Locale.ROOT, "%020d-%020d-%016x", from, to, randomness.nextLong());
     }
 
-    /// Returns whether an object name found in the shard's log belongs to this cluster, rather than to a cluster
-    /// whose backup was restored here.
+    /// Returns whether this cluster created the object, as opposed to a cluster whose backup was restored here.
     ///
-    /// Valid only for names from the log: the name's prefix alone does not prove ownership, because clusters with
-    /// equal configurations have equal ids.
+    /// The name must come from this shard's log. For any other name a matching prefix proves nothing, because
+    /// identically configured clusters have the same cluster id.
     boolean isOwn(String loggedName) {
         return loggedName.startsWith(prefix);
     }

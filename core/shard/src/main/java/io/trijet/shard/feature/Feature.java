@@ -22,9 +22,9 @@ public interface Feature {
     /// derived from the old state.
     default void rebuilt() {}
 
-    /// Called when the node starts to shut down. The feature must respond to its long polls now: closing their
-    /// connection is not enough, because a Java client ignores the closing of a connection that it has left after
-    /// `GO_AWAY`.
+    /// Called when the node starts to shut down. The feature must respond to its pending long polls now. Closing
+    /// their connections would not end them: after `GO_AWAY` the Java client switches to a new connection, and
+    /// ignores the closing of the old one.
     default void draining() {}
 
     /// Called once a second after the shard has started.

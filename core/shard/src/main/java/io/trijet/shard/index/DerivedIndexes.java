@@ -72,7 +72,7 @@ public final class DerivedIndexes implements AutoCloseable {
         for (var part : parts) part.index.flushStep();
     }
 
-    /// Makes each index free the memory that exceeds its part of the budget.
+    /// Makes each index free memory if it uses more than its share of the memory budget.
     public void trim() throws IOException {
         for (var part : parts) part.index.trim();
     }
@@ -87,7 +87,8 @@ public final class DerivedIndexes implements AutoCloseable {
         for (var part : parts) part.index.deleteBelow(position);
     }
 
-    /// Resets all indexes to empty at `position`, initialized from the checkpoint's data about earlier messages.
+    /// Clears all indexes, so that indexing resumes at `position`. The checkpoint supplies what they need to know
+    /// about earlier messages, such as each queue's next offset.
     public void restart(long position, StateSnapshot checkpoint) throws IOException {
         for (var part : parts) part.feeder.restart(position, checkpoint);
     }

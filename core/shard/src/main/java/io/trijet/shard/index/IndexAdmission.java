@@ -22,8 +22,8 @@ public record IndexAdmission(
     /// The minimum encoded size of a key: one character and a separator.
     private static final int MIN_KEY_BYTES = 2;
 
-    /// Returns the error response, or null if the messages are admitted. `target` is the queue from which they will
-    /// be consumed, even if they are delayed or transactional.
+    /// Returns an error response if there is not enough memory to index the messages, otherwise null. `target` is
+    /// their final queue, not the internal one in which delayed or transactional messages wait.
     public @Nullable Response rejection(QueueKey target, List<MessageDraft> drafts, long payloadBytes) {
         long max = indexes.maxKeysPerRecord(smallestHeapBytes.getAsLong());
         if (payloadBytes > MIN_KEY_BYTES * max && MessageKeys.exceed(drafts, max))

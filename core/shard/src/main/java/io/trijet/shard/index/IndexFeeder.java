@@ -12,12 +12,14 @@ public interface IndexFeeder {
     /// Called when the record at `record` deletes a topic.
     default void topicDeleted(String topic, long record) throws IOException {}
 
-    /// Called when the record at `record` sets the position from which the topic's messages are served to `start`.
+    /// Called when the log record at position `record` changes a topic's start: its messages below the log position
+    /// `start` are no longer served.
     default void topicBegins(String topic, long start, long record) throws IOException {}
 
     /// Called when the record at `record` sets the log start to `start`.
     default void logBegins(long start, long record) throws IOException {}
 
-    /// Resets the index to empty at `position`, initialized from the checkpoint's data about earlier messages.
+    /// Clears the index, so that indexing resumes at `position`. The checkpoint supplies what the index needs to
+    /// know about earlier messages, such as each queue's next offset.
     void restart(long position, StateSnapshot checkpoint) throws IOException;
 }

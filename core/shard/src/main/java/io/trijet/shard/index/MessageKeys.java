@@ -43,8 +43,8 @@ public final class MessageKeys implements IndexFeeder {
         forEach(message.properties(), key -> add(key, message));
     }
 
-    /// Returns whether the messages would add more than `max` index entries. Assumes that each already has a unique
-    /// key.
+    /// Returns whether the messages would add more than `max` entries to the key index: one for each message's
+    /// unique key, and one for each of its other keys.
     static boolean exceed(List<MessageDraft> drafts, long max) {
         long[] count = {drafts.size()};
         Consumer<String> counter = _ -> count[0]++;

@@ -47,8 +47,9 @@ public final class TimerCounter {
     /// The shard components that the counter reads.
     public record Sources(TimerIndex index, Log log, ConsumeQueues queues, MessageFinder finder) {}
 
-    /// The destination and size under which a delayed message is counted. The pending message, its copies and the
-    /// delivered message all yield the same entry, so a delivery can be subtracted without reading the log.
+    /// One delayed message's contribution to the totals: its destination and its size. The values are the same
+    /// whether they are computed from the pending message, a copy of it, or the delivered message. On delivery the
+    /// totals can therefore be reduced without reading the original from the log.
     private record Entry(TimerTally.Destination destination, long bytes) {
         static Entry of(IndexedMessage message) {
             return of(message.queue().topic(), message.sysFlag(), message.size(), message.properties());
@@ -103,16 +104,17 @@ public final class TimerCounter {
         tally.add(entry.destination, entry.bytes);
     }
 
-    /// Subtracts a finished timer from the totals. `ending` is the message that finished it: the delivered message,
-    /// a re-appended copy, or a recall marker. A marker lacks the destination and size, so the original is then
-    /// read.
+    /// Subtracts a delayed message that is no longer pending from the totals. `ending` is the later message that
+    /// delivered, replaced or recalled it, and normally supplies its destination and size. For a recall, these are
+    /// read from the original message.
     void done(TimerKey timer, IndexedMessage ending) {
         if (corrupt.remove(timer)) {
             if (cursor == null) complete();
         } else if (isCounted(timer)) {
             boolean isRecall = !ending.properties().contains(PropertyNames.REAL_TOPIC);
             var entry = isRecall ? read(timer) : Optional.of(Entry.of(ending));
-            // A message that the log no longer has may have been skipped by the count.
+            // If retention has deleted the message, the scan may never have counted it, so recount instead
+            // of subtracting.
             if (entry.isEmpty() || !isInLog(timer) || !remove(timer, entry.get())) recount();
         }
     }
@@ -121,8 +123,9 @@ public final class TimerCounter {
         return isForDeletedTopic(timer, entry) || tally.remove(entry.destination, entry.bytes);
     }
 
-    /// Subtracts a deleted topic's timers from the totals. During a log replay, recounts all timers instead,
-    /// because the index may be past the deletion record and hold timers for a new topic of the same name.
+    /// Subtracts a deleted topic's delayed messages from the totals. If the deletion is only being replayed,
+    /// recounts everything instead: the topic may have been recreated since, and its new messages must stay
+    /// counted.
     void topicDeleted(String topic, long record) {
         if (record < sources.index.position() || !tally.removeAll(topic)) recount();
     }

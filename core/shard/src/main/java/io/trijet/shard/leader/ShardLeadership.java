@@ -28,8 +28,8 @@ public final class ShardLeadership {
 
     private final ArrayDeque<PendingCheck> queries = new ArrayDeque<>();
 
-    /// A `whenCertain` call that waits for the indexes to reach `position`, the high watermark at the time when
-    /// leadership in `term` was confirmed.
+    /// A linearizable read (`whenCertain`) that is waiting for indexing to catch up. `position` is its read index:
+    /// the high watermark at the moment when this node confirmed that it leads in `term`.
     private record PendingCheck(long term, long position, Runnable then, Runnable otherwise) {}
 
     /// Creates the instance. `indexedEnd` supplies the position that every index has reached.
@@ -48,9 +48,8 @@ public final class ShardLeadership {
         return appender.isOpen();
     }
 
-    /// Returns whether the first record of the latest term is committed and indexed. Until then, a leader may not
-    /// know how much of its predecessor's log, or of its own before a restart, was committed and visible to
-    /// clients.
+    /// Returns whether the first record of the latest term is committed and indexed. Until then, a new or restarted
+    /// leader may not know which records of earlier terms were already committed and visible to clients.
     public boolean isTermSafe() {
         var terms = log.terms();
         return !terms.isEmpty() && indexedEnd.getAsLong() > terms.getLast().position();
@@ -73,8 +72,8 @@ public final class ShardLeadership {
                 otherwise);
     }
 
-    /// Completes the pending `whenCertain` calls that can now be decided. Called when the indexes advance or
-    /// leadership changes.
+    /// Completes the waiting `whenCertain` calls for which indexing has caught up, and fails those whose leadership
+    /// has ended. Called when the indexes advance or leadership changes.
     public void completeChecks() {
         for (var first = queries.peek(); first != null; first = queries.peek()) {
             boolean leads = replication.leadership() instanceof Leadership.Leading(long term) && term == first.term;

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. A checkpoint holds the state and the queues as of the safe end. Both are immutable, so it
 /// is written in small steps, whatever its size, while the shard continues. A large one is never on the heap.
 public final class Checkpointer {
-    /// The number of elements written before yielding the lane, which takes well under a millisecond.
+    /// The number of state entries written in one step, before other tasks get to run. A step takes well under a
+    /// millisecond.
     private static final Tunable STEP_ELEMENTS = new Tunable("Checkpointer.STEP_ELEMENTS", 500, 1);
 
     /// The number of bytes buffered before they are moved to the spool (temporary storage for the encoded

@@ -24,11 +24,11 @@ import java.util.stream.Stream;
 /// neither toward `retention-size` nor toward early deletion, and never cause other messages to be deleted. Owned by
 /// the shard's lane.
 public final class DelayedSpace {
-    /// Pending delayed messages are copied to the log's end only if that frees a whole segment, or at least their
-    /// total size divided by this value.
+    /// The threshold below which deleting old segments is not worth copying their pending delayed messages. The
+    /// log's other data must amount to at least 1/16 of the size of these messages, or to a whole segment.
     private static final int WORTHWHILE_FRACTION = 16;
-    /// The divisor that limits re-appended copies of delayed messages to 1/4 of the free disk space while their
-    /// originals still exist.
+    /// The share of the free disk space, 1/4, that may be used to copy pending delayed messages out of segments
+    /// that are about to be deleted.
     private static final int COPIES_FRACTION = 4;
 
     private final ShardContext context;
@@ -59,15 +59,17 @@ public final class DelayedSpace {
                 + "; raise it, or wait until some are delivered");
     }
 
-    /// Returns whether due messages may be delivered although sends are rejected; see
+    /// Returns whether due messages may be delivered although the disk is too full for sends; see
     /// `ClusterDisks.mayDeliverOnFullDisk`.
     public boolean mayDeliverOnFullDisk() {
         return cluster.disks().mayDeliverOnFullDisk();
     }
 
-    /// Returns the position below which pending delayed messages are re-appended before the log start moves to
-    /// `start`. A position above `start` saves later index scans, but the originals that stay in the log then count
-    /// toward the retention limits, so it is chosen only far from any limit.
+    /// Returns the position up to which pending delayed messages should be copied to the log's end, before the log
+    /// is deleted below `start`.
+    ///
+    /// Copying beyond `start` saves later scans of the timer index, but stores those messages twice for a while. It
+    /// is therefore done only if the log has no effective size limit and the disk has plenty of space.
     public long copyBelow(long start) {
         var limits = cluster.limits();
         if (limits.maxBytes() < diskBytes) return start;
@@ -83,9 +85,11 @@ public final class DelayedSpace {
         cluster.disks().measuredDelayed(context.number(), tally.counted().bytes() / total, maxBytes() / total);
     }
 
-    /// Returns an upper bound on the log space that pending delayed messages take, or the whole log's size while
-    /// they are still being counted. Includes worst-case estimates for corrupt messages and for the padding at each
-    /// segment's end, which is always shorter than the message that did not fit.
+    /// Returns an upper bound on the log space that pending delayed messages take. While they are still being
+    /// counted, this is the size of the whole log.
+    ///
+    /// The bound assumes the worst case for corrupt messages, whose size is unknown, and for padding, which can
+    /// waste up to one message's size per segment.
     long maxBytes() {
         var uncounted = tally.uncounted();
         if (uncounted.isEmpty()) return logBytes();
@@ -96,17 +100,18 @@ public final class DelayedSpace {
         return bytes + bytes / Math.max(largest, segmentBytes() - largest) * largest + corruptBytes;
     }
 
-    /// Returns `limits` with the size limit raised by the size of the pending delayed messages, so that it applies
-    /// only to other messages. Records that are not indexed yet are assumed to be pending messages.
+    /// Returns the retention limits, adjusted so that pending delayed messages do not count toward the log's size
+    /// limit. To be safe, all records that are not indexed yet are treated as such messages.
     Retention.Limits widen(Retention.Limits limits) {
         long extra = maxBytes() + Math.max(0, log.end() - index.position());
         long max = Math.min(limits.maxBytes(), Long.MAX_VALUE - extra) + extra;
         return new Retention.Limits(limits.keep(), max, limits.earlyPercent(), limits.rejectPercent());
     }
 
-    /// Returns the position below which the log may be deleted in one step, such that the re-appended copies of its
-    /// pending delayed messages fit on the disk. A log that consists almost entirely of pending messages is not
-    /// deleted, whatever its age.
+    /// Returns the highest position up to which retention may delete the log in one step. Pending delayed messages
+    /// in the deleted part must first be copied to the log's end, and the copies must fit on the disk.
+    ///
+    /// If the log holds almost nothing else, deleting would free too little space, so this returns the log's start.
     long deletableBelow() {
         long bytes = maxBytes();
         boolean isFutile = logBytes() - bytes < Math.min(segmentBytes(), bytes / WORTHWHILE_FRACTION);
@@ -120,9 +125,9 @@ public final class DelayedSpace {
                 log.startPosition() + roomBytes, log.segments().getFirst().end());
     }
 
-    /// Returns the position below which the log may be deleted, whatever its age, to reclaim the space of delayed
-    /// messages that were already delivered. Applies only while pending delayed messages cause disk pressure, and
-    /// never deletes a message outside the internal delay topics.
+    /// Returns the position up to which the log may be deleted early, because delayed messages are filling the
+    /// disk. Such messages still take space after their delivery, and this reclaims it. The range never includes a
+    /// message outside the internal delay topics. Returns the log's start if nothing should be deleted.
     long spentBelow(long needed, boolean isDiskFull) {
         long start = log.startPosition();
         var pending = tally.counted();

@@ -34,9 +34,9 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
     private final Supplier<? extends Catalog> catalog;
     private final InheritedRetention inherited;
 
-    /// A request to count the messages in the records `[from, to)`, except in topics whose own retention exceeds
-    /// `logMillis`. `keepsHeirs` is true if the retention that retries and similar messages inherit from other
-    /// topics (`InheritedRetention`) covers the whole log.
+    /// A request to count the messages that would be deleted if the log's retention were shortened to `logMillis`.
+    /// They lie in the log range `[from, to)`. Topics with a longer retention of their own are not counted. If
+    /// `keepsHeirs` is true, neither are unconsumed retries and similar messages; see `InheritedRetention`.
     private record Query(long from, long to, long logMillis, boolean keepsHeirs, QueryCaller<Long> answer) {}
 
     public DeletionCount(

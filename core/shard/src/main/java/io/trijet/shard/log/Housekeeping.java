@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
 public final class Housekeeping {
     private static final Logger logger = LoggerFactory.getLogger(Housekeeping.class);
     private static final long RESERVED_BYTES = 1 << 16;
-    /// The number of index write steps per second while retention waits for the indexes. Arriving messages normally
-    /// drive these writes, so an idle log depends on this.
+    /// The number of index flush steps per second while unflushed indexes block log deletion. Flushing is normally
+    /// triggered by new messages, so without these steps an idle log could never be deleted.
     private static final int INDEX_PIECES_PER_SECOND = 32;
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
@@ -77,13 +77,14 @@ public final class Housekeeping {
     private long reclaimableBytes;
     private long retainedNanos;
     private boolean hasRetained;
-    /// The log start in the last `LOG_START` record that this node appended since it became the leader at position
-    /// `leadsFrom`. Records from an earlier leadership do not count, because they may have been truncated.
+    /// The latest log start that this node has proposed, in a `LOG_START` record, during its current term as
+    /// leader. It is reset to 0 in each new term, because the record may have been truncated in between.
     private long loggedStart;
     private long leadsFrom;
     private long wantedStart;
-    /// The proposed log start that is waiting for approval by `mayBeginAt`. It stays fixed while it waits;
-    /// otherwise it would keep advancing on a busy log and never be approved.
+    /// The next log start, while the precondition for deleting up to it (`mayBeginAt`) is not yet met; otherwise
+    /// `Long.MAX_VALUE`. The same position is retried, because on a busy log a moving target might never meet the
+    /// precondition.
     private long awaitedStart = Long.MAX_VALUE;
     /// The log position of the state snapshot from which the shard started.
     private long stateFrom;
@@ -186,23 +187,25 @@ public final class Housekeeping {
         wantedStart = Math.max(wantedStart, position);
     }
 
-    /// Initializes retention from the state at `position`, whose log start is `start`. Nothing is deleted until the
-    /// indexes reach `position`, because they may not yet know which topics have a longer retention.
+    /// Initializes retention from a checkpoint that was taken at `position` and records the log start `start`.
+    /// Nothing is deleted until indexing has reached the checkpoint. Before that, the indexes may not know which
+    /// topics have messages that must be saved from deletion.
     public void begin(long position, long start) {
         stateFrom = position;
         wantedStart = start;
         unsynced.restart(position);
     }
 
-    /// Called when the log is truncated at `position`. Discards a requested log start above `position`. Such a
-    /// start is possible after data loss, and would otherwise cause future records to be deleted.
+    /// Called when the log is truncated at `position`. After data loss, a pending deletion may reach beyond the
+    /// log's new end. It is cancelled, because it would delete the new records that are written there.
     public void truncated(long position) {
         forgetCopies();
         unsynced.restart(position);
         if (wantedStart > position) wantedStart = sources.log.startPosition();
     }
 
-    /// Returns the highest log start that this replica has read from a `LOG_START` record.
+    /// Returns the position below which the leader has ordered the log to be deleted, according to this replica's
+    /// checkpoint and `LOG_START` records.
     long wantedStart() {
         return wantedStart;
     }
@@ -287,7 +290,8 @@ public final class Housekeeping {
         long position = Math.min(nextStart(), awaitedStart);
         awaitedStart = Long.MAX_VALUE;
         if (position <= Math.max(loggedStart, sources.log.startPosition())) return;
-        // An earlier leader's start still applies. With a lower one, retries between the two would not be kept.
+        // Never log a start below that of an earlier leader. Replicas delete up to the higher start anyway, and
+        // the retry messages between the two would not be saved.
         if (position < wantedStart) return;
         if (!mayBeginAt.test(position)) {
             awaitedStart = position;
@@ -302,8 +306,8 @@ public final class Housekeeping {
         logger.info("retention start={} was={} node={}", position, sources.log.startPosition(), config.self());
     }
 
-    /// Returns the highest possible new log start. If only unwritten index entries hold it back, requests that they
-    /// be written, so that a later retention check can delete more.
+    /// Returns the position up to which retention can delete the log now. If unflushed indexes prevent deleting
+    /// more, schedules their flush, so that a later check can go further.
     private long nextStart() {
         long needed = Math.min(sources.checkpoints.durablePosition(), sources.replication.lowestNeeded());
         needed = Math.min(needed, sources.indexes.oldestReferred());
@@ -347,7 +351,8 @@ public final class Housekeeping {
     }
 
     private void deleteBelow(long position, long start) throws IOException {
-        // After a crash, the records that say what is kept must be indexed before anything is served.
+        // Save the high watermark, so that after a crash the topics' start positions are indexed again before
+        // any message is served.
         if (sources.keeper.keptBytes() > 0) sources.replication.saveSafeEnd();
         sources.log.deleteBelow(position);
         long kept = sources.log.startPosition();
@@ -356,7 +361,8 @@ public final class Housekeeping {
         context.meter().add(BrokerMetric.LOG_BYTES_DELETED, kept - start);
     }
 
-    /// Resumes deletion after the messages that outlive the log have been copied.
+    /// Resumes deleting old segments, once their messages with a longer retention have been copied to separate
+    /// files.
     private void resumeDeletion() {
         try {
             delete();
@@ -365,15 +371,15 @@ public final class Housekeeping {
         }
     }
 
-    /// Aborts any copying of messages that must outlive the log, because the log or its indexes were truncated or
-    /// replaced.
+    /// Aborts any copying of long-retention messages out of the log. Called when the log or its indexes were
+    /// truncated or replaced.
     public void forgetCopies() {
         sources.archive.forget();
         sources.keeper.forget();
     }
 
-    /// Suspends work on the messages retained beyond the commit log until a leader sends the replicated state,
-    /// which determines the topics to retain.
+    /// Suspends the maintenance of long-retention messages, which are stored outside the log, until a leader sends
+    /// a snapshot. Without the replicated state, this replica does not know which topics to retain.
     public void awaitState() {
         sources.archive.forget();
         sources.keeper.awaitState();

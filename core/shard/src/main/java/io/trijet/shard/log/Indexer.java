@@ -36,7 +36,8 @@ public final class Indexer {
     private static final Tunable FIRST_STEP_BYTES = new Tunable("Indexer.FIRST_STEP_BYTES", 1 << 18, 64);
 
     private static final Tunable STEP_BYTES = new Tunable("Indexer.STEP_BYTES", 1 << 16, 64);
-    /// The value of `stateEnd` on the leader, whose state already includes every record in the log.
+    /// The sentinel for `stateEnd` which means that the indexer applies no state changes. It is used on the leader,
+    /// which applies each change when it appends it.
     private static final long ALL = Long.MAX_VALUE;
 
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
@@ -85,7 +86,8 @@ public final class Indexer {
         return walked;
     }
 
-    /// Returns whether all committed records are indexed and no tail scan is in progress.
+    /// Returns whether all committed records are indexed and, on a new leader, the uncommitted ones have been
+    /// scanned.
     boolean isCaughtUp() {
         return walked >= safeEnd && whenScanned == null;
     }
@@ -103,7 +105,8 @@ public final class Indexer {
         if (!stepPosted) step(firstStepBytes);
     }
 
-    /// Starts or restarts with the state as of `statePosition`. Indexing begins with the next call of `safe`.
+    /// Resets the indexer after the state was loaded or rolled back. The state reflects the log up to
+    /// `statePosition`. Indexing resumes when the high watermark is next reported to `safe`.
     public void restart(long statePosition) {
         forgetTail();
         stateEnd = statePosition;
@@ -202,8 +205,8 @@ public final class Indexer {
         targets.indexes.fedTo(walked);
     }
 
-    /// Scans the next part of a new leader's uncommitted log tail. Of the records below `scanTo`, only the first
-    /// record of the new term may not have been written to the file yet.
+    /// Scans the next part of the uncommitted records after this node has become the leader. The last of them,
+    /// which opens the new term, may still be in the write buffer; a later step then finishes the scan.
     private void scanSome(int bytes) throws IOException {
         if (scanned < 0) scanned = walked;
         scanned = walker.walk(scanned, Math.min(scanTo, log.writtenEnd()), bytes, this::scan);

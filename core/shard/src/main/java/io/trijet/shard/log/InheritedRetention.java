@@ -50,9 +50,9 @@ final class InheritedRetention {
                 .toList();
     }
 
-    /// Returns the log position below which no message of the topic is needed. A message below `logStart` may be
-    /// needed even if this replica cannot serve it: its file may be corrupt or still being fetched here, but intact
-    /// on other replicas.
+    /// Returns the log position from which the topic's messages must be retained. If this replica cannot read the
+    /// first needed message, returns 0 to retain everything. The message's file may be corrupt or still being
+    /// fetched here, yet intact on other replicas.
     long neededFrom(String topic, long logStart) {
         long start = queues.topicStart(topic);
         boolean isKept = start != TopicStarts.OF_THE_LOG && start < logStart;
@@ -77,9 +77,9 @@ final class InheritedRetention {
         return Names.isRetryTopic(queue.topic()) ? firstUnfinishedOffset(queue) : 0;
     }
 
-    /// Returns the position from which the topic's messages must not expire. Applies only to redrive markers, which
-    /// record that a dead letter was resent. A marker lies after its dead letter in the log, and must be retained
-    /// as long as the dead letter is.
+    /// Returns the position from which the topic's messages must not expire, or `NOTHING` if there is no such
+    /// limit. Only the topic of redrive markers has one. A marker records that a dead letter was resent, so it must
+    /// live as long as that dead letter, which precedes it in the log.
     long expiresBelow(String topic) {
         if (!topic.equals(Names.REDRIVE_TOPIC)) return NOTHING;
         return queues.topicStarts().entrySet().stream()

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 ///
 /// Owned by the shard's lane. Used only while disk space is low.
 public final class ReclaimableLog {
-    /// The shard components that the estimate uses. `firstKept` maps each queue whose messages are retained beyond
-    /// the commit log to the first such offset.
+    /// The shard components that the estimate uses. For each queue with a longer retention than the log,
+    /// `firstKept` supplies the first offset that must be retained.
     public record Sources(
             Log log,
             ConsumeQueues queues,

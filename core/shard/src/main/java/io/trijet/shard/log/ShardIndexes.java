@@ -62,8 +62,9 @@ public record ShardIndexes(
                 .all();
     }
 
-    /// Returns the position from which to build a missing transaction index. A log that predates the index can
-    /// still contain half messages, if a node of a later version was the leader.
+    /// Returns the position of the oldest half message or operator decision, from which a missing transaction index
+    /// is rebuilt. Even a node whose previous version had no such index can have half messages, replicated from a
+    /// leader that was upgraded first.
     private static long firstHalfMessage(ConsumeQueues queues) throws IOException {
         var first = queues.get(HalfMessages.QUEUE, queues.minOffset(HalfMessages.QUEUE));
         var verdict = queues.get(HalfMessages.VERDICTS, queues.firstInLog(HalfMessages.VERDICTS));

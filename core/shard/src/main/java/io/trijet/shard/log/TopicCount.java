@@ -16,7 +16,8 @@ final class TopicCount {
     private final ConsumeQueues queues;
     private final String topic;
     private final TopicSize size;
-    /// The first uncounted offset of each queue. During a round, `cursors` holds the current offsets instead.
+    /// The offset in each queue at which the next round of counting starts. It is updated only when a round
+    /// finishes with the queue.
     private final Map<QueueKey, Long> next = new HashMap<>();
 
     private final PriorityQueue<QueueCursor> cursors = new PriorityQueue<>();
@@ -35,8 +36,8 @@ final class TopicCount {
         return size;
     }
 
-    /// Starts a round that counts the messages now in the queues. Messages below the position `begin` are no longer
-    /// served.
+    /// Starts a round that counts the messages added since the last one. Messages below the log position `begin`
+    /// have been deleted, and are subtracted from the topic's size.
     void begin(long begin) throws IOException {
         size.removeBelow(begin);
         cursors.clear();

@@ -20,7 +20,7 @@ import java.util.SortedMap;
 /// Readable from any thread. While the sizes are being requested, the shard's lane samples a few consume queue entries
 /// of each topic, in short steps with pauses; otherwise it reads nothing.
 public final class TopicMessageSizes {
-    /// How long the averages continue to be refreshed after a request.
+    /// How long sampling continues after the last call of `averages`.
     private static final long INTEREST_NANOS = Duration.ofMinutes(1).toNanos();
     /// The pause between two sampling rounds over all topics.
     private static final long ROUND_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();

@@ -53,18 +53,18 @@ public final class TopicRetention {
 
     /// The time limit for one round of retention checks; the remaining topics are checked in the next second.
     private static final long STEP_NANOS = Duration.ofMillis(1).toNanos();
-    /// How long a topic keeps its start position after its own retention appears to be removed, because this node's
-    /// catalog may be stale.
+    /// How long a topic's old messages are still retained after its retention setting disappears. The setting may
+    /// only seem to be gone because this node's metadata is stale.
     private static final long STALE_CATALOG_GRACE_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /// The size up to which records of topic start positions are appended without checking disk space. Like any
-    /// small record, they fit in the log's preallocated space on a full disk.
+    /// The size up to which `TOPIC_START` records are appended without checking for free disk space. Records this
+    /// small fit into the log's preallocated space even on a full disk.
     private static final long UNCHECKED_BYTES = 1 << 14;
 
     private static final Tunable MAX_PER_RECORD = new Tunable("TopicRetention.MAX_PER_RECORD", 500, 1);
 
-    /// The shard components that topic retention uses. `catalog` holds the shard's topics once `isCatalogKnown` is
-    /// true, and is up to date while `isCatalogCurrent` is true.
+    /// The shard components that topic retention uses. `isCatalogKnown` reports whether the topic metadata has been
+    /// loaded, and `isCatalogCurrent` whether it is also known to be up to date.
     public record Sources(
             Log log,
             ConsumeQueues queues,
@@ -83,8 +83,8 @@ public final class TopicRetention {
     private final SortedMap<String, Long> retentions = new TreeMap<>();
     private final TopicSizes sizes;
     private final InheritedRetention inherited;
-    /// The longest retention time of any topic on any shard, because a consumer may send a message back to a
-    /// different shard.
+    /// The longest retention time of any topic, which retry topics inherit. It covers all shards, because a
+    /// consumer may send a failed message back to a different shard than it came from.
     private long longestMillis;
 
     private long topicsVersion = -1;
@@ -135,9 +135,9 @@ public final class TopicRetention {
         log(found);
     }
 
-    /// Prepares to move the log start to `position`. Appends a separate start position for each topic whose
-    /// retention exceeds the log's, and clears those of other topics that lie below `position`. Returns false if
-    /// these positions cannot be determined or appended yet.
+    /// Called on the leader before the log is deleted below `position`. Topics with a longer retention must not
+    /// lose messages, so this logs a separate start position for each of them. It also clears the start positions
+    /// that other topics no longer need. Returns false if this cannot be done yet, and the deletion must wait.
     public boolean logBegins(long position) {
         if (!isReady()) return false;
         long before = logStart();
@@ -161,17 +161,17 @@ public final class TopicRetention {
         return true;
     }
 
-    /// Returns whether a replica whose log starts at `position` may retain older messages outside its log.
-    /// Conservatively returns true until the record that set this log start is indexed, because the record just
-    /// before it may give a topic an earlier start.
+    /// Returns whether a topic with a longer retention may still have messages below the log start, `position`.
+    /// This is not known until the record that set that log start is indexed, because the topics' own start
+    /// positions are logged just before it. Until then, returns true.
     public static boolean mayKeepBelow(ConsumeQueues queues, long position) {
         return queues.logStart() < position
                 || queues.topicStarts().values().stream().anyMatch(start -> start <= queues.logStart());
     }
 
-    /// Chooses the start position of a topic that inherits its retention, such as a retry topic. If the log is
-    /// about to delete the topic's first needed message, the topic starts at that message; otherwise it starts with
-    /// the log.
+    /// Protects the messages still needed in a retry topic or similar topic, `heir`, before the log is deleted
+    /// below `position`. If the deletion would reach the first such message, the topic gets its own start position
+    /// there. Otherwise it needs none. Any change is added to `found`.
     private void keepNeeded(String heir, long position, Map<String, Long> found) {
         if (!inherits(heir)) return;
         orphanedSinceNanos.remove(heir);
@@ -210,7 +210,8 @@ public final class TopicRetention {
         boolean isReady = sources.appender.isOpen()
                 && sources.queues.position() >= leadsFrom
                 && sources.isCatalogKnown.getAsBoolean();
-        // Records can be truncated only once the leadership ends; they outlast a failed transfer.
+        // Keep the appended starts after a failed leadership transfer: their records can be truncated only once
+        // the leadership has ended.
         if (!sources.appender.isLeading() || sources.queues.position() >= loggedEnd) logged.clear();
         if (isReady) refreshFrom(sources.catalog.get());
         return isReady;
@@ -264,8 +265,9 @@ public final class TopicRetention {
         return offsets;
     }
 
-    /// Returns whether a topic's retention exceeds the log's. The shortest log retention of any node is the
-    /// conservative choice here: it protects the most topics from the log's size limit and from a full disk.
+    /// Returns whether a topic's retention time exceeds the log's. If the nodes disagree on the log's retention,
+    /// the shortest is used. More topics then qualify, which protects their messages from deletion by the log's
+    /// size limit or on a full disk.
     private boolean isLongerThanTheLog(long ownMillis) {
         return ownMillis > cluster.agreement().smallestKnown(ComparedSetting.RETENTION);
     }
@@ -281,8 +283,9 @@ public final class TopicRetention {
         }
     }
 
-    /// Returns whether the topic's retention setting disappeared so recently that the cause may be stale metadata
-    /// on this node. `isInLog` is true if none of its messages is kept outside the log.
+    /// Returns whether the topic's old messages must still be retained because its retention setting disappeared
+    /// only recently; this node's metadata may be stale. `isInLog` is true if all of the topic's messages are still
+    /// in the commit log.
     private boolean isInGracePeriod(String topic, boolean isInLog) {
         if (retentions.containsKey(topic) || (isInLog && sizes.isLimited(topic))) return false;
         long now = context.clock().nanos();
@@ -315,8 +318,8 @@ public final class TopicRetention {
                 end = Math.max(end, endOfExpired(queue, keepMillis));
             end = Math.min(pastExpiredFile(end, keepMillis), inherited.expiresBelow(topic));
             if (end <= begin(topic)) return;
-            // A topic with inherited retention is known to be empty, and can drop its start, only if it
-            // starts within the log.
+            // If all needed messages have expired, move the start up to the log's. Only then can the topic
+            // be recognized as empty, and its start position be cleared.
             boolean isOver = inherits(topic) && inherited.endsBelow(topic, end);
             found.put(topic, isOver ? Math.max(end, logStart()) : end);
         } catch (CorruptRecordException e) {
@@ -331,9 +334,11 @@ public final class TopicRetention {
         }
     }
 
-    /// Returns the end of the archived file that contains a topic's `start` if that file has expired, otherwise
-    /// `start`. A file is deleted only once all its topics start after it, and an idle topic's start would
-    /// otherwise never advance that far.
+    /// Advances a topic's start position to the end of the archived file that it lies in, if that whole file has
+    /// expired. Otherwise returns `start` unchanged.
+    ///
+    /// A file is deleted only when all its topics start after it. Without this step, an idle topic's start would
+    /// stay just after its last message, and pin the file forever.
     private long pastExpiredFile(long start, long keepMillis) {
         boolean isExpired = isOld(sources.archive.newestMillis(start - 1), keepMillis);
         return isExpired ? sources.archive.endOfFileAt(start - 1) : start;
@@ -369,8 +374,9 @@ public final class TopicRetention {
         return stored.isPresent() && context.clock().ageMillis(stored.getAsLong()) > keepMillis;
     }
 
-    /// Appends the topics' new start positions to the log. Returns false, appending nothing, if the disk is full or
-    /// a topic deletion is not yet indexed: positions computed without it could undo the deletion.
+    /// Appends the topics' new start positions to the log. Returns false and appends nothing if the disk is full,
+    /// or while a topic deletion is waiting to be indexed. In that case the positions are stale, and could bring
+    /// the deleted messages back.
     private boolean log(SortedMap<String, Long> starts) {
         if (starts.isEmpty()) return true;
         if (sources.queues.position() < sources.appender.topicDeletionEnd() || !hasRoom(starts)) return false;
@@ -383,8 +389,8 @@ public final class TopicRetention {
         return true;
     }
 
-    /// Returns whether the disk has space to log these topic start positions. The records lead to deletions, so
-    /// they may use the reserved space that messages may not. Segment padding can double their size.
+    /// Returns whether the disk has space to log these topic start positions, allowing twice their size for segment
+    /// padding. Unlike messages, these records may use the disk's reserve, because they allow data to be deleted.
     private boolean hasRoom(SortedMap<String, Long> starts) {
         long bytes = 2L * LoggedStarts.encodedBytes(starts);
         try {

@@ -68,7 +68,8 @@ final class TopicSizes {
         return counts.containsKey(topic);
     }
 
-    /// Discards all counts, which belong to an earlier leadership.
+    /// Discards the measured sizes of all topics. Called when this node becomes the leader again, because they may
+    /// be out of date.
     void forget() {
         counts.clear();
         waiting.clear();

@@ -8,10 +8,12 @@ import java.util.TreeMap;
 ///
 /// Each start waits only for its own record, so a busy log is deleted too. Owned by the shard's lane.
 final class UnsyncedStarts {
-    /// Maps a log position to the log start that stays in effect until the log is fsynced up to that position.
+    /// The changes of the log start that are not durable yet. Each key is the position up to which the log must be
+    /// fsynced; its value is the previous log start, which applies until then.
     private final TreeMap<Long, Long> keptFrom = new TreeMap<>();
 
-    /// Notes that a record below `end` has replaced the log start `previous`.
+    /// Records a change of the log start. The old start, `previous`, stays in effect until the log is fsynced up to
+    /// `end`.
     void replaced(long previous, long end) {
         keptFrom.putIfAbsent(end, previous);
     }
@@ -23,8 +25,8 @@ final class UnsyncedStarts {
         keptFrom.put(end, 0L);
     }
 
-    /// Forgets the log start changes whose records are now fsynced. Returns the position below which the log may be
-    /// deleted, given the changes that are not.
+    /// Returns the position up to which the log may be deleted, now that it is fsynced up to `persistedEnd`. This
+    /// is the latest log start whose record is durable, or `Long.MAX_VALUE` if no change is waiting for an fsync.
     long advance(long persistedEnd) {
         keptFrom.headMap(persistedEnd, true).clear();
         return keptFrom.isEmpty() ? Long.MAX_VALUE : keptFrom.firstEntry().getValue();

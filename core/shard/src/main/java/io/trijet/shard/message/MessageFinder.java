@@ -45,8 +45,9 @@ public final class MessageFinder {
     private final int shardNumber;
     private final int maxMessageBytes;
 
-    /// Creates a finder. `isArchived` tests whether the record at a position is only in the archive; `mayBeReused`
-    /// tests whether a different message may have had that position before a lossy recovery or restore.
+    /// Creates a finder. Both predicates take a log position. `isArchived` is true if the record there exists only
+    /// in object storage. `mayBeReused` is true if the position may have held a different message, which was lost
+    /// in a recovery or restore.
     public MessageFinder(
             ShardContext context,
             Log log,

@@ -39,7 +39,8 @@ public final class MessageWriter {
         this.maxPayloadBytes = context.config().settings().storage().maxPayloadBytes();
     }
 
-    /// Wraps `waiter` so that it receives `SAFE` only once the record is visible on every live member.
+    /// Wraps a listener so that it is notified of a commit only once the record is also visible on every live
+    /// member.
     public AppendListener untilServed(AppendListener waiter) {
         return appender.untilServed(waiter);
     }
@@ -136,8 +137,8 @@ public final class MessageWriter {
         return room.rejection(payloadBytes);
     }
 
-    /// Like `rejection`, but for the broker's own small records, which may use the reserve; see
-    /// `PendingAppends.hasReserve`.
+    /// Returns the error response if there is no capacity for one of the broker's own small records, otherwise
+    /// null. These records may exceed the normal limit on pending appends; see `PendingAppends.hasReserve`.
     public @Nullable Response rejectionWithReserve(int payloadBytes) {
         return room.rejectionWithReserve(payloadBytes);
     }

@@ -20,7 +20,8 @@ public record SendCapacity(PendingAppends pending, LongFunction<@Nullable String
         return pending.hasRoom(bytes) ? rejectionByDisk(bytes) : busy();
     }
 
-    /// Like `rejection`, for a record that may use the reserve of `pending`.
+    /// Returns the error response if there is no capacity for one of the broker's own small records, otherwise
+    /// null. These records may exceed the normal limit on pending appends.
     @Nullable
     Response rejectionWithReserve(int bytes) {
         return pending.hasReserve() ? rejectionByDisk(bytes) : busy();

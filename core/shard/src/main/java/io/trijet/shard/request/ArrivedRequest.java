@@ -82,8 +82,8 @@ public record ArrivedRequest(
         return content instanceof Request.EndTransaction;
     }
 
-    /// Returns whether another member forwarded the request. That member may try the next leader if the request is
-    /// returned unprocessed.
+    /// Returns whether another member forwarded the request. If this node declines to execute it, that member may
+    /// retry it at the next leader.
     public boolean isForwarded() {
         return connection instanceof RemoteClientConnection;
     }
@@ -95,16 +95,18 @@ public record ArrivedRequest(
                 || content instanceof Request.Notification;
     }
 
-    /// Returns how long the request may wait for messages. A forwarded request gets its response before the
-    /// forwarding member times out.
+    /// Returns how long the request may wait for messages. The wait is shortened for a forwarded request, so that
+    /// the response arrives before the forwarding member times out.
     public long maxHoldNanos(long limitNanos) {
         return isForwarded() ? Math.min(limitNanos, FORWARDED_HOLD_NANOS) : limitNanos;
     }
 
-    /// Returns a copy of a long poll whose request timeout restarts at `nowNanos`, so that time spent waiting for
-    /// messages does not count toward it. Otherwise, if the poll is forwarded to a new leader, that leader could
-    /// pop messages after this node has timed it out. A version 5 client's pop keeps its end time, which follows
-    /// from the gRPC deadline. Other requests are returned unchanged.
+    /// Restarts a long poll's timeout at `nowNanos` before it is forwarded, and returns the copy. Other requests
+    /// are returned unchanged.
+    ///
+    /// The poll may already have waited here for a long time. With its old timeout, this node could give up on it
+    /// while the leader is still popping messages for it. For a version 5 client, the time already waited is
+    /// subtracted from the poll time, so that the pop still ends within its gRPC deadline.
     public ArrivedRequest pollingFrom(long nowNanos) {
         boolean isLongPoll = switch (content) {
             case Request.Pop pop -> pop.pollMillis() > 0;
@@ -134,8 +136,8 @@ public record ArrivedRequest(
         return new ArrivedRequest(command, same, fields, other, format, connection, arrivedNanos, submission);
     }
 
-    /// Returns a copy that does not reference the original frame, which may be large. Its content is `equal`, which
-    /// must be equivalent to the current content, and its header fields are copied from `kept`.
+    /// Returns a copy without the body, so that the request's network frame, which may be large, can be freed. The
+    /// caller supplies the parts to retain: an equivalent decoded request, `equal`, and the header fields, `kept`.
     public ArrivedRequest reducedTo(Request equal, Fields kept) {
         var own =
                 kept.bytes() == 0 ? Fields.NONE : Fields.builder().addAll(kept).build();
@@ -163,17 +165,17 @@ public record ArrivedRequest(
         return new ArrivedRequest(command, content, fields, body, format, connection, arrivedNanos, other);
     }
 
-    /// Returns a copy of a request that was queued until `nanos`, with its timeout starting at that time. The copy
-    /// is safe to execute out of order; see `delayed`.
+    /// Returns a copy of a request that was held in a queue, with its timeout restarted at `nanos`. Later requests
+    /// may have overtaken it, so a pull no longer commits its offset; see `delayed`.
     public ArrivedRequest heldUntil(long nanos) {
         var delayed = delayed();
         return new ArrivedRequest(
                 command, delayed.content, delayed.fields, body, format, connection, nanos, submission);
     }
 
-    /// Returns a copy that is safe to execute after later requests have overtaken it: a pull no longer commits an
-    /// offset, which could move its group back. Changes `fields` as well as `content`, because forwarding sends the
-    /// fields.
+    /// Returns a copy that is safe to execute after later requests have overtaken it. A pull's offset commit is
+    /// removed, because it could move the group's offset backwards. It is also removed from the header fields,
+    /// which are sent if the request is forwarded.
     public ArrivedRequest delayed() {
         if (!(content instanceof Request.Pull pull) || pull.commitOffset() < 0) return this;
         var changed = fieldsWithCommitOffset("-1")
@@ -183,8 +185,8 @@ public record ArrivedRequest(
                 command, pull.withoutOffsetCommit(), changed, body, format, connection, arrivedNanos, submission);
     }
 
-    /// Returns a copy with the fields as the sender signed them, undoing `delayed`. Use it only to verify the
-    /// signature again.
+    /// Returns a copy with the header fields that the client signed, restoring any offset commit that `delayed`
+    /// removed. Use it only to verify the signature again.
     public ArrivedRequest asSigned() {
         var signed = content instanceof Request.Pull ? fields.get(SIGNED_COMMIT_OFFSET) : null;
         return signed == null ? this : withFields(fieldsWithCommitOffset(signed).build());
@@ -215,8 +217,8 @@ public record ArrivedRequest(
         answer(Response.reject(responseCode, remark));
     }
 
-    /// Declares that the request was not and will not be executed here. The member that forwarded it may try
-    /// another node; a client whose connection is closed does so itself.
+    /// Declines the request without executing it, so that it can be retried on another node. If a member forwarded
+    /// it, notifies that member; otherwise closes the client's connection.
     public void giveBack(String why) {
         if (connection instanceof RemoteClientConnection member) member.giveBack();
         else connection.close(why);

@@ -104,7 +104,7 @@ public final class Exchange {
         answer(Response.reject(responseCode, remark));
     }
 
-    /// Rejects the request if there is a `fault`, and returns whether it did.
+    /// Rejects the request if `fault` holds an error message. Returns true if it was rejected.
     public boolean rejectIfPresent(int responseCode, Optional<String> fault) {
         fault.ifPresent(why -> reject(responseCode, why));
         return fault.isPresent();
@@ -123,8 +123,9 @@ public final class Exchange {
         isComplete = true;
     }
 
-    /// Ends an exchange whose write counts as successful once stored, even if it is not yet committed; `answer`
-    /// sends that response. If the outcome is unknown, closes the connection with the reason `whenLost`.
+    /// Completes a request for which it is enough that the write is stored on this node. Runs `answer` to send the
+    /// response, even if the write is not committed yet. If leadership was lost and the outcome is unknown, closes
+    /// the connection instead, giving `whenLost` as the reason.
     public void endStored(AppendOutcome outcome, String whenLost, Runnable answer) {
         switch (outcome) {
             case SAFE, NO_REPLICA, REPLICA_TIMEOUT, FLUSH_TIMEOUT -> guard(answer);

@@ -12,7 +12,7 @@ public final class PendingRequestLimit {
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
 
-    /// Creates a limit. `what` forms its names in error messages: `max-<what>` and `max-<what>-bytes`.
+    /// Creates a limit. Error messages refer to its two bounds as the settings `max-<what>` and `max-<what>-bytes`.
     public PendingRequestLimit(String what, int maxCount, long maxBytes) {
         this.what = what;
         this.maxCount = maxCount;
@@ -44,9 +44,9 @@ public final class PendingRequestLimit {
         return count.get();
     }
 
-    /// Returns the reason for closing the connection of a request that exceeds the limit. An asynchronous sender
-    /// treats an error response as final, whereas a closed connection makes every sender retry on another node
-    /// (RocketMQ: `MQClientAPIImpl.onExceptionImpl`).
+    /// Returns the reason to give when a request exceeds the limit and its connection is closed. Closing makes
+    /// every producer retry on another node, whereas an asynchronous producer would treat an error response as
+    /// final (RocketMQ: `MQClientAPIImpl.onExceptionImpl`).
     public String rejection() {
         return "too many requests are waiting: max-" + what + " = " + maxCount + ", max-" + what + "-bytes = "
                 + maxBytes;

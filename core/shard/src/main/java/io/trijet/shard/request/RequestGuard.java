@@ -22,15 +22,15 @@ public final class RequestGuard {
     private final Lane lane;
     private final LongSupplier appendCount;
 
-    /// Creates a guard for steps on a shard's lane. `appendCount` supplies the number of appends that the shard has
-    /// started.
+    /// Creates a guard for request processing on a shard's lane (single-threaded executor). `appendCount` supplies
+    /// the number of log appends started so far, which shows whether a failed request may have changed the state.
     public RequestGuard(Lane lane, LongSupplier appendCount) {
         this.lane = lane;
         this.appendCount = appendCount;
     }
 
-    /// Returns a thread-safe guard for request processing outside a shard's executor. Such code appends to a log
-    /// only by calling a shard, which has its own guard.
+    /// Returns a thread-safe guard for request processing outside the shards. It need not watch for log appends,
+    /// because those happen inside a shard, under that shard's own guard.
     public static RequestGuard outsideShards(Lane lane) {
         return new RequestGuard(lane, () -> 0);
     }

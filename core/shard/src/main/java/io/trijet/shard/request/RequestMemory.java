@@ -19,16 +19,16 @@ public final class RequestMemory {
     /// The heap size of one gRPC acknowledgement entry and its result, which are retained even if the call is
     /// cancelled.
     private static final int ACK_ENTRY_BYTES = 448;
-    /// The size up to which requests other than sends are admitted even when the budget is exhausted, because most
-    /// of them free memory.
+    /// The size up to which requests other than sends are accepted even when the memory budget is exhausted,
+    /// because most of them free memory.
     private static final int SMALL_BYTES = 4 << 10;
 
-    /// The size up to which heartbeats, lock renewals and acknowledgement batches are always admitted. Without the
-    /// first two, a consumer loses its queues.
+    /// The size up to which heartbeats, lock renewals and acknowledgement batches are accepted even when memory is
+    /// short. Rejecting heartbeats or lock renewals would cost a consumer its queues.
     private static final int RENEWAL_BYTES = 128 << 10;
 
-    /// The memory usage below which a component admits every request, so that other users of the request memory
-    /// budget cannot starve it.
+    /// The request memory that is guaranteed to each component. While it holds less, it accepts every request, even
+    /// if other components have exhausted the shared memory budget.
     private static final int GUARANTEED_BYTES = 128 << 10;
 
     private final MemoryAccount account;
@@ -60,7 +60,7 @@ public final class RequestMemory {
         };
     }
 
-    /// Counts a request that was not admitted, and returns the reason.
+    /// Counts a request that was rejected for lack of memory, and returns the error message.
     public String reject() {
         return account.reject();
     }
@@ -79,9 +79,9 @@ public final class RequestMemory {
                     .requestEnded(headBytes(request) + request.body().byteSize());
     }
 
-    /// Returns the heap bytes that a request retains. A send's body does not count if it is in an off-heap socket
-    /// buffer. A batch then counts a third of its body size, because it retains 8 bytes per message and a message
-    /// has at least 22.
+    /// Returns the heap bytes that a pending request retains. A send's body is not counted if it is in an off-heap
+    /// socket buffer. An off-heap batch still retains 8 heap bytes for each message of at least 22 bytes, so a
+    /// third of its size is counted.
     private static long heapBytes(ArrivedRequest request) {
         var body = request.body();
         if (!body.isNative() || !(request.content() instanceof Request.Send send))

@@ -20,7 +20,8 @@ public final class RequestRoom {
         others = new Part(limit, new RequestMemory(budget));
     }
 
-    /// Returns the limit for non-poll requests, for callers whose `Exchange` already accounts for the memory.
+    /// Returns the count and size limit for requests other than polls. Using it directly skips the memory
+    /// accounting, so the caller must have charged the request's memory already.
     public PendingRequestLimit limit() {
         return others.limit;
     }

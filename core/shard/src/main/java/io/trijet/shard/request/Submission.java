@@ -15,8 +15,9 @@ public record Submission(Optional<Principal> principal, Optional<RequestSignatur
         return new Submission(principal, key, other);
     }
 
-    /// Returns the frame with the user's name added, as a remoting client sends it. A request without a body is
-    /// also signed: it may wait at the leader, which then verifies that its user still exists.
+    /// Adds the user's name to a frame that is forwarded to the leader, as a remoting client would. A request
+    /// without a body is also signed. Such a request may wait at the leader, which afterwards checks the signature
+    /// to verify that the user still exists.
     Frame identify(Frame frame) {
         var user = principal.map(Principal::user);
         if (user.isEmpty()) return frame;

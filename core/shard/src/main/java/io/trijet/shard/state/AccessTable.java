@@ -108,7 +108,8 @@ public final class AccessTable {
                 users.with(user.name(), user), acls, roles, superCountWithout(user.name()) + (user.isSuper() ? 1 : 0));
     }
 
-    /// Returns a table with these uses of secrets recorded. Ignores users that have no secret rotation in progress.
+    /// Returns a table with updated times at which users last signed with their new and previous secrets. Ignores
+    /// users that have no secret rotation in progress.
     AccessTable after(Iterable<SecretUse> uses) {
         var changed = users;
         for (var use : uses) {

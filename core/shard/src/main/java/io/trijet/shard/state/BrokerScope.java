@@ -30,8 +30,8 @@ public record BrokerScope(List<String> names, boolean isAll) {
         return names.contains(broker);
     }
 
-    /// Returns the shards from which a topic or group is deleted: those that `selection` names, or else all,
-    /// because a shard without its config may still have consumer offsets for it.
+    /// Returns the shards from which to delete a topic or group: the explicitly selected ones, or else all. Even a
+    /// shard that has no config for the topic or group may still hold its consumer offsets.
     public static BrokerScope ofDeletion(BrokerSelection selection, List<String> brokers) {
         return selection instanceof BrokerSelection.Named(var names)
                 ? new BrokerScope(names, names.containsAll(brokers))

@@ -12,12 +12,13 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// The replicated broker state, built from the log's STATE records: topics, subscription groups, consumer
-/// offsets, popped messages, key values, queue locks, users, settings, the feature level, the nodes, archived files.
+/// The replicated broker state, built from the log's STATE records: topics, subscription groups, consumer offsets,
+/// popped messages, key values, queue locks, users, settings, the feature level, the nodes, archived files.
 ///
 /// Immutable and thread-safe: a change creates a new state that shares everything unchanged, so keeping an older state
 /// costs almost nothing. `after` is total and deterministic: the same changes in the same order produce the same state
-/// on every member, byte for byte in `StateSnapshot`. The built-in topics of every broker are in `Topics`, not here.
+/// on every member, byte for byte in `StateSnapshot`. The built-in topics of every broker are in `SystemTopics`, not
+/// here.
 public final class BrokerState {
     /// The key-value namespace that lists the shards which an operator has closed to producers.
     public static final String CLOSED_BROKERS = "TRIJET_CLOSED_BROKERS";
@@ -92,8 +93,8 @@ public final class BrokerState {
         return offsets.resets().names();
     }
 
-    /// Returns the topic's queue count on each shard at the time when the group started consuming it on this shard,
-    /// if recorded.
+    /// Returns how many queues the topic had, by shard number, when the group first consumed it on this shard.
+    /// Returns empty if that was not recorded.
     public Optional<List<Integer>> queueCountsAtStart(String group, String topic) {
         return Optional.ofNullable(offsets.starts().get(group, topic));
     }
@@ -211,7 +212,8 @@ public final class BrokerState {
                 + archive.bytes();
     }
 
-    /// Returns the part of `bytes` that is already allocated on every replica.
+    /// Returns the heap that this state actually occupies on every replica. Unlike `bytes`, it excludes memory that
+    /// is only reserved.
     public long heldBytes() {
         return bytes()
                 - (deliveries.messages() - deliveries.count()) * StateSizes.DELIVERY

@@ -48,8 +48,8 @@ public record Catalog(
         return topicTable.onEach(brokerNames, name);
     }
 
-    /// Returns the config to log in order to create the topic on every shard that lacks it. `brokers` lists the
-    /// names of all shards.
+    /// Returns the cluster-wide config that adds the topic to every shard that lacks it, and leaves the other
+    /// shards unchanged. `brokers` lists the names of all shards.
     public TopicConfig everywhere(Collection<String> brokers, TopicConfig topic) {
         return topicTable.everywhere(brokers, topic);
     }
@@ -68,8 +68,8 @@ public record Catalog(
         return groupTable.onEach(brokerNames, name);
     }
 
-    /// Returns the config to log in order to create the group on every shard that lacks it. `brokers` lists the
-    /// names of all shards.
+    /// Returns the cluster-wide config that adds the group to every shard that lacks it, and leaves the other
+    /// shards unchanged. `brokers` lists the names of all shards.
     public GroupConfig everywhere(Collection<String> brokers, GroupConfig group) {
         return groupTable.everywhere(brokers, group);
     }

@@ -41,8 +41,8 @@ public record ConfigTable<C extends NamedConfig<C>>(
                 version);
     }
 
-    /// Returns a table without the named entry. If the entry is marked for deletion from a single shard, it is
-    /// removed from that shard only.
+    /// Returns a table without the named topic or group. If an earlier record restricted this deletion to one
+    /// shard, the other shards keep their configs.
     ConfigTable<C> without(String name) {
         var each = perBroker.get(name);
         var left = each == null ? null : each.withoutLeaving();
@@ -78,8 +78,8 @@ public record ConfigTable<C extends NamedConfig<C>>(
         return found;
     }
 
-    /// Returns the config to log so that all `brokers` have the entry. Those that lack it get `config`; the others
-    /// keep theirs.
+    /// Returns the cluster-wide config that adds a topic or group to every shard that lacks it. Shards that already
+    /// have it keep their settings.
     C everywhere(Collection<String> brokers, C config) {
         var each = onEach(brokers, config.name());
         for (var broker : brokers) each.putIfAbsent(broker, config);

@@ -14,8 +14,8 @@ import java.util.SortedMap;
 /// A group's *watermark* in a queue is the offset below which no further message is counted. It is needed only while
 /// the group's own offset is lower or missing, and is deleted with the offsets.
 public final class DropTable {
-    /// The value in `StateChange.Dropped` that removes a group's watermark in a queue (the offset below which no
-    /// more messages are counted as dropped).
+    /// The sentinel offset that clears a group's watermark in a queue. Messages below a watermark are not counted
+    /// again when they are dropped.
     public static final long NO_WATERMARK = -1;
 
     static final DropTable EMPTY = new DropTable(StateSizes.DROPS.empty(), NestedMap.empty(StateSizes.OFFSETS));

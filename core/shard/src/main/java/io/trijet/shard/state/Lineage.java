@@ -16,8 +16,7 @@ import java.util.stream.Collectors;
 public record Lineage(List<Entry> entries) {
     public static final String NAMESPACE = "trijet.generations";
 
-    /// The maximum number of generations (log histories begun by a lossy recovery or restore) recorded; older ones
-    /// are discarded.
+    /// The maximum number of lossy recoveries and restores that are remembered; the oldest are discarded.
     static final int MAX_ENTRIES = 32;
 
     private static final String KEY = "all";

@@ -65,8 +65,8 @@ public record PerBroker<C extends NamedConfig<C>>(C common, SortedMap<String, C>
         return byBroker;
     }
 
-    /// Combines per-shard configs into the single config to log, or returns empty if there are none. `brokers`
-    /// lists all broker names.
+    /// Combines the per-shard configs into the single config that is stored in the log, or returns empty if there
+    /// are none. `brokers` lists all broker names.
     public static <C extends NamedConfig<C>> Optional<C> join(Collection<String> brokers, SortedMap<String, C> each) {
         if (each.isEmpty()) return Optional.empty();
         var first = each.firstEntry().getValue();
@@ -101,8 +101,9 @@ public record PerBroker<C extends NamedConfig<C>>(C common, SortedMap<String, C>
         return byBroker.isEmpty() ? common : byBroker.get(broker);
     }
 
-    /// Returns the per-shard configs without that of the shard marked for deletion (`leaving`), or null if no shard
-    /// is marked or no config remains. The result keeps the marker.
+    /// Applies a deletion that is restricted to the one shard named by `leaving`, and returns the other shards'
+    /// configs, with `leaving` still set. Returns null if the topic or group is deleted entirely, because there is
+    /// no such restriction or no other shard has it.
     @Nullable
     PerBroker<C> withoutLeaving() {
         if (leaving.isEmpty()) return null;

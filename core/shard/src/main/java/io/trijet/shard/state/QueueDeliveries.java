@@ -20,8 +20,8 @@ public final class QueueDeliveries {
     private final long retried;
     private final long bytes;
 
-    /// An offset above all popped but unacknowledged messages. Entries at or above it, from new pops or a
-    /// checkpoint, are inserted without searching for overlaps.
+    /// An exclusive upper bound on the offsets of the unacknowledged messages. A batch that is added at or above it
+    /// cannot overlap an existing one, which saves a search for new pops and when a checkpoint is loaded.
     private final long unusedFrom;
 
     private QueueDeliveries(

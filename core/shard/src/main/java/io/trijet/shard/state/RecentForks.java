@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 /// A fork applies for the duration `validate-offsets-for`, except to consumers that have been validated since. A forced
 /// recovery applies to all consumers until some time after its last voter has returned.
 public final class RecentForks {
-    /// The key-value namespace that records which consumers' offsets were validated after possible data loss. It
-    /// maps each `consumerKey` to the term of the latest lossy recovery or restore at the time of validation.
+    /// The key-value namespace that lists the consumers whose offsets were checked after the log may have lost
+    /// data. Each key is a `consumerKey`. Its value identifies, by term, the latest lossy recovery or restore that
+    /// the check covered.
     public static final String VALIDATED = "trijet.validated-consumers";
 
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
@@ -50,8 +51,9 @@ public final class RecentForks {
         return lowestAfter("");
     }
 
-    /// Returns the lowest log position from which the group's consumers of the topic on the client's host may have
-    /// read records that were since lost. Returns empty for admin tools, which may read at any offset.
+    /// Returns the log position from which a consumer may have read records that a recent recovery or restore has
+    /// lost. A consumer is identified by its group, topic and host. Returns empty if it is not affected, and for
+    /// admin tools, which may read at any offset.
     public OptionalLong lowestFor(String group, String topic, Address client) {
         var lowest = lowest();
         if (lowest.isEmpty() || group.equals(Names.TOOLS_GROUP)) return OptionalLong.empty();

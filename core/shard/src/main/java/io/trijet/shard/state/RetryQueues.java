@@ -10,8 +10,8 @@ import io.trijet.storage.index.QueueKey;
 /// retry topic is delivered, and acknowledged, under the alias in the topic that it was first sent to. Its queue offset
 /// is the one in the retry queue. An alias has deliveries, but no consumer offset.
 public final class RetryQueues {
-    /// The first of the virtual queue ids (aliases) under which POP consumers receive retries in the original
-    /// topic; it stands for retry queue 0. The value is stored in the log, and must stay above
+    /// The lowest virtual queue id. POP consumers receive the messages of retry queue `n` as if they came from
+    /// queue `FIRST_ALIAS + n` of the original topic. These ids are stored in the log, and must stay above
     /// `max-queues-per-topic`.
     public static final int FIRST_ALIAS = 1 << 20;
 

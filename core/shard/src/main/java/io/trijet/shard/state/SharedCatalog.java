@@ -33,8 +33,8 @@ public final class SharedCatalog implements StoredSettings.Source {
         return published.settings();
     }
 
-    /// Returns whether all changes that were committed when this process started are published. Until then, a topic
-    /// that is missing here may exist. Thread-safe.
+    /// Returns whether the catalog has been loaded since startup, up to the high watermark known to this node.
+    /// Until then, a topic that is missing here may still exist. Thread-safe.
     public boolean isKnown() {
         return known;
     }
@@ -56,8 +56,8 @@ public final class SharedCatalog implements StoredSettings.Source {
         return current;
     }
 
-    /// Like `isCurrent`, for callers that require a current catalog. The first call makes the node start verifying
-    /// this with `ReadIndex`. Thread-safe.
+    /// Returns whether the catalog is known to be up to date. Unlike `isCurrent`, this also makes the node verify
+    /// that with the leader from now on; see `ReadIndex`. Thread-safe.
     public boolean isSurelyCurrent() {
         isNeededCurrent = true;
         return current;
@@ -80,9 +80,9 @@ public final class SharedCatalog implements StoredSettings.Source {
         return staleCount;
     }
 
-    /// Marks the catalog as up to date once all changes below the log position `end` are published.
-    /// `asOfStaleCount` is an earlier result of `staleCount`; the call is ignored if the catalog has been marked
-    /// stale since then.
+    /// Sets the read index: the catalog counts as up to date once it reflects the log up to `end`. The caller
+    /// passes the `staleCount` from when it requested the read index. If the count has changed since, the read
+    /// index is outdated and is ignored.
     public void require(long end, int asOfStaleCount) {
         if (asOfStaleCount != staleCount) return;
         requiredEnd = Math.min(requiredEnd, end);
@@ -102,8 +102,8 @@ public final class SharedCatalog implements StoredSettings.Source {
         listeners.add(listener);
     }
 
-    /// Publishes the committed catalog as of `safePosition`. `isWhole` is true if it includes all changes that were
-    /// committed when this process started.
+    /// Publishes the committed catalog as of `safePosition`. `isWhole` is true once this node has finished loading
+    /// the catalog after startup.
     public void publish(Catalog catalog, long safePosition, boolean isWhole) {
         boolean hasChanged = isInvalidated || !published.hasVersionsOf(catalog);
         if (safePosition >= position && hasChanged) {

@@ -15,12 +15,12 @@ import java.util.List;
 public final class StateAdmission {
     static final int RESERVE_FRACTION = 16;
 
-    /// A backlog of unacknowledged messages counts as small below the state memory limit divided by this value:
-    /// about 600 messages at the default heap size.
+    /// The share of the state memory limit, 1/1024, below which a backlog of unacknowledged messages or undecided
+    /// transactions counts as small. That is about 600 messages at the default heap size.
     private static final int SMALL_FRACTION = 1024;
 
-    /// A group's unacknowledged messages may use at most this many times the memory that is still free for other
-    /// groups' large backlogs.
+    /// The factor that stops one consumer group from taking all state memory. A group with many unacknowledged
+    /// messages may pop more only while they use less than this multiple of the memory that is still free.
     private static final int HELD_PER_FREE = 7;
 
     private final StateMemory memory;
@@ -44,9 +44,9 @@ public final class StateAdmission {
         return free(room, 1) > 0 || memory.backlogCount() < SMALL_FRACTION / RESERVE_FRACTION;
     }
 
-    /// Returns whether there is memory to split one message off a popped batch, so that it gets its own invisible
-    /// time. The pop reserved this memory, unless it was accepted when the heap was larger or no memory budget
-    /// applied.
+    /// Returns whether there is memory to give one message of a popped batch its own invisible time, which needs a
+    /// separate entry. Normally the pop has reserved that memory. It may be lacking if the pop happened under a
+    /// larger heap, or without a memory limit.
     public boolean admitsSplit(Delivery delivery) {
         if (delivery.count() == 1) return true;
         var room = memory.room(shard);
@@ -78,8 +78,8 @@ public final class StateAdmission {
                 || after.catalogBytes() <= room.limitBytes() / RESERVE_FRACTION;
     }
 
-    /// Returns whether the change only puts retry or dead-letter topics. These are always admitted, because a
-    /// failed delivery may need them; `max-topics` bounds their number.
+    /// Returns whether the change only creates or updates retry or dead-letter topics. Such changes skip the memory
+    /// check, because a failed delivery may need the topics; `max-topics` bounds their number.
     private static boolean servesFailedMessages(StateChange change) {
         return change instanceof StateChange.TopicsPut(var topics)
                 && topics.stream()

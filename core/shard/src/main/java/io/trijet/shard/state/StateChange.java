@@ -38,7 +38,8 @@ public sealed interface StateChange {
         }
     }
 
-    /// Deletes a subscription group and, with `cleanOffsets`, its offsets.
+    /// Deletes a subscription group, with its locks and its record of unacknowledged messages. Also deletes its
+    /// offsets if `cleanOffsets` is true.
     record GroupDeleted(String group, boolean cleanOffsets) implements StateChange {}
 
     /// Commits consumer offsets. Many clients' commits are batched into one record.
@@ -48,8 +49,8 @@ public sealed interface StateChange {
         }
     }
 
-    /// Resets consumer offsets at an operator's request. Each queue then ignores commits until `ResetTaken` or a
-    /// pop.
+    /// Resets consumer offsets at an operator's request. Offset commits for each queue are then ignored until a
+    /// consumer has applied the reset (`ResetTaken`) or pops from the queue.
     record OffsetsReset(List<GroupOffset> offsets) implements StateChange {
         public OffsetsReset {
             offsets = List.copyOf(offsets);
@@ -59,15 +60,16 @@ public sealed interface StateChange {
     /// Records that a consumer has applied the offset reset of this queue.
     record ResetTaken(String group, QueueKey queue) implements StateChange {}
 
-    /// Records that the group starts consuming the topic on this shard. `queueCounts` holds the topic's read queue
-    /// counts at that time, by shard number; any other queue was added later. Requires `FeatureLevel.OWNERSHIP`.
+    /// Records that the group starts consuming the topic on this shard. `queueCounts` holds the topic's number of
+    /// read queues by shard number, so that queues added later can be recognized. Requires
+    /// `FeatureLevel.OWNERSHIP`.
     record GroupStarted(String group, String topic, List<Integer> queueCounts) implements StateChange {
         public GroupStarted {
             queueCounts = List.copyOf(queueCounts);
         }
     }
 
-    /// Records a pop: the `deliveries` to consumers, and the `next` offsets at which the groups continue.
+    /// Records a pop: the messages handed to consumers, and the offsets at which the next pops start.
     record Popped(List<GroupOffset> next, List<GroupDelivery> deliveries) implements StateChange {
         public Popped {
             next = List.copyOf(next);
@@ -118,7 +120,7 @@ public sealed interface StateChange {
         }
     }
 
-    /// Deletes a user and its policies.
+    /// Deletes a user, with its policies and role assignments.
     record UserDeleted(String name) implements StateChange {}
 
     /// Replaces all policies of a user or role.
@@ -143,8 +145,8 @@ public sealed interface StateChange {
         }
     }
 
-    /// Records that a file of messages retained beyond the commit log is in object storage. It supersedes the
-    /// archived files that it covers.
+    /// Records that a file of long-retention messages was uploaded to object storage. It replaces any archived
+    /// files whose log range it contains.
     record FileArchived(ArchivedFile file) implements StateChange {}
 
     /// Drops the archived files that end at these positions.
@@ -170,9 +172,9 @@ public sealed interface StateChange {
         }
     }
 
-    /// Records dropped messages. Applies `cause`, the change that drops them, if present; adds `drops` to the
-    /// totals; and sets the `watermarks`, the offsets below which no more drops are counted (see `DropTable`).
-    /// Requires `FeatureLevel.ACCOUNTS`.
+    /// Records that messages were dropped without being consumed. `drops` holds the counts to add, and `cause` the
+    /// change, if any, that drops the messages and is applied with this one. `watermarks` holds the queue offsets
+    /// below which messages must not be counted again. Requires `FeatureLevel.ACCOUNTS`.
     record Dropped(Optional<StateChange> cause, List<Drop> drops, List<GroupOffset> watermarks) implements StateChange {
         public Dropped {
             drops = List.copyOf(drops);

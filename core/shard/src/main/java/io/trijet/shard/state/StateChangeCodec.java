@@ -132,8 +132,9 @@ public final class StateChangeCodec {
         return change;
     }
 
-    /// Decodes a state change from a checkpoint. A change with many offsets or popped messages is returned in
-    /// chunks, because a full list of them takes several times the memory that they take in the state.
+    /// Decodes a state change from a checkpoint, splitting a long list of topics, groups, offsets or popped
+    /// messages into several smaller changes. Decoding the whole list at once would take several times the memory
+    /// of the resulting state.
     static Iterator<StateChange> decodeInPieces(MemorySegment bytes, int pieceElements) {
         var in = new StateReader(bytes);
         return switch (in.int8()) {

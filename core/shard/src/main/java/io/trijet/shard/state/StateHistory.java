@@ -12,10 +12,12 @@ import java.util.ArrayDeque;
 /// when many changes are uncommitted, the states after those that only record consumers' progress are skipped. Such a
 /// change enters the committed state with a later state, or when the indexer passes its record.
 final class StateHistory {
-    /// The memory limit for uncommitted state versions. Above it, intermediate versions are not retained.
+    /// The memory limit for the states that are retained, one per uncommitted record. Above it, intermediate states
+    /// that only reflect consumer progress are discarded.
     private static final Tunable MAX_BYTES = new Tunable("StateHistory.MAX_BYTES", 1 << 20, 1);
 
-    /// The estimated fixed heap cost of a state version. `RECORD_FACTOR` times the size of its record is added.
+    /// The estimated fixed heap cost of retaining the state after one record. The total cost is this plus
+    /// `RECORD_FACTOR` times the record's size.
     private static final int VERSION_BYTES = 1536;
 
     private static final int RECORD_FACTOR = 4;
@@ -72,8 +74,9 @@ final class StateHistory {
                 || change instanceof StateChange.QueuesUnlocked;
     }
 
-    /// Applies a committed record to the committed state, if the state version after that record was not retained.
-    /// Called for each committed record, in order, after it was applied to the latest state.
+    /// Brings the committed state up to date with a committed record. Usually there is nothing to do, because the
+    /// state after that record was retained when the record was first applied. If that state was discarded to save
+    /// memory, applies the record again. Must be called for each committed record, in order.
     void passed(long end, MemorySegment payload) {
         if (end > safe.end) safe = new Version(end, safe.state.after(StateChangeCodec.decode(payload)), 0, false);
     }

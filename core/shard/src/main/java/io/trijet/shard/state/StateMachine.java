@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. On the leader the state reflects the end of the log, so it may hold uncommitted changes:
 /// they are visible to clients immediately, are acknowledged when committed, and are rolled back if leadership is lost.
 public final class StateMachine {
-    /// The number of offsets at which a batch is appended early. It fits in a small record even with the longest
-    /// names.
+    /// The number of batched offset commits that triggers an immediate append. Such a batch fits in a small record
+    /// even with the longest names.
     private static final Tunable MAX_BATCHED_OFFSETS = new Tunable("StateMachine.MAX_BATCHED_OFFSETS", 1024, 1);
 
     private record OffsetKey(String group, QueueKey queue) {}
@@ -72,8 +72,8 @@ public final class StateMachine {
         history = new StateHistory(context.tuning());
     }
 
-    /// Sets the function that rewrites each proposed change into the changes to append, so that dropped messages
-    /// are counted.
+    /// Sets the function that adds counts of dropped messages to state changes. It receives each proposed change,
+    /// and returns the changes to append in its place.
     public void countDropsWith(Function<StateChange, List<StateChange>> recorder) {
         withDrops = recorder;
     }
@@ -94,8 +94,8 @@ public final class StateMachine {
         return history.safe();
     }
 
-    /// Returns the end position of the last record in the committed state. That state is valid from this position
-    /// up to the indexer's.
+    /// Returns the end position of the last record applied to the committed state. There is no state change between
+    /// this position and the indexer's.
     public long safeStateEnd() {
         return history.end();
     }
@@ -123,8 +123,9 @@ public final class StateMachine {
         return countFault(added).or(() -> fits ? Optional.empty() : Optional.of(admission.reject()));
     }
 
-    /// Returns an error message if an offset reset would exceed a limit. Memory is not checked if the group already
-    /// consumes any of the queues, because the reset frees the memory of their unacknowledged messages.
+    /// Returns an error message if an offset reset would exceed a limit. The memory limit is skipped if the group
+    /// already has an offset in any of the queues, because the reset then frees the memory of its unacknowledged
+    /// messages.
     public Optional<String> resetFault(String group, Collection<QueueKey> queues) {
         long added = addedOffsets(group, queues);
         return added < queues.size() ? countFault(added) : fault(group, queues);
@@ -151,13 +152,13 @@ public final class StateMachine {
         return true;
     }
 
-    /// Proposes a change together with `drops`, the counts of dropped messages that cannot be derived from the
-    /// change itself. One record holds both.
+    /// Proposes a change and, in the same record, counts of the messages that it drops. The caller passes only the
+    /// counts that cannot be derived from the change itself.
     public boolean propose(StateChange change, List<Drop> drops, AppendListener whenKnown) {
         return propose(new StateChange.Dropped(Optional.of(change), drops, List.of()), whenKnown);
     }
 
-    /// Counts messages that the leader drops without a change of the state.
+    /// Appends a record that counts dropped messages, for a drop that no other state change causes.
     public void drop(Drop drop) {
         propose(new StateChange.Dropped(Optional.empty(), List.of(drop), List.of()), AppendListener.NOBODY);
     }
@@ -180,8 +181,8 @@ public final class StateMachine {
         return fresh == null ? state().offset(group, queue) : OptionalLong.of(fresh);
     }
 
-    /// Appends the batched offsets now. Called before another change that may affect the same queues, and before
-    /// stepping down.
+    /// Appends the batched offset commits now. Called before every other change, which may affect the same queues,
+    /// and before stepping down.
     public void flushOffsets() {
         if (batchTimer != null) {
             batchTimer.cancel();

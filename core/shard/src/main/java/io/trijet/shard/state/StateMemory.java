@@ -20,12 +20,12 @@ public final class StateMemory {
     /// The key-value namespace that maps each node's name to its state limit in bytes.
     public static final String NAMESPACE = "trijet.state-limits";
 
-    /// Other nodes are notified early when a shard's state grows by the smallest memory limit of any node divided
-    /// by this value.
+    /// The growth of a shard's state that is reported to the other nodes immediately, instead of with the next
+    /// periodic report: 1/64 of the smallest of their state memory limits.
     private static final int NOTIFIED_FRACTION = 64;
 
-    /// The percentage of a node's state memory limit that rebuilding a lost replica may fill. A missing replica is
-    /// worse than having to reject requests that add state.
+    /// The state size that a node may reach by taking over a lost replica, as a percentage of its state memory
+    /// limit. It exceeds 100, because a missing replica is worse than having to reject requests that add state.
     private static final int REPAIR_PERCENT = 150;
 
     /// Another node, with its state limit and a bitmap of the shards that it replicates.
@@ -86,8 +86,8 @@ public final class StateMemory {
         return parts.get(shard).bytes;
     }
 
-    /// Sets the listener that is called on a shard's lane when its state has grown enough to notify the other nodes
-    /// early.
+    /// Sets the listener that is called when a shard's state has grown so much that its size should be reported to
+    /// the other nodes immediately. It runs on that shard's lane.
     public void whenGrown(Runnable listener) {
         whenGrown = listener;
     }
@@ -146,7 +146,8 @@ public final class StateMemory {
         return new StateSize(bytes, held);
     }
 
-    /// Returns the capacity of the fullest node that replicates the shard `led`, which this node leads.
+    /// Returns the state memory of the node that has the least free, among the replicas of a shard. `led` is the
+    /// number of the shard, which this node must lead.
     Room room(int led) {
         int count = config.shards().size();
         long free = limitBytes();
@@ -161,8 +162,8 @@ public final class StateMemory {
         return least;
     }
 
-    /// Returns an error message if a node lacks the memory for the replicas that `next` assigns to it, otherwise
-    /// empty. A node that is not a member yet has reported no limit, and passes the check.
+    /// Returns an error message if the new node list, `next`, assigns a node more replicas than fit in its memory;
+    /// otherwise empty. A node that is not a member yet has reported no limit, and passes the check.
     public Optional<String> placementError(NodeList before, NodeList next) {
         var limits = new TreeMap<>(Map.of(config.self(), limitBytes()));
         for (var peer : peers) limits.put(peer.node, peer.limitBytes);

@@ -46,7 +46,8 @@ public final class StateProposals {
         propose(List.of(change), exchange, whenSafe);
     }
 
-    /// Proposes several changes in order, either all or none, and responds when the last one's outcome is known.
+    /// Proposes several changes in order, as separate records, and responds when the last one's outcome is known.
+    /// If any change is rejected, none is proposed.
     public void propose(List<StateChange> changes, Exchange exchange, Response whenSafe) {
         if (admit(changes, exchange)) proposeIgnoringBudget(changes, exchange, whenSafe);
     }
@@ -59,15 +60,17 @@ public final class StateProposals {
         return false;
     }
 
-    /// Like `propose`, but without the memory check, so that deletions and resets still work when the budget is
+    /// Like `propose`, but without the memory check, so that deletions and resets still work when state memory is
     /// exhausted.
     public void proposeIgnoringBudget(List<StateChange> changes, Exchange exchange, Response whenSafe) {
         commit(changes, changes, exchange, () -> exchange.answer(whenSafe));
     }
 
-    /// Proposes all changes or none, and runs `whenSafe` once they are committed; otherwise responds with an error.
-    /// `shown` lists the changes to report in the cluster's event history. If `changes` is empty, waits until the
-    /// catalog is committed and the leadership confirmed.
+    /// Proposes the changes, and runs `whenSafe` once they are committed; otherwise responds with an error. If any
+    /// change is rejected, none is proposed. `shown` lists those to report in the cluster's event history.
+    ///
+    /// With no changes, this only waits until earlier metadata changes are committed and this node has verified
+    /// that it is still the leader.
     public void commit(List<StateChange> changes, List<StateChange> shown, Exchange exchange, Runnable whenSafe) {
         if (changes.isEmpty()) {
             confirmCatalog(exchange, appender.untilServed(outcome -> report(outcome, exchange, whenSafe)));
@@ -88,8 +91,9 @@ public final class StateProposals {
         if (!proposed) exchange.answer(leadership.notLeader());
     }
 
-    /// Runs `respond` once the current catalog is committed and the leadership confirmed. In modes without
-    /// elections, also runs it if the catalog is stored on this node only.
+    /// Runs `respond` once it is safe to return the metadata just read: it is committed, and this node has verified
+    /// that it is still the leader. In replication modes without elections, `respond` also runs if the metadata
+    /// could be stored on this node only.
     public void confirmRead(Exchange exchange, Runnable respond) {
         confirmCatalog(exchange, outcome -> exchange.endStored(outcome, "this node is no longer the leader", respond));
     }
@@ -108,7 +112,8 @@ public final class StateProposals {
         }
     }
 
-    /// Returns a listener that takes two outcomes, and then reports `SAFE` only if both were.
+    /// Returns a listener that waits for two outcomes and passes one on to `listener`: `SAFE` if both succeeded,
+    /// otherwise the last failure.
     private static AppendListener afterTwoOutcomes(AppendListener listener) {
         var outcomes = new ArrayList<AppendOutcome>(2);
         return outcome -> {

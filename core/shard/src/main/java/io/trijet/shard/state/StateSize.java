@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
 public record StateSize(long bytes, long heldBytes) {
     public static final StateSize NONE = new StateSize(0, 0);
 
-    /// The percentage of the heap that state may fill before the node stops. State that was accepted when the heap
-    /// was larger, or no memory budget applied, can far exceed the current budget, and the node must run so that
-    /// consumers and operators can shrink it.
+    /// The percentage of the heap that replicated state may fill before the node stops. It is far above the normal
+    /// memory limit, because existing state may date from a larger heap or from a time without a limit. The node
+    /// must then still run, so that consumers and operators can shrink the state.
     private static final int LOADED_PERCENT = 75;
 
-    /// The chunk size in which a checkpoint is measured. The result is slightly high, because a group name and a
-    /// topic name are counted twice at each chunk boundary.
+    /// The amount of state that is loaded at a time to measure a checkpoint. Measuring in chunks overestimates
+    /// slightly, because a group name and a topic name are counted twice at each chunk boundary.
     private static final long MEASURED_BYTES = 1 << 20;
 
     private static final Pattern ADVISED = Pattern.compile("TRIJET_NODE_HEAP=([0-9]{1,9})m");
@@ -45,7 +45,7 @@ public record StateSize(long bytes, long heldBytes) {
         return heldBytes <= heapBytes / 100 * LOADED_PERCENT;
     }
 
-    /// Returns the `-Xmx` value in MiB with which a node admits `stateBytes` of state, plus some headroom.
+    /// Returns the `-Xmx` value in MiB that a node needs for `stateBytes` of replicated state, plus some headroom.
     public static long heapMebibytes(long stateBytes) {
         long withReserve = stateBytes + stateBytes / (StateAdmission.RESERVE_FRACTION - 2);
         return optionMebibytes(MemoryShare.STATE.heapBytesFor(withReserve));

@@ -74,7 +74,8 @@ public final class StateSizes {
         return MAP + map.bytes();
     }
 
-    /// Returns the size of a group's first lock in a topic.
+    /// Returns the heap size of a queue lock, including the topic name, which only the group's first lock in that
+    /// topic has to store.
     public static long lock(String topic, String client) {
         return ENTRY + SMALL + text(topic) + LOCKS.values().applyAsLong(client);
     }
@@ -84,8 +85,8 @@ public final class StateSizes {
         return ENTRY + 24 + 40 + text(key.group()) + text(key.topic());
     }
 
-    /// Returns the heap size of a group's first `DropTable` watermark (the queue offset below which no more
-    /// messages are counted as dropped).
+    /// Returns the worst-case heap size of one queue offset (watermark) in the `DropTable`. The worst case is a
+    /// group's first entry, which also needs a map and the group and topic names.
     public static long watermark(StateChange.GroupOffset watermark) {
         return ENTRY
                 + MAP
@@ -161,8 +162,8 @@ public final class StateSizes {
         return bytes;
     }
 
-    /// Sizes queue keys. The queues of a topic in one map share the topic name string, which is larger than all
-    /// other data of a queue.
+    /// Computes the heap size of queue keys. Within a map, the keys of one topic share the topic name string, which
+    /// is larger than the rest of an entry.
     private static final class QueueSizer implements KeySizer<QueueKey> {
         @Override
         public long bytes(QueueKey queue, PersistentMap<QueueKey, ?> others) {

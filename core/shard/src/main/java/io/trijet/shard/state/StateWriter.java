@@ -15,8 +15,8 @@ final class StateWriter {
     private byte[] bytes;
     private int length;
 
-    /// The number of bytes already moved from this buffer to temporary storage (a `Spool`). `lateLengths` holds the
-    /// block lengths still to be patched there, by position.
+    /// The number of bytes already moved from this buffer to temporary storage (a `Spool`). If a block's length
+    /// prefix was moved before the length was known, `lateLengths` holds the value until the next move writes it.
     private int moved;
 
     private final Map<Integer, Integer> lateLengths = new TreeMap<>();

@@ -39,7 +39,7 @@ final class RecentTable<K, V> {
         evict(_ -> false);
     }
 
-    /// Evicts the oldest entries while there are too many or they are idle.
+    /// Evicts the least recently used entries while the table exceeds its count or memory limit, or they are idle.
     void evict(Predicate<V> isIdle) {
         for (int i = 0; i < MAX_AT_ONCE && !byKey.isEmpty(); i++) {
             var oldest = byKey.firstEntry();

@@ -8,7 +8,8 @@ import java.util.Arrays;
 /// Like RocketMQ's `StatsItem`, but includes the traffic since the last sample. Samples are closed lazily, on a count
 /// or a query, so an idle instance costs nothing. Owned by the shard's lane.
 public final class RollingCounts {
-    /// The indexes of the counters in a sample. `CALLS` is first, because all others are 0 if it is.
+    /// The indexes of the counters in a sample. `CALLS` must be first: `SampleRing` stores a sample that starts
+    /// with 0 as empty.
     private static final int CALLS = 0;
     private static final int MESSAGES = 1;
     private static final int BYTES = 2;
@@ -22,8 +23,9 @@ public final class RollingCounts {
     public record Sums(long calls, long messages, long bytes, long millis, double seconds) {}
 
     private final SampleRing[] samples = {SampleRing.NONE, SampleRing.NONE, SampleRing.NONE};
-    /// The counts of the unfinished sample period of each window (minute, hour, day). A longer window's counts
-    /// exclude those that a shorter window has not yet rolled up into it.
+    /// The counters of the sample in progress, for the minute, hour and day windows in that order. New traffic is
+    /// added only to the minute's counters. When a sample is complete, its counts are added to those of the next
+    /// longer window.
     private final long[] open = new long[WINDOWS.length * COUNTS];
     private int tick;
     private int activeTick;
@@ -49,7 +51,8 @@ public final class RollingCounts {
         return now - activeTick > Window.DAY.ticks();
     }
 
-    /// Returns the totals of a window. `sinceTick` is the elapsed fraction, from 0 to 1, of the 10 s tick `now`.
+    /// Returns the totals of a window. `now` is the current time in 10 s ticks, and `sinceTick` is its fractional
+    /// part, from 0 to 1.
     Sums sums(Window window, int now, double sinceTick) {
         if (now > tick) closeUntil(now);
         var sums = new long[COUNTS];
@@ -73,8 +76,8 @@ public final class RollingCounts {
         tick = now;
     }
 
-    /// Completes the window's current sample after `ended` sample periods have elapsed, and appends an empty sample
-    /// for each period after the first.
+    /// Completes the window's sample in progress. `ended` is the number of sample periods that have ended since the
+    /// last update; all but the first had no traffic, and get empty samples.
     private void close(Window window, int ended) {
         int number = window.number();
         int from = number * COUNTS;

@@ -11,8 +11,8 @@ import java.util.function.IntSupplier;
 /// When the share is nearly full, the tables of all shards evict their least recently used entries, but none goes below
 /// its minimum: so a flood of names in one table cannot empty the others. Owned by the shard's lane.
 public final class TrafficMemory {
-    /// The assumed number of tables in `TrafficStatistics` and `QueueReaders`, which determines each table's
-    /// minimum size.
+    /// The number of statistics tables per shard, in `TrafficStatistics` and `QueueReaders`. Each is guaranteed an
+    /// equal minimum of memory.
     private static final int TABLES_PER_SHARD = 9;
 
     private final MemoryAccount account;
@@ -29,8 +29,9 @@ public final class TrafficMemory {
         return account;
     }
 
-    /// Returns whether a table of this size must evict entries. A tenth of the statistics' memory budget is kept
-    /// free, as headroom until the other shards evict.
+    /// Returns whether a statistics table of this size must evict entries. Eviction starts when 90 % of the
+    /// statistics memory is used, which leaves headroom until the other shards have evicted too. A table within its
+    /// guaranteed minimum is exempt.
     boolean mustShrink(long tableBytes) {
         return !account.hasRoom(shareBytes / 10)
                 && tableBytes > shareBytes / 5 / TABLES_PER_SHARD / shardCount.getAsInt();

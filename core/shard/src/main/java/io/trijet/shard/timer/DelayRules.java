@@ -56,8 +56,9 @@ public final class DelayRules {
         return millis == 0 ? Optional.empty() : Optional.of(new Schedule(FIRST_RETRY_LEVEL, nowMillis + millis));
     }
 
-    /// Returns the delay for each retry, which the group's version 5 consumers apply themselves; the last one
-    /// repeats for all further retries. If the delay levels apply, they start at level 1, as in RocketMQ.
+    /// Returns the backoff before each retry, for version 5 consumers, which apply it themselves. The last value is
+    /// used for all further retries. Without a retry policy or `retry-delay`, these are the delay levels from level
+    /// 1 on, as in RocketMQ.
     public static List<Long> retryMillis(GroupConfig group, DelayLimits limits) {
         return ownRetryMillis(group, limits)
                 .orElseGet(() -> limits.levels().delays().stream()

@@ -32,8 +32,8 @@ public final class TimerTally {
         }
     }
 
-    /// The `topic` to which a message is delivered and, for a retry, its original topic; otherwise `origin` is
-    /// empty.
+    /// The topic to which a delayed message will be delivered. For a retry, `origin` is the topic that the message
+    /// was first sent to; otherwise it is empty.
     public record Destination(String topic, String origin) implements Comparable<Destination> {
         @Override
         public int compareTo(Destination other) {
@@ -78,7 +78,8 @@ public final class TimerTally {
     private boolean isVisited;
 
     private int unreadableCount;
-    /// The timer count at which the per-topic counts were discarded for lack of memory; 0 while they are kept.
+    /// The number of pending timers at the moment when the per-topic counts outgrew their memory limit and were
+    /// discarded; 0 if that has not happened.
     private long overflowCount;
 
     public TimerTally(MemoryAccount memory, LongSupplier maxHeapBytes) {
@@ -145,8 +146,8 @@ public final class TimerTally {
         dropDestinations();
     }
 
-    /// Removes a timer. Returns false if a recount is needed: the timer was never added, or so few remain that
-    /// their destinations may fit in memory again.
+    /// Subtracts a timer from the counts. Returns false if the caller must recount all timers. That happens if this
+    /// timer was never added, or if the per-topic counts were discarded for lack of memory and may now fit again.
     public boolean remove(Destination destination, long bytes) {
         if (overflowCount == 0 && !amounts.containsKey(destination)) return false;
         change(destination, new Amount(1, bytes).negated());

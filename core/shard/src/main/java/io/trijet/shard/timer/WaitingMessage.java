@@ -68,7 +68,8 @@ public final class WaitingMessage {
         return successor(waiting, position, topic, queueId, properties, waiting.body());
     }
 
-    /// Builds a copy of a pending message, so that the log can delete the original.
+    /// Builds a copy of a pending delayed message, so that retention can delete the segment that holds the
+    /// original.
     public static MessageDraft copyOf(StoredMessage waiting, long position) {
         return successor(waiting, position, waiting.topic(), waiting.queueId(), waiting.properties(), waiting.body());
     }
@@ -112,8 +113,9 @@ public final class WaitingMessage {
         return due(properties).map(due -> new TimerKey(due, position));
     }
 
-    /// Returns the timer that a message completes by delivering, recalling or replacing a pending delayed message,
-    /// if any. `reference` is the pending message's position, or 0 for none.
+    /// Returns the timer to remove if a message delivers, recalls or replaces a pending delayed message; otherwise
+    /// empty. Such a message carries the pending message's log position, which is passed as `reference`; 0 means
+    /// none.
     public static Optional<TimerKey> ended(int sysFlag, long reference, MessageProperties properties) {
         boolean isTransaction = (sysFlag & MessageSysFlag.TRANSACTION_MASK) != 0;
         if (reference <= 0 || isTransaction) return Optional.empty();

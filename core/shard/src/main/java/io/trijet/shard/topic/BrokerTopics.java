@@ -21,7 +21,8 @@ public final class BrokerTopics {
     private final NodeConfig config;
     private final String broker;
     private final Supplier<? extends Catalog> catalog;
-    /// The built-in topics that only other shards have, cached for `brokerCount` shards.
+    /// The cached built-in topics that only other shards have. The cache is rebuilt when the number of shards
+    /// changes.
     private SortedMap<String, TopicConfig> ofOthers = Collections.emptySortedMap();
 
     private int brokerCount;

@@ -40,7 +40,7 @@ public final class ClusterTopics {
         return found;
     }
 
-    /// Returns the topics of the shards in `scope`, sorted by name.
+    /// Returns the topics of the shard in scope, or of all shards if several are in scope, sorted by name.
     public Collection<TopicConfig> all(BrokerScope scope) {
         return scope.names().size() == 1 ? of(scope.names().getFirst()).all() : all();
     }

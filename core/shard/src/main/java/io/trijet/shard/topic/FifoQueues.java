@@ -22,8 +22,8 @@ import java.util.TreeSet;
 /// `KeyPlacement` needs to leave the other keys where they are. Nothing is recorded below `FeatureLevel.OWNERSHIP`:
 /// nodes of earlier versions would place keys differently.
 public record FifoQueues(NodeConfig config, BrokerState state) {
-    /// The key-value namespace that holds each FIFO topic's original queue set (its queues before an operator first
-    /// changed them). Clients do not change it.
+    /// The key-value namespace that records, for each FIFO topic, the queues that it had before an operator first
+    /// changed them. Clients cannot write to it.
     public static final String NAMESPACE = "TRIJET_ORIGINAL_QUEUES";
 
     /// Returns whether the topic is a FIFO topic on any shard.
@@ -45,8 +45,9 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return queues;
     }
 
-    /// Returns whether the shard is still being added. Also checks the state, because a node may learn of a new
-    /// shard before it applies the record that keeps FIFO topics off that shard.
+    /// Returns whether the shard is still being added, according to either this node's config or the replicated
+    /// state. The config alone is not enough: it may show the shard as ready before this node has applied the
+    /// record that excludes FIFO topics from it.
     private boolean isBeingAdded(String broker) {
         int number = config.shardNumber(broker);
         if (config.added().of(number).isEmpty()) return false;
@@ -55,9 +56,11 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
                         .noneMatch(shard -> shard.name().equals(broker) && shard.stage() != Stage.COMING);
     }
 
-    /// Returns whether the shard is closed to FIFO producers. Other producers wait a minute before they use a new
-    /// shard. Once the feature level supports recorded queue sets, FIFO producers do not wait, because the end of
-    /// the wait would remap message keys to other queues.
+    /// Returns whether FIFO producers must not send to the shard, normally because an operator has closed it.
+    ///
+    /// A new shard is also read-only for its first minute. From `FeatureLevel.OWNERSHIP` on, FIFO topics are exempt
+    /// from that wait: their writable queues would change when it ends, which would move message keys to other
+    /// queues.
     private boolean isClosed(String broker) {
         return state.keyValues(BrokerState.CLOSED_BROKERS).containsKey(broker)
                 || (!isSupported()
@@ -68,9 +71,9 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return state.level() >= FeatureLevel.OWNERSHIP;
     }
 
-    /// Returns the topic's queues as recorded before an operator first changed them or, if there is no such record,
-    /// the queues that would be recorded now. Returns empty if the topic's keys are mapped to queues by plain
-    /// modulo.
+    /// Returns the queues that a FIFO topic had before an operator first changed them, or its current queues if
+    /// they never changed. `KeyPlacement` needs them to keep most message keys on the same queue after a change.
+    /// Returns empty if keys are simply hashed modulo the current number of queues.
     public Optional<QueueSet> original(String topic) {
         return recorded(topic).or(() -> isFifo(topic) ? toRecord(topic) : Optional.empty());
     }
@@ -80,8 +83,8 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return Optional.ofNullable(state.keyValues(NAMESPACE).get(topic)).flatMap(QueueSet::parse);
     }
 
-    /// Returns the queues to record as the basis for mapping the topic's message keys to queues. A topic without
-    /// any writable queue counts as paused, so its keys keep their previous mapping.
+    /// Returns the topic's writable queues, to be saved before they change so that message keys can stay on their
+    /// queues. If none is writable, the topic is assumed to be only paused, and its write permission is ignored.
     private Optional<QueueSet> toRecord(String topic) {
         if (!isSupported()) return Optional.empty();
         var queues = queues(topic);
@@ -94,9 +97,9 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return paused.isEmpty() ? Optional.empty() : Optional.of(new QueueSet(paused));
     }
 
-    /// Returns the changes, preceded by changes that save the affected FIFO topics' original queue sets, and
-    /// followed by changes that remove the saved sets of deleted topics. Every prefix of the result is consistent,
-    /// so the leader may fail at any point.
+    /// Adds the bookkeeping for FIFO topics to a list of changes. Before a topic's queues first change, they are
+    /// saved; after a topic is deleted, its saved queues are removed. In this order, the state stays consistent
+    /// even if the leader fails partway through the list.
     public List<StateChange> guarded(List<StateChange> changes) {
         var next = state;
         for (var change : changes) next = next.after(change);

@@ -19,11 +19,13 @@ import java.util.TreeSet;
 public record CheckTurns(long low, long high, long last, long horizon, boolean hasAskedSender) {
     public static final CheckTurns NONE = new CheckTurns(0, 0, 0, Long.MAX_VALUE, false);
 
-    /// The producer to check next, whether it was checked before, and the state after the check.
+    /// The producer that receives the next transaction status check. `isRepeated` is true if it has received one
+    /// for this transaction before, and `after` is the rotation's state once the check is sent.
     public record Turn(long producer, boolean isRepeated, CheckTurns after) {}
 
-    /// Returns the next regular check, or empty if there are no producers. `spread` selects the first producer of
-    /// the rotation, so that transactions start with different ones.
+    /// Selects the producer for the next transaction status check, in round-robin order, or returns empty if there
+    /// is none. `spread` determines where the rotation starts, so that not all transactions query the same producer
+    /// first.
     public Optional<Turn> next(NavigableSet<Long> producers, OptionalLong sender, boolean isSendersTurn, long spread) {
         var others = without(producers, sender);
         if (sender.isPresent() && (isSendersTurn || others.isEmpty())) return Optional.of(ofSender(sender.getAsLong()));
@@ -33,8 +35,8 @@ public record CheckTurns(long low, long high, long last, long horizon, boolean h
         return unasked(others, spread).or(() -> Optional.of(ofOther(following)));
     }
 
-    /// Returns an extra transaction status check for a producer that the regular checks missed, or empty once all
-    /// have been checked.
+    /// Selects a producer that has not been queried about the transaction yet, for an extra status check after the
+    /// regular ones are used up. Returns empty once all have been queried.
     public Optional<Turn> owed(NavigableSet<Long> producers, OptionalLong sender, long spread) {
         if (producers.isEmpty()) return Optional.empty();
         long newest = Math.min(horizon, producers.last());

@@ -30,9 +30,9 @@ public final class HalfMessages {
     /// The queue that holds copies of the half messages that were given up because no producer committed or rolled
     /// them back.
     public static final QueueKey GIVEN_UP = new QueueKey(Names.TRANSACTION_CHECK_TOPIC, 0);
-    /// The queue that holds operators' manual commits and rollbacks. A topic's queues expire together, so a
-    /// decision outlives the copy of the abandoned half message that it refers to. Consumers see only the topic's
-    /// first queue.
+    /// The queue that holds operators' manual commits and rollbacks. It shares a topic, and so its retention, with
+    /// the abandoned half messages in `GIVEN_UP`; a decision therefore never expires before its message. Consumers
+    /// cannot see this queue.
     public static final QueueKey VERDICTS = new QueueKey(Names.TRANSACTION_CHECK_TOPIC, 1);
 
     private HalfMessages() {}
@@ -80,8 +80,8 @@ public final class HalfMessages {
         return new PushToClient(clientId, producerGroup(half), push);
     }
 
-    /// Returns the half message with its check count, including the current check, on which transaction listeners
-    /// may base their decision. Omits the count if the properties would become too large.
+    /// Returns the half message with a property that holds the number of status checks, including the current one.
+    /// A producer's transaction listener may use it to decide. The property is omitted if it does not fit.
     public static StoredMessage counted(StoredMessage half, int checks) {
         var counted = half.properties().with(PropertyNames.TRANSACTION_CHECK_TIMES, Integer.toString(checks));
         return counted.encodedBytes() <= MessageProperties.MAX_BYTES ? half.with(counted) : half;
@@ -114,9 +114,11 @@ public final class HalfMessages {
                 counted(half, checks).properties());
     }
 
-    /// Builds the message that records an operator's commit or rollback. `message` is the half message, or the copy
-    /// saved when the broker gave up checking it. A commit stays pending like a half message, until the message
-    /// delivered to the real topic refers to it.
+    /// Builds the message that records an operator's manual commit or rollback. `message` is the half message or,
+    /// if the broker has given up on the transaction, its saved copy.
+    ///
+    /// Recording a commit does not yet deliver the message. The record is tracked as a pending transaction until
+    /// the message has been appended to its real topic.
     public static MessageDraft verdict(StoredMessage message, long halfPhysicalOffset, boolean isCommit) {
         int type = isCommit ? MessageSysFlag.TRANSACTION_COMMIT : MessageSysFlag.TRANSACTION_ROLLBACK;
         return copy(

@@ -32,9 +32,11 @@ import org.jspecify.annotations.Nullable;
 /// anything missing here can be rebuilt from the remaining log.
 public final class PendingTransactions implements LogIndex, IndexFeeder {
     private static final String DIRECTORY = "transactions";
-    /// The delay before the first check of an operator's commit decision: the shortest that a message can request.
+    /// The delay after which the transaction checker delivers a message that an operator has committed, if that has
+    /// not happened yet. It is the smallest possible value, because 0 selects the default timeout.
     private static final int VERDICT_DELAY_SECONDS = 1;
-    /// The number of transactions written before yielding the lane, which takes well under a millisecond.
+    /// The number of transactions saved in one step, before other tasks get to run. A step takes well under a
+    /// millisecond.
     private static final Tunable STEP = new Tunable("PendingTransactions.STEP", 2000, 1);
 
     private final StorageContext context;
@@ -58,7 +60,8 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
     private @Nullable PendingSnapshot writing;
 
     /// The settings of the index. At most `max` half messages may be undecided at once. The index is saved after
-    /// `savedEveryBytes` of log. No half message waits longer than `longestImmunityMillis` for its first check.
+    /// every `savedEveryBytes` of log. `longestImmunityMillis` caps the delay that a message can request before its
+    /// first status check.
     public record Settings(TransactionLimits limits, int max, long savedEveryBytes, long longestImmunityMillis) {}
 
     /// Returns the position of a record below which there is no half message.
@@ -74,8 +77,8 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         this.first = first;
     }
 
-    /// Opens the index on disk. `first` is consulted if there is none. `failed` is called once if the disk fails,
-    /// and the node must then stop.
+    /// Opens the index on disk. If none exists, `first` supplies the log position from which it is rebuilt.
+    /// `failed` is called once if the disk fails, and the node must then stop.
     public static PendingTransactions open(
             StorageContext context, Supplier<Settings> settings, FirstHalfMessage first, Consumer<IOException> failed)
             throws IOException {
@@ -216,8 +219,8 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         return position;
     }
 
-    /// Returns the indexed position, because this index needs the log only for its half messages; see
-    /// `oldestReferred`.
+    /// Returns the indexed position, even if the index has not been saved up to there. The index can always be
+    /// rebuilt, because the log is retained from the oldest undecided half message on; see `oldestReferred`.
     @Override
     public long durablePosition() {
         return position;
@@ -273,8 +276,9 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         }
     }
 
-    /// Returns the time of a newly added transaction's next check. This is the end of its initial delay, clamped
-    /// against wall-clock jumps. If it was already checked before a restart, it is one check interval from now.
+    /// Returns when to send the next status check for a transaction that was just indexed or loaded. The first
+    /// check is due after an initial delay from the store time; a wall-clock jump cannot extend the wait beyond
+    /// that delay. If checks began before a restart, the next is due one interval from now.
     private long firstDueNanos(PendingTransaction transaction) {
         if (transaction.checks() > 0) return nextDueNanos();
         long wait = transaction.immunitySeconds() > 0

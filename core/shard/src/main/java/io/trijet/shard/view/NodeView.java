@@ -40,7 +40,8 @@ public record NodeView(
         List<ShardView> shards,
         Supplier<List<ClientView>> registered,
         Map<String, Long> counters) {
-    /// Prefix of the names of the counters of rejected sends; the reason follows.
+    /// The name prefix of the counters of rejected sends. The rest of a counter's name is the reason for the
+    /// rejection.
     public static final String REJECTED_SENDS = "refusedSends.";
 
     public NodeView {
@@ -67,14 +68,16 @@ public record NodeView(
         return shards.isEmpty() ? List.of() : shards.getFirst().subscriptionGroups();
     }
 
-    /// One shard on this node. Everything below `indexedEnd` is in the queues and, on a follower, in the state; the
-    /// leader's state reflects the end of the log. Only the first shard's state has topics and subscription groups.
-    /// `damage` is what is currently corrupt in this node's log and in the files of messages retained beyond it;
-    /// both were scrubbed in full `scrubPasses` times since startup. `rejections` are what the shard currently
-    /// rejects or cannot serve.
+    /// The status of one shard on this node. Only the first shard's state has topics and subscription groups.
     ///
-    /// `state` and `ranges` are the shard's own objects, not copies; lists are built on demand by the caller.
-    /// `messageBytes`, the average message size of each topic, is computed only while it is being requested.
+    /// `indexedEnd` is the log position that the consume queues have reached. A follower's state reflects the same
+    /// position, and the leader's state the end of the log.
+    ///
+    /// `damage` lists the corrupt ranges in the log and in the files of long-retention messages, and `scrubPasses`
+    /// counts the complete checks of both since startup. `rejections` lists the kinds of requests that currently
+    /// fail. `messageBytes` supplies each topic's average message size, which is sampled only on demand.
+    ///
+    /// `state` and `ranges` return the shard's own objects, not copies; lists are built on the caller's thread.
     public record ShardView(
             String name,
             ReplicationView replication,
@@ -105,7 +108,7 @@ public record NodeView(
             return List.copyOf(state().catalog().groups());
         }
 
-        /// Returns the queues that have ever had a message, ordered by topic and queue id.
+        /// Returns the offset range of each queue in the consume queue index, ordered by topic and queue id.
         public List<QueueView> queues() {
             var list = new ArrayList<QueueView>(ranges().size());
             ranges().forEach((queue, range) -> list.add(new QueueView(queue, range.minOffset(), range.maxOffset())));
