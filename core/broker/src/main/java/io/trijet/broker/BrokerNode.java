@@ -86,7 +86,8 @@ public final class BrokerNode implements AutoCloseable {
     private final NodeShutdown shutdown;
     private final long startedWallMillis;
 
-    /// Opens and recovers the logs, blocking on disk I/O. Throws if the logs cannot be trusted.
+    /// Creates a node, opening and recovering its logs. Blocks on disk I/O, and throws if a log cannot be recovered
+    /// safely.
     public BrokerNode(NodeConfig config, Environment environment) throws IOException {
         this(config, environment, ReplicationFactory::open);
     }
@@ -134,7 +135,7 @@ public final class BrokerNode implements AutoCloseable {
         });
     }
 
-    /// Returns the distinct voting configurations of the shards, as known to this node.
+    /// Returns the distinct voting configurations of the shards that have a replica on this node.
     private List<VotersView> voting() {
         var kept = replicas.all().stream()
                 .filter(shard -> config.nodes().hasReplica(shard.number(), config.self()))
@@ -147,8 +148,8 @@ public final class BrokerNode implements AutoCloseable {
         return kept.stream().map(ReplicationView::voters).distinct().toList();
     }
 
-    /// Formats an empty data directory and returns its directory id. The node takes part in its cluster once
-    /// `InitialMembers.write` has stored every initial member's directory id there.
+    /// Formats an empty data directory and returns its directory id. Before the node can take part in its cluster,
+    /// the directory ids of all initial members must be stored with `InitialMembers.write`.
     public static String format(NodeConfig config, Environment environment) throws IOException {
         return format(config, environment, () -> {});
     }
@@ -174,9 +175,9 @@ public final class BrokerNode implements AutoCloseable {
         return newShards;
     }
 
-    /// Handles one request. The frame's bytes need to stay valid only during the call. On the target shard's lane
-    /// (executor), the request is handled synchronously; on any other thread it is copied and submitted to that
-    /// lane, or rejected as busy if the lane is full.
+    /// Handles one request; the frame's bytes need to stay valid only during the call. If called on the target
+    /// shard's lane (single-threaded executor), handles the request synchronously. Otherwise submits a copy to that
+    /// lane, or rejects the request as busy if the lane's queue is full.
     public void handle(Frame frame, Connection connection) {
         handle(frame, connection, 0);
     }
@@ -191,12 +192,12 @@ public final class BrokerNode implements AutoCloseable {
         return parts;
     }
 
-    /// See `NodeShutdown.stepDown`.
+    /// Transfers all leaderships to other nodes before a shutdown; see `NodeShutdown.stepDown`.
     public void stepDown(Duration atMost, Consumer<Boolean> whenSteppedDown) {
         shutdown.stepDown(atMost, whenSteppedDown);
     }
 
-    /// See `NodeShutdown.drain`.
+    /// Finishes the requests in flight and rejects new ones, before a shutdown; see `NodeShutdown.drain`.
     public void drain(Runnable whenDrained) {
         shutdown.drain(whenDrained);
     }
@@ -232,8 +233,8 @@ public final class BrokerNode implements AutoCloseable {
         replicas.first().finishUpgrade(outcome);
     }
 
-    /// Proposes a change of the cluster's nodes and of the voters of every shard (`raft`). The call completes once
-    /// the node list is committed; `view` then shows the progress of the shards.
+    /// Proposes a new list of cluster nodes, which also determines each shard's voters (mode `raft`). Success means
+    /// that the list is committed. The shards change their voters afterwards, and `view` shows their progress.
     public void proposeNodes(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
         var needed = stillNeeded(next);
         if (needed.isPresent()) {
@@ -321,8 +322,8 @@ public final class BrokerNode implements AutoCloseable {
         return visible(shardName).flatMap(ReplicaHandle::status).map(ShardStatus::shard);
     }
 
-    /// Returns a reader of the shard's current state, for use on its lane, or empty if `view` does not include the
-    /// shard yet.
+    /// Returns a probe that reads the shard's live state, or empty if the shard is not available on this node yet.
+    /// Use the probe only on the shard's lane (single-threaded executor).
     public Optional<ReplicaProbe> probe(String shardName) {
         return visible(shardName).flatMap(ReplicaHandle::probe);
     }
@@ -375,8 +376,8 @@ public final class BrokerNode implements AutoCloseable {
         replicas.named(shardName).checksum(from, to, caller);
     }
 
-    /// Reads up to 1 MiB of the messages that this node stores but cannot serve without a leader, starting at
-    /// `from`.
+    /// Reads about 1 MiB of the messages above the high watermark of a leaderless replica, starting at log position
+    /// `from`. Consumers cannot see these messages.
     public void unserved(String shardName, long from, QueryCaller<UnservedMessages> whenRead) {
         replicas.named(shardName).unserved(from, whenRead);
     }
@@ -393,7 +394,7 @@ public final class BrokerNode implements AutoCloseable {
         replicas.named(shardName).queuePage(wanted, whenRead);
     }
 
-    /// See `QueuePlace.positions`.
+    /// Looks up the log positions of the given queue offsets; see `QueuePlace.positions`.
     public void positions(String shardName, List<QueuePlace> places, QueryCaller<List<Long>> whenFound) {
         replicas.named(shardName).positions(places, whenFound);
     }

@@ -27,11 +27,11 @@ final class NodeShutdown {
         forwarder = parts.requests().forwarder();
     }
 
-    /// Prepares for shutdown: transfers all leaderships as soon as other nodes can take them, and lets clients
-    /// discover the new leaders. Until then their requests are forwarded. `whenSteppedDown` is called on a lane
-    /// once no producer is connected and nothing has been forwarded for a second, or after `atMost`; without
-    /// automatic failover it is called synchronously. It receives false if no node could take over: this node then
-    /// continues as before.
+    /// Transfers all leaderships to other nodes, and then forwards requests while clients discover the new leaders.
+    /// This ends once no producer is connected and nothing has been forwarded for a second, or after `atMost`.
+    ///
+    /// The callback then runs on a lane. It receives false if this node still leads a shard, in which case the node
+    /// resumes normal operation. In a cluster without automatic failover, it receives true immediately.
     void stepDown(Duration atMost, Consumer<Boolean> whenSteppedDown) {
         if (!parts.config().electsLeaders() || parts.config().members().size() == 1) {
             whenSteppedDown.accept(true);

@@ -45,15 +45,15 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
         return Stream.concat(plan.access().creations().stream(), plan.access().updates().stream());
     }
 
-    /// Returns the location in the files of a user, or of a role given as `Role:NAME`.
+    /// Returns where a user or role is defined in the YAML files. A role is given as `Role:NAME`.
     private Place placeOf(String subject) {
         return wanted.users().containsKey(subject)
                 ? wanted.places().of(Section.USERS, subject)
                 : wanted.places().of(Section.ROLES, RoleName.of(subject));
     }
 
-    /// Checks role names, and the limits on the number of policies and roles. Those that the plan deletes still
-    /// count, because deletions run last.
+    /// Validates role names, and checks the limits on the number of policies and roles. Policies and roles that the
+    /// plan deletes still count towards the limits, because deletions run last.
     private void checkPolicies(FileErrors faults) {
         var roles = present.roles();
         for (var put : plan.access().policies().puts()) {
@@ -72,8 +72,8 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
         }
     }
 
-    /// Reports an error if the plan leaves no enabled super user. No cluster lets its last super user be disabled,
-    /// and one that authenticates clients does not let it be demoted or deleted either.
+    /// Reports an error if the plan leaves no enabled super user. The last super user can never be disabled. If
+    /// authentication is on, it cannot be demoted or deleted either.
     private void checkLastSuperUser(FileErrors faults) {
         var enabled = present.users().values().stream()
                 .map(UserAccount::info)

@@ -114,8 +114,8 @@ record AccessPlan(
         userChanges.add(Change.of(Kind.MAKE, USER, name, details));
     }
 
-    /// Plans the changes to an existing user. The cluster returns secrets only to super users, so other callers
-    /// cannot compare the secret and leave it unchanged.
+    /// Plans the changes to an existing user. The secret is changed only if the caller is a super user, because no
+    /// other caller can read the current secret to compare it.
     private void update(String name, WantedUser user, UserAccount account) {
         var before = account.info();
         var details = new ArrayList<Detail>();
@@ -141,7 +141,8 @@ record AccessPlan(
             details.add(new Detail(key, Boolean.toString(before), Boolean.toString(wanted.get())));
     }
 
-    /// Plans a new role assignment if the user's roles differ from `before`, ignoring order.
+    /// Plans a role assignment if the user's desired roles differ from its current roles, `before`. Order is
+    /// ignored.
     private void compareRoles(String name, List<String> before, WantedUser user, List<Detail> details) {
         var wanted = new TreeSet<>(user.roles().orElse(before));
         if (wanted.equals(new TreeSet<>(before))) return;
@@ -150,7 +151,7 @@ record AccessPlan(
                 UserReader.ROLES, String.join(",", before), wanted.isEmpty() ? "none" : String.join(",", wanted)));
     }
 
-    /// Returns the users and roles that change, or whose policies do.
+    /// Returns the names of the users and roles that the plan affects, including through their policies.
     Set<String> subjects() {
         var names = new TreeSet<String>();
         for (var change : userChanges) names.add(change.name());
@@ -163,8 +164,8 @@ record AccessPlan(
         return Stream.concat(userChanges.stream(), policies.changes().stream());
     }
 
-    /// Applies all changes except deletions and updates that would lock the caller out (see `finish`). Roles are
-    /// assigned last, because a role exists only once it has policies.
+    /// Applies the changes, except that deletions, and updates that would lock the caller out, are left to
+    /// `finish`. Roles are assigned last, because a role exists only once it has policies.
     void run(UserAdmin users) throws Failure {
         for (var user : sorted(creations, this::creationRank)) users.create(user);
         for (var user : sorted(updates, user -> isRevoking(user) ? 1 : 0)) if (!locksOut(user)) users.update(user);

@@ -20,8 +20,8 @@ public record Change(Kind kind, String what, String name, List<Detail> settings,
         }
     }
 
-    /// The change of one setting. `before` is empty for a new resource, and both values are empty for a secret. For
-    /// a policy, the values are its whole text.
+    /// The change of one setting. `before` is empty if the setting had no value, and both values are empty for a
+    /// secret. For a policy, each value is the text of the whole policy.
     public record Detail(String setting, String before, String after) {
         @Override
         public String toString() {

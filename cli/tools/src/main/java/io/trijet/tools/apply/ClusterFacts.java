@@ -27,7 +27,8 @@ public record ClusterFacts(
         Set<String> systemTopics,
         Set<String> groups,
         Optional<Set<String>> users) {
-    /// Reads the facts that the desired state needs from the cluster. Changes nothing, and requires no permission.
+    /// Reads the cluster's limits and existing names, against which the desired state is validated. Changes
+    /// nothing, and requires no permission.
     public static ClusterFacts read(Admins admins, WantedState wanted) throws Failure {
         var users = wanted.sections().contains(Section.QUOTAS) ? users(admins) : Optional.<Set<String>>empty();
         boolean needsTopics = !wanted.topics().isEmpty()

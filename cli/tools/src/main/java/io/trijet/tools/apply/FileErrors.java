@@ -20,8 +20,8 @@ final class FileErrors {
         found.add(place + ": " + what);
     }
 
-    /// Adds an error for an unknown key, with a hint drawn from the `known` keys. `what` describes the key's owner,
-    /// such as "a topic".
+    /// Adds an error for an unknown YAML key, with a suggestion from the valid keys, `known`. `what` names the kind
+    /// of resource, such as "a topic".
     void addUnknown(Member member, String what, List<String> known) {
         add(member.place(), what + " has no '" + member.key() + "': " + NearestName.hint(member.key(), known));
     }

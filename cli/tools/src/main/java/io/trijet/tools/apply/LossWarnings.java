@@ -111,8 +111,9 @@ record LossWarnings(TopicAdmin admin, long nowMillis) {
         return warnings;
     }
 
-    /// Returns a warning if the topic's retention time is shortened, or is set for the first time and deletes
-    /// messages now. A first value that deletes nothing may be longer than the commit log's retention.
+    /// Returns a warning if the change shortens the topic's retention time. If the topic used the commit log's
+    /// retention so far, it is unknown whether the new time is shorter. In that case, warns only if messages may be
+    /// deleted immediately.
     private Optional<String> shorterTime(List<Step> steps) {
         var shorter = where(
                 steps,

@@ -21,7 +21,8 @@ public record OrderWarnings(TopicAdmin admin) {
     /// The maximum number of topics listed in the warnings about a shard.
     private static final int MAX_TOPICS = 20;
 
-    /// Returns a warning for each FIFO topic whose writable queues change, followed by one explanation.
+    /// Returns a warning for each FIFO topic whose writable queues change. If there are any, a final entry explains
+    /// the effect on message order.
     List<String> of(List<Difference.OfTopic> changes) {
         var warnings = new ArrayList<String>();
         for (var change : changes) {
@@ -39,7 +40,8 @@ public record OrderWarnings(TopicAdmin admin) {
         return explained(warnings);
     }
 
-    /// Returns the warnings for closing a shard to producers, or for opening it if `isOffered` is true.
+    /// Returns warnings about the FIFO topics whose keys move to other queues when a shard is opened (`isOffered`
+    /// is true) or closed to producers.
     public List<String> ofBrokerName(String broker, boolean isOffered) throws Failure {
         var byBroker = admin.cluster().topicsByBroker();
         var there = byBroker.get(broker);

@@ -29,8 +29,8 @@ final class Places {
         return Objects.requireNonNull(sections.get(section));
     }
 
-    /// Records where a resource is defined in the YAML files. For a duplicate, returns the first definition's
-    /// location instead.
+    /// Records where a resource is defined in the YAML files. Returns the location of an earlier definition of the
+    /// same resource, if there is one.
     Optional<Place> add(Section section, Member member) {
         return Optional.ofNullable(members.putIfAbsent(new Name(section, member.key()), member))
                 .map(Member::place);
@@ -41,8 +41,8 @@ final class Places {
         return member(section, name).place();
     }
 
-    /// Returns the file location of the value of a resource's `key`, or of the resource itself if the key is
-    /// absent.
+    /// Returns where one setting of a resource is written in the YAML files. If the setting is absent, returns the
+    /// resource's own location.
     Place of(Section section, String name, String key) {
         return member(section, name).value().members("", new FileErrors()).stream()
                 .filter(member -> member.key().equals(key))

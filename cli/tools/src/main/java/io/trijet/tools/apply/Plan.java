@@ -38,8 +38,8 @@ public record Plan(
         return plan;
     }
 
-    /// Returns the preview of the changes of topics and groups. The controller cannot compute it yet, because the
-    /// changes may need limits that the same plan raises.
+    /// Builds a preview of the topic and group changes locally. The controller might reject a preview request,
+    /// because the changes may exceed limits that this plan has yet to raise.
     private Preview preview() {
         var differences = new ArrayList<Difference>();
         topics.before()
@@ -84,12 +84,13 @@ public record Plan(
         return change.kind() == Kind.DELETE;
     }
 
-    /// Applies the changes. Stops if a topic, group or settings scope was modified after the plan read it.
+    /// Applies the changes. Stops if a topic, group or setting was modified after the plan read it.
     ///
-    /// Limits are set first and removed last, because the other changes may need higher limits. Topics come after
-    /// users and groups, because clients may use a topic at once. Per-topic retention is set before the commit
-    /// log's retention changes, and removed only after that, so an interrupted run deletes no messages that should
-    /// be retained.
+    /// The order matters. Limits are set first and unset last, because other changes may need them raised. Topics
+    /// are created after users and groups, because clients may use a topic at once.
+    ///
+    /// Per-topic retention is set before the commit log's retention changes, and unset afterwards. An interrupted
+    /// run therefore deletes no messages that should be retained.
     public void run(Admins admins) throws Failure {
         var editor = admins.cluster().editor();
         var expected = preview().expected();
@@ -115,8 +116,8 @@ public record Plan(
         access.finish(admins.users());
     }
 
-    /// Returns the edits of the topics that will have a topic-level retention time or, if `isOwn` is false, of
-    /// those that will not.
+    /// Returns the edits of the topics that will have their own retention time. If `isOwn` is false, returns the
+    /// edits of all other topics instead.
     List<Edit.Put<TopicConfig>> topicsWithRetention(boolean isOwn) {
         return topics.edits().stream()
                 .filter(edit -> hasOwnRetention(edit.name()) == isOwn)

@@ -77,8 +77,8 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
             faults.add(place, "this requires a finished upgrade: run 'trijet upgrade --finish'");
     }
 
-    /// Checks the limits on the number of groups and topics, including each group's retry topic. Those that the
-    /// plan deletes still count, because deletions run last.
+    /// Checks the limits on the number of groups and topics, including each group's retry topic. Groups and topics
+    /// that the plan deletes still count, because deletions run last.
     private void checkCounts(FileErrors faults) {
         var groups = new HashSet<>(facts.groups());
         var topics = new HashSet<>(facts.topics());

@@ -22,7 +22,8 @@ public final class ReservedSize {
                 .orElse("");
     }
 
-    /// Adds the size `500MiB`, `10GiB` or `default` to a patch. Throws `IllegalArgumentException` if it is invalid.
+    /// Adds a retention size, such as `10GiB` or `default`, to a patch. Throws `IllegalArgumentException` if the
+    /// size is invalid.
     public static ConfigPatch patch(ConfigPatch patch, String size) {
         var value = canonical(size)
                 .orElseThrow(() -> new IllegalArgumentException(

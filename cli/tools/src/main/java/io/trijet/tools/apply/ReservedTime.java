@@ -21,7 +21,8 @@ public final class ReservedTime {
         return hours.equals(NONE) ? "" : hours + "h";
     }
 
-    /// Adds the retention `12h`, `30d` or `default` to a patch. Throws `IllegalArgumentException` if it is invalid.
+    /// Adds a retention time, such as `30d` or `default`, to a patch. Throws `IllegalArgumentException` if the time
+    /// is invalid.
     public static ConfigPatch patch(ConfigPatch patch, String time) {
         return patch.withAttribute(Attributes.RESERVE_TIME, hours(time));
     }

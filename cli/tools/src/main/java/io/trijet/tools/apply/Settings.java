@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 
 /// The keys that a file can have for each topic, or for each consumer group. Settings that a file omits stay unchanged.
 ///
-/// `usual` holds the defaults before anything is set, and `initial` what is set for a new name unless the file
-/// overrides it. A name that exists and `staysPut` is not created on the broker names that lack it.
+/// `usual` supplies the default config, and `initial` the values that a new topic or group gets unless the file
+/// overrides them. An existing topic that matches `staysPut` is not created on the shards that lack it.
 record Settings<C extends NamedConfig<C>>(
         String what,
         Function<String, C> usual,
@@ -42,7 +42,8 @@ record Settings<C extends NamedConfig<C>>(
     private static final Map<String, Integer> PERMISSIONS =
             Map.of("read-write", Permission.READ_WRITE, "read", Permission.READ, "write", Permission.WRITE, "none", 0);
 
-    /// The keys that affect each other, so that a patch needs them even if they already have the wanted value.
+    /// The keys that are included in a patch even if their value is unchanged, because setting one of them can
+    /// alter the other.
     private static final Set<String> INTERDEPENDENT = Set.of("queues", "read-queues");
 
     static final Settings<TopicConfig> OF_TOPIC = new Settings<>(

@@ -86,8 +86,8 @@ record SettingsPlan(
         return Stream.concat(sets.keySet().stream(), removals.keySet().stream()).toList();
     }
 
-    /// Returns the edits that set the log's retention keys if `isOfRetention` is true, and all other keys
-    /// otherwise.
+    /// Returns the edits that set values. `isOfRetention` selects either the commit log's retention settings (true)
+    /// or all other settings (false).
     List<Edit.AlterSettings> assignments(boolean isOfRetention) {
         return part(isOfRetention).entrySet().stream()
                 .map(each ->
@@ -104,8 +104,8 @@ record SettingsPlan(
         return part;
     }
 
-    /// Returns the edits that unset unwanted keys: the log's retention keys if `isOfRetention` is true, and the
-    /// others otherwise.
+    /// Returns the edits that unset values. `isOfRetention` selects either the commit log's retention settings
+    /// (true) or all other settings (false).
     List<Edit.AlterSettings> deletions(boolean isOfRetention) {
         var edits = new ArrayList<Edit.AlterSettings>();
         removals.forEach((scope, all) -> {

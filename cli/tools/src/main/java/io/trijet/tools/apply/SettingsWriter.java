@@ -23,7 +23,8 @@ final class SettingsWriter {
         valuesByScope = new TreeMap<>(before);
     }
 
-    /// Applies at most one edit per scope. The values must be in the cluster's canonical form.
+    /// Applies the edits, of which there must be at most one per scope. The values must be in the cluster's
+    /// canonical form.
     void apply(List<Edit.AlterSettings> edits) throws Failure {
         var differences = new ArrayList<Difference>();
         for (var edit : edits) {

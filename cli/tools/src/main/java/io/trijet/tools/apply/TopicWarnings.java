@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 public final class TopicWarnings {
     private TopicWarnings() {}
 
-    /// Queries the leaders about the topics at risk. A count is unknown if its shard has no leader.
+    /// Returns warnings about the messages that the previewed changes would delete or reorder. Message counts are
+    /// fetched from the leaders, and are reported as unknown if a shard has no leader.
     public static List<String> of(Preview preview, ClusterAdmin cluster) throws Failure {
         var atRisk = preview.warnings().stream().map(Preview.Warning::topic).collect(Collectors.toSet());
         if (atRisk.isEmpty()) return List.of();

@@ -80,8 +80,9 @@ public record WantedState(
         }
     }
 
-    /// Attributes a rejection to locations in the files. The cluster's error names no scope, so each setting is
-    /// validated separately. If no single setting reproduces the error, it is reported at the first scope.
+    /// Finds the settings that caused the cluster's validation error, and reports the error at their file
+    /// locations. Each setting is validated separately, because the error does not say which scope it concerns. If
+    /// no single setting fails with that error, the first scope's location is used.
     private void locate(String remark, SettingsAdmin cluster, FileErrors faults) throws Failure {
         var scopes = settings.keySet().stream()
                 .filter(scope -> !PresentState.hasQuotas(scope))

@@ -34,7 +34,7 @@ import org.yaml.snakeyaml.resolver.Resolver;
 record YamlValue(String file, Node node) {
     private static final String MERGE = "<<";
 
-    /// One member of a mapping. `place` is that of its key.
+    /// One key-value pair of a YAML mapping. `place` is the key's location in the file.
     record Member(String key, Place place, YamlValue value) {}
 
     /// Parses the documents of a file. Throws a failure with the error's location if the YAML is malformed.

@@ -49,8 +49,9 @@ final class AddressLookup {
         return interruptibly(() -> Nodes.status(url));
     }
 
-    /// Returns the node URLs of the cluster with the given name servers; never empty. If no advertised URL works,
-    /// tries the default URLs in `defaultUrls`, and their ports on the name servers' hosts.
+    /// Finds the HTTP URLs of a cluster's nodes, given its name servers; never returns an empty list. Tries the
+    /// URLs that the nodes advertise first. Falls back to `defaultUrls`, and to the same ports on the name servers'
+    /// hosts.
     static List<String> nodesOf(List<Address> nameServers, List<String> defaultUrls) throws Failure {
         var advertised = AdvertisedNode.first(nameServers);
         var found = advertised.isPresent() ? advertisedNodes(advertised.get()) : List.<String>of();
@@ -168,7 +169,8 @@ final class AddressLookup {
         return Optional.empty();
     }
 
-    /// Returns whether the lab runs a node at one of the URLs. Throws if no node responds at any of them.
+    /// Returns whether one of the URLs belongs to a node of the lab (the local test cluster). Throws if no node
+    /// responds at any of the URLs.
     static boolean isRunBy(LabAddress lab, List<String> urls) throws Failure {
         var answering = new ArrayList<String>();
         for (var url : urls) if (status(url).isPresent()) answering.add(url);

@@ -50,8 +50,8 @@ record AdvertisedNode(Address address, String clusterId, String url) {
         return url.replace("//0.0.0.0:", "//" + answered.host() + ":").replace("//[::]:", "//" + answered.host() + ":");
     }
 
-    /// Returns the client addresses of the cluster's nodes. They are taken from the shard with the most replicas,
-    /// which is replicated on every node.
+    /// Returns the client addresses of all nodes of the cluster. At least one shard is replicated on every node, so
+    /// they are taken from the shard with the most replicas.
     List<Address> members() {
         return ask(address, RequestCode.GET_BROKER_CLUSTER_INFO, Fields.of("trijetNodes", "true")).stream()
                 .flatMap(answer -> ClusterInfo.fromJson(Json.read(answer.body())).ownBrokers().stream()

@@ -69,8 +69,8 @@ public final class BalancerCommand implements Callable<Integer> {
         Failure.checked(() -> InetAddress.ofLiteral(text), option + " takes an IP address, such as 10.0.0.9");
     }
 
-    /// Fetches the targets from every member. Throws if one is missing, because a partial configuration would look
-    /// complete.
+    /// Fetches from every node the addresses and ports that the load balancer must forward to. Throws if a node is
+    /// unreachable, so that an incomplete configuration is never printed.
     private static List<BalancerTargets> targets(Nodes nodes) throws Failure, InterruptedException {
         var found = new TreeMap<String, BalancerTargets>();
         for (var node : nodes.all()) {

@@ -67,8 +67,8 @@ public final class ClusterCommand {
         }
     }
 
-    /// Stops and starts nodes through the lab, and sends all other requests directly to the nodes. `urls` is keyed
-    /// by node name.
+    /// The node operations for a rolling restart. Nodes are stopped and started by the lab (the test cluster's
+    /// supervisor); other requests go directly to the nodes. `urls` is keyed by node name.
     private record ThroughLab(Map<String, String> urls, HttpApi lab) implements RollingRestart.Nodes<Failure> {
         private static final Duration TIMEOUT = Duration.ofSeconds(90);
 

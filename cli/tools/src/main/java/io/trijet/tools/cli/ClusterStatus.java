@@ -36,8 +36,8 @@ record ClusterStatus(
     /// The role reported for a node that has no replica of the shard.
     private static final String NO_REPLICA = "none";
 
-    /// One node. `process` is the process state reported by the lab, or else whether the node responded; `http` is
-    /// a URL.
+    /// A node's name, process state and HTTP URL. Outside a local test cluster, the process state only says whether
+    /// the node responded.
     record Node(String node, String process, String http) {}
 
     /// One shard, as reported by its leader, or else by the replica with the longest log.
@@ -51,8 +51,8 @@ record ClusterStatus(
             long safeEnd,
             List<Replica> replicas) {}
 
-    /// The status of one replica. `role` and `term` come from its own node if that responds, because the leader
-    /// knows only whether it is a `voter`. A voter reports itself as a learner until the cluster has accepted its
+    /// The status of one replica. `voter` is the leader's view, while `role` and `term` come from the replica's own
+    /// node if it responds. They can disagree: a voter reports the role learner until the cluster has accepted its
     /// data directory.
     record Replica(
             String node,
@@ -140,8 +140,7 @@ record ClusterStatus(
         return sentences;
     }
 
-    /// Returns the problems that each node reports: why it is not ready, what it rejects, and why it does not count
-    /// as a replica.
+    /// Returns a line for each problem that the nodes report, such as not being ready or rejecting requests.
     private static List<String> troubles(List<Answer> answers) {
         var sentences = new ArrayList<String>();
         // Every node reports the same configuration mismatch; print it only once.
@@ -166,8 +165,8 @@ record ClusterStatus(
         return sentences;
     }
 
-    /// Returns whether every node is ready and rejects nothing, each shard has a leader, and all replicas are in
-    /// sync.
+    /// Returns whether every node is ready and accepts all requests, every shard has a leader, and all replicas are
+    /// in sync.
     private static boolean isHealthy(List<Answer> answers, List<Shard> shards) {
         return answers.stream()
                         .allMatch(answer -> answer.replication()
@@ -215,7 +214,8 @@ record ClusterStatus(
                 replicas);
     }
 
-    /// Combines a replica's row in the shard report with `own`, the report from the replica's own node.
+    /// Builds a replica's status from two sources: its row in the shard's report, and the report of its own node,
+    /// if that node responded.
     private static Replica replica(ReplicaReport row, Optional<ShardReport> own) {
         return new Replica(
                 row.node(),
@@ -258,7 +258,7 @@ record ClusterStatus(
         if (!alive.isEmpty())
             text.append("not queried: " + String.join(", ", alive)
                     + "; list all nodes with --cluster URL,URL, or specify a user with TRIJET_CREDENTIALS\n");
-        // A node that is a zone by itself can fail without data loss, but not without rejected sends.
+        // Omit the node tolerance if losing a zone would stop sends: that zone may consist of a single node.
         boolean isOverruled = tolerance.mayFail() > 0 && !zones.stopsSends().isEmpty();
         if (!tolerance.toText().isEmpty() && !isOverruled)
             text.append(tolerance.toText()).append('\n');

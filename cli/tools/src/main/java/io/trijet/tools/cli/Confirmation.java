@@ -51,8 +51,8 @@ final class Confirmation {
         warnings.forEach(warning -> print.accept("warning: " + warning));
     }
 
-    /// Returns whether `--yes` was passed or a prompt is possible. Guards steps that a script must not take by
-    /// default.
+    /// Returns whether the user can confirm an action: either `--yes` was passed, or a terminal is available for a
+    /// prompt.
     boolean isAvailable() {
         return isGiven || terminal.isPresent();
     }

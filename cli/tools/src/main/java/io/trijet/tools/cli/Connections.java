@@ -84,8 +84,8 @@ public final class Connections extends ClusterOptions {
         return !givenUrls().isEmpty() || givenNameServers().isPresent();
     }
 
-    /// Opens a client for the lab, which sends the token with every request. Throws if another address selects a
-    /// cluster that the lab does not run.
+    /// Opens an HTTP client for the lab (the test cluster's supervisor). Throws if the user has specified a cluster
+    /// that the lab does not manage.
     HttpApi lab() throws Failure {
         requireOneCluster();
         boolean isOtherGiven = hasAddressOption() || givenNameServers().isPresent();
@@ -100,7 +100,8 @@ public final class Connections extends ClusterOptions {
         return AddressLookup.isRunBy(lab, nodes().stream().flatMap(List::stream).toList());
     }
 
-    /// Returns whether the node list may be requested from a lab at `--url` or at the default lab address.
+    /// Returns whether the selected cluster may be a lab (a local test cluster), whose supervisor can list the
+    /// nodes.
     boolean mayHaveLab() throws Failure {
         if (!namedNodes().isEmpty()) return false;
         if (isUrlGiven()) return true;

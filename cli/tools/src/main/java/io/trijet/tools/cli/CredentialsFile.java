@@ -51,8 +51,8 @@ record CredentialsFile(Path place, Path fresh) {
         }
     }
 
-    /// Applies the change, then renames the temporary file to its final path. If the outcome of the change is
-    /// unknown, the temporary file with the new secret is kept.
+    /// Stores the secret in the cluster by running `change`, then renames the temporary credentials file to its
+    /// final path. On failure, deletes the temporary file, unless the cluster may have stored the secret.
     void keepAfter(Change change) throws Failure, InterruptedException {
         try {
             change.apply();

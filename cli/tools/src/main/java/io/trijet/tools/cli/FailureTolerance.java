@@ -11,7 +11,8 @@ import java.util.TreeSet;
 record FailureTolerance(int mayFail, List<String> mustNotFail, List<String> endangered) {
     private static final FailureTolerance NONE = new FailureTolerance(0, List.of(), List.of());
 
-    /// Computes the tolerance from the shards' replicas. `isKnown` is whether every shard's leader responded.
+    /// Computes how many node failures the cluster can tolerate. The result is empty unless `isKnown` is true,
+    /// meaning that every shard's Raft leader responded.
     static FailureTolerance of(List<Shard> shards, boolean isKnown) {
         if (!isKnown) return NONE;
         int min = Integer.MAX_VALUE;

@@ -37,7 +37,7 @@ public final class LabAddress {
         this(System.getenv(), Optional::empty);
     }
 
-    /// Creates the option mixin. `otherOption` supplies a URL given with `--cluster` instead of `--url`.
+    /// Creates an instance. `otherOption` supplies the URL from `--cluster`, which is used if `--url` is absent.
     LabAddress(Map<String, String> environment, Supplier<Optional<String>> otherOption) {
         this.otherOption = otherOption;
         variable = Optional.ofNullable(environment.get("TRIJET_URL")).filter(text -> !text.isBlank());
@@ -69,7 +69,8 @@ public final class LabAddress {
         return AddressLookup.isSameServer(url(), DEFAULT);
     }
 
-    /// Opens a client for the lab, which sends the token with every call.
+    /// Opens an HTTP client for the lab (the test cluster's supervisor), with the token from `--token-file` if one
+    /// is given.
     public HttpApi open() throws Failure {
         return new HttpApi(url(), token());
     }

@@ -146,9 +146,9 @@ final class MembershipChange {
         }
     }
 
-    /// Returns the replication factor to use if none is specified. A cluster that grows beyond three nodes stays at
-    /// three replicas. A cluster that is already larger keeps its setting, since it was meant to tolerate more
-    /// failures.
+    /// Returns the replication factor to use if the operator specifies none, which is normally the current one. The
+    /// exception is a cluster that replicates to all nodes and now grows beyond three: it switches to three
+    /// replicas. A cluster that was already larger is left alone, since it was meant to tolerate more failures.
     private static int defaultReplicationFactor(ClusterVoters before, int voters) {
         boolean outgrows = before.wanted().size() <= DEFAULT_REPLICATION_FACTOR && voters > DEFAULT_REPLICATION_FACTOR;
         return before.copies() == 0 && outgrows ? DEFAULT_REPLICATION_FACTOR : before.copies();

@@ -21,8 +21,8 @@ import java.util.Optional;
 record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<MessageDelivery> consumers) {
     /// The state of the message on one node.
     record Copy(String node, String role, String state) {
-        /// Derives the state from the node's own report, `report`, and the leader's report. Either is empty if
-        /// that node did not respond.
+        /// Determines the message's state on one node, from that node's report and the leader's. A report is
+        /// empty if its node did not respond.
         static Copy of(String node, Optional<ShardReport> report, Optional<ShardReport> leader, FoundMessage message) {
             long position = MessageId.parse(message.id()).position();
             var reported = leader.flatMap(shard -> shard.replica(node));
@@ -44,8 +44,8 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
             return position >= own.end() && leader.isPresent() && reported.isEmpty();
         }
 
-        /// Describes the message's state on a responding node. A message below the leader's log start has
-        /// outlived the commit log, and is stored in separate files.
+        /// Describes whether and how a responding node stores the message. If the message precedes even the
+        /// leader's commit log, it is in the separate files for topics with a longer retention.
         private static String state(ShardReport own, long position, Optional<ShardReport> leader) {
             for (var damage : own.damage())
                 if (damage.position() <= position && position < damage.until()) return "damaged: " + damage.remedy();

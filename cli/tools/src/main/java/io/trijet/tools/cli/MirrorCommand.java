@@ -107,8 +107,8 @@ public final class MirrorCommand implements Callable<Integer> {
     @Option(names = "--to-user-file", paramLabel = "FILE", description = "the same for the destination")
     private Optional<Path> toUser = Optional.empty();
 
-    /// The progress summed over all queues. `behindSeconds` is the lag of the slowest queue, and `waiting` excludes
-    /// the `unknownQueues`.
+    /// The mirror's progress over all queues. `behindSeconds` is the lag of the slowest queue. `waiting` counts the
+    /// messages still to copy, and `unknownQueues` the queues whose backlog is unknown.
     record Progress(
             int topics,
             long copied,

@@ -21,14 +21,14 @@ record Nodes(Connections connections) {
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(1_500);
     private static final String SILENT = "does not answer";
 
-    /// Returns the lab's view of the cluster. Empty if no lab responds at its URL, or if options or a configuration
-    /// file select the nodes instead.
+    /// Returns the cluster as reported by the lab (the test cluster's supervisor). Returns empty if no lab
+    /// responds, or if options or a configuration file specify the nodes directly.
     Optional<LabCluster> lab() throws Failure, InterruptedException {
         return connections.mayHaveLab() ? queryLab() : Optional.empty();
     }
 
-    /// Queries the lab even if the nodes are configured, for commands that require a lab. Returns empty if the URL
-    /// is unreachable or belongs to a node.
+    /// Fetches the cluster's description from the lab (the test cluster's supervisor), even if the nodes are
+    /// specified directly. Returns empty if the lab's URL is unreachable or belongs to a node.
     Optional<LabCluster> queryLab() throws Failure, InterruptedException {
         try (var lab = connections.lab()) {
             return Optional.of(lab.get("/v1/cluster", LabCluster.class, PROBE_TIMEOUT));
@@ -38,7 +38,8 @@ record Nodes(Connections connections) {
         }
     }
 
-    /// Returns the lab's nodes or, without a lab, all nodes that can be discovered through the responding ones.
+    /// Returns all nodes of the cluster. They are listed by the lab (the test cluster's supervisor) if there is
+    /// one, and otherwise discovered through the nodes that respond.
     List<ClusterStatus.Node> all() throws Failure, InterruptedException {
         return all(lab());
     }
@@ -50,8 +51,8 @@ record Nodes(Connections connections) {
         return nodes;
     }
 
-    /// Adds members that share a machine or use a different HTTP port, by requesting their URLs on their client
-    /// ports.
+    /// Adds the live members whose HTTP URL could not be guessed, because they share a machine or use another port.
+    /// Each is asked for its URL over the RocketMQ protocol.
     private static void addOtherPorts(List<ClusterStatus.Node> nodes) throws InterruptedException {
         var answering =
                 nodes.stream().filter(node -> !node.process().equals(SILENT)).toList();
@@ -72,8 +73,8 @@ record Nodes(Connections connections) {
         }
     }
 
-    /// Returns the lab's nodes or, without a lab, the configured nodes and the members on other machines that they
-    /// report.
+    /// Returns the configured nodes, together with their peers on other machines. For a lab (a local test cluster),
+    /// returns the lab's node list instead.
     List<ClusterStatus.Node> named(Optional<LabCluster> lab) throws Failure, InterruptedException {
         var nodes = new ArrayList<ClusterStatus.Node>();
         if (lab.isPresent()) {
@@ -134,7 +135,7 @@ record Nodes(Connections connections) {
         return own.getScheme() + "://" + host + ":" + own.getPort();
     }
 
-    /// Adds the node to `nodes`, along with the members on other machines that it reports.
+    /// Adds a node to the list, together with its peers on other machines.
     private static void add(String url, NodeStatus node, List<ClusterStatus.Node> nodes) throws InterruptedException {
         nodes.removeIf(known -> known.node().equals(node.node()));
         nodes.add(new ClusterStatus.Node(node.node(), "answers", url));
@@ -167,8 +168,8 @@ record Nodes(Connections connections) {
                 "trijet status lists them; specify others with --cluster URL,URL");
     }
 
-    /// Opens a client for the first responding node that can forward requests to the leader, that is, whose feature
-    /// `level` is above 1.
+    /// Opens a client for the first responding node that can forward requests to the leader, which requires a
+    /// feature level above 1. `level` extracts the feature level from a node's report.
     Optional<HttpApi> toLeader(ToIntFunction<ReplicationReport> level) throws Failure, InterruptedException {
         for (var node : all()) {
             var report = replication(node.http());

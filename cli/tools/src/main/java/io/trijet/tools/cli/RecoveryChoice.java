@@ -17,8 +17,8 @@ final class RecoveryChoice {
 
     private RecoveryChoice() {}
 
-    /// Chooses one of the nodes' recovery previews for each shard, preferring the preview from the surviving node
-    /// whose log would be continued.
+    /// Chooses one recovery plan per shard from those that the nodes propose. A node that knows of a leader or a
+    /// competing recovery overrides the others. Otherwise the plan that continues the most complete log wins.
     static List<RecoveryAnswer.RecoveryRow> of(List<RecoveryAnswer> answers) {
         var chosen = new LinkedHashMap<String, NodePreview>();
         for (var answer : answers)

@@ -154,8 +154,9 @@ public final class TopicCommand {
         return context.done(row, "topic " + topic + " has " + row.writeQueues() + " queues" + readable + kept + where);
     }
 
-    /// Previews, confirms and applies the edit, and returns the applied preview. After a concurrent change, such as
-    /// a send that auto-creates the topic, retries only if the user had no warnings to confirm.
+    /// Previews the edit, asks the user to confirm any warnings, applies the edit, and returns the preview. If the
+    /// topic changes in between, for example through auto-creation, starts over, but only if there were no
+    /// warnings.
     private static Preview confirmAndApply(Edit edit, ClusterAdmin cluster, Confirmation confirmation, Output output)
             throws Failure {
         for (int attempt = 1; ; attempt++) {

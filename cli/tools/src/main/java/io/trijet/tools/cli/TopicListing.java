@@ -72,8 +72,8 @@ final class TopicListing {
         }
     }
 
-    /// Returns a table with one row per variant. Adds columns for the type and broker names if any topic differs
-    /// between broker names.
+    /// Returns a table with one row for each distinct configuration of each topic. Adds columns for the type and
+    /// the broker names, unless every topic is the same on all shards.
     static TextTable table(List<Row> rows, int brokerCount) {
         boolean differ = rows.stream()
                 .anyMatch(row -> row.variants.getFirst().brokerNames.size() < brokerCount);

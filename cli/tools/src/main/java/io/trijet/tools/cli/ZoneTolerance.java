@@ -22,8 +22,8 @@ record ZoneTolerance(
         Map<String, List<String>> mustNotFail,
         Map<String, List<String>> stopsSends,
         List<String> inOneZone) {
-    /// Computes the tolerance from the shards and the zone reports, which are keyed by node. `isKnown` is whether
-    /// every shard's leader responded.
+    /// Computes which zone failures the cluster can tolerate. `reports` is keyed by node name. No zone is assessed
+    /// unless `isKnown` is true, meaning that every shard's Raft leader responded.
     static ZoneTolerance of(List<Shard> shards, Map<String, ZoneReport> reports, boolean isKnown) {
         var ofNodes = new TreeMap<String, String>();
         reports.values().forEach(report -> ofNodes.putAll(report.ofNodes()));

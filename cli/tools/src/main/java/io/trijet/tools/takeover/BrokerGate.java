@@ -19,11 +19,10 @@ import java.util.stream.Collectors;
 /// Closes an old broker to producers, at every responding name server of its cluster, and reopens it.
 ///
 /// Only the name servers direct producers elsewhere: the broker accepts whatever still arrives. It can reopen itself
-/// when it registers again, so `watch` checks repeatedly.
+/// when it registers again, so `BrokerWatch` checks repeatedly.
 public record BrokerGate(RemoteCluster cluster, String broker) {
     private static final String BROKER = "brokerName";
-    /// The interval at which a RocketMQ broker registers with its name servers: the default, and the bounds to
-    /// which it clamps the configured value.
+    /// The default, minimum and maximum interval at which a RocketMQ broker registers with its name servers.
     private static final int DEFAULT_PERIOD_MILLIS = 30_000,
             SHORTEST_PERIOD_MILLIS = 10_000,
             LONGEST_PERIOD_MILLIS = 60_000;
@@ -44,9 +43,9 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
         wipe();
     }
 
-    /// Returns how long after a topic change the broker may still make itself writable again by re-registering.
-    /// This is two registration periods: one to learn of a changed `orderTopicConf`, and one to notify the name
-    /// servers.
+    /// Returns how long a closed RocketMQ broker may still reopen itself to producers. After a topic change, its
+    /// next periodic registration restores its write permission on the name servers. It may need an earlier
+    /// registration to learn of the change (`orderTopicConf`), so the result is two registration periods.
     Duration mayOpenWithin(InventoryReader reader) throws Failure {
         var period = cluster.settings(address(reader)).getOrDefault("registerNameServerPeriod", "");
         long millis = period.matches("[0-9]{1,9}") ? Long.parseLong(period) : DEFAULT_PERIOD_MILLIS;
@@ -117,8 +116,8 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
         return queues.brokerName().equals(broker) && Permission.isWritable(queues.permission());
     }
 
-    /// Returns the topics that are writable only on this broker, and the ordered topics that have not yet moved to
-    /// the broker names in `ours`.
+    /// Returns the topics that prevent closing this broker: those with no other writable broker, and ordered topics
+    /// that have not been migrated yet. `ours` holds the Trijet cluster's broker names.
     private List<String> stranded(Collection<String> topics, Set<String> ours) throws Failure {
         var stranded = new ArrayList<String>();
         var present = cluster.present().nameServers();

@@ -13,8 +13,9 @@ import java.util.function.Consumer;
 /// during a rollback. `routesLast` is how long producers may use an old route.
 public record BrokerWatch(
         BrokerGate gate, InventoryReader reader, boolean isOwn, Set<String> ignored, Duration routesLast) {
-    /// The maximum number of topics whose routes are sampled per check. A sample suffices: when a broker becomes
-    /// writable again, it does so either for all topics or for a long time.
+    /// The maximum number of topics whose routes are checked in each poll, to detect that the broker has reopened
+    /// to producers. A random sample suffices, because a reopening either affects all topics or lasts for many
+    /// polls.
     private static final int MAX_SAMPLED_TOPICS = 200;
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
@@ -45,11 +46,11 @@ public record BrokerWatch(
                 reader.read(), gate.broker(), ignored, gate.open(topics.subList(0, Math.min(max, topics.size()))));
     }
 
-    /// Waits until the broker has been drained and idle for `routesLast`, and earlier topic changes can no longer
-    /// make it writable again. Whenever a broker of the old cluster becomes writable, closes it to producers again.
+    /// Waits until the broker can be shut down: it has stayed empty and idle for as long as clients cache routes,
+    /// and can no longer reopen itself to producers. If an old broker does reopen meanwhile, closes it again.
     ///
-    /// Throws if the broker is writable at the start, unless it is an old broker that an operator closed
-    /// (`wasClosed`): only `BrokerGate.close` checks that closing is safe.
+    /// Throws if the broker is open at the start, because this method does not check that closing it is safe. An
+    /// old broker that an operator has closed before (`wasClosed`) is exempt.
     public Remainder untilEmpty(boolean wasClosed, Consumer<Remainder> progress, Consumer<Failure> onFailure)
             throws Failure, InterruptedException {
         var open = poll().openTopics();

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /// The broker settings that affect applications, compared under RocketMQ's names. Pure.
 final class CarriedSettings {
-    /// A RocketMQ setting, with its Trijet `key` and its default value, `usual`. Unless `isLive`, changing it
-    /// requires editing each node's file and restarting.
+    /// A RocketMQ setting's name, its Trijet key, and its default value. `isLive` is true if it can be changed
+    /// without restarting the nodes.
     private record Known(String name, String key, String usual, boolean isLive) {}
 
     private static final String RETENTION = "fileReservedTime";
@@ -45,8 +45,8 @@ final class CarriedSettings {
 
     private CarriedSettings() {}
 
-    /// Returns the settings that differ between the old brokers and this cluster. A setting missing from `here` has
-    /// its default value.
+    /// Returns the settings that differ between the old brokers and the Trijet cluster. `here` holds the Trijet
+    /// cluster's settings; absent ones have their default value.
     static List<Difference> between(Collection<Map<String, String>> oldBrokers, Map<String, String> here) {
         var differences = new ArrayList<Difference>();
         for (var known : ALL) {

@@ -139,7 +139,8 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         return each;
     }
 
-    /// Returns a reader that treats one shard of the Trijet cluster, `own`, as the broker being migrated from.
+    /// Returns a reader for one shard of the Trijet cluster instead of the old brokers. Used to watch that shard
+    /// drain when a migration is rolled back.
     static InventoryReader ofOwn(RemoteCluster own, String broker) throws Failure {
         var others = new HashSet<>(own.leaders().keySet());
         others.remove(broker);

@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Creates the users, groups, settings and topics of an old cluster in this one, in that order, because clients may use
-/// a topic as soon as it exists. Can be repeated: existing ones stay unchanged, unless `replaces`.
+/// a topic as soon as it exists. Can be repeated: existing ones stay unchanged, unless `replaces` is true.
 ///
 /// An ordered topic gets no permission, because producers that found it on two clusters would break its order. It is
 /// moved by `OrderedMove`. A broadcast topic is read-only at first: a broadcasting consumer starts at the end of a

@@ -28,8 +28,8 @@ record OrderConfiguration(RemoteCluster cluster, Address nameServer) {
     /// The key in the `NOTES` namespace that records that this tool enabled `orderMessageEnable`. It cannot collide
     /// with a topic name.
     private static final String SWITCHED_ON = SWITCH + "=true";
-    /// The marker, stored in the `NOTES` namespace, for a topic that used an `orderTopicConf` before its migration
-    /// and so must keep one. Other topics are marked `UNUSED`.
+    /// The marker for a topic that already used an `orderTopicConf` before its migration. That configuration must
+    /// not be deleted when the migration ends.
     private static final String USED = "used";
 
     private static final String UNUSED = "unused";
@@ -68,13 +68,13 @@ record OrderConfiguration(RemoteCluster cluster, Address nameServer) {
                 && text(queues).equals(values(Names.ORDERED_TOPICS_NAMESPACE).get(topic));
     }
 
-    /// Returns whether `put` has changed the topic's configuration and `release` has not been called since.
+    /// Returns whether a migration currently overrides the topic's `orderTopicConf` on this name server.
     boolean isChanged(String topic) throws Failure {
         return values(NOTES).containsKey(topic);
     }
 
-    /// Lets producers use the brokers' registered queues again, unless the topic had an order configuration before.
-    /// Leaves a topic unchanged if `put` did not change it.
+    /// Deletes the temporary `orderTopicConf` that a migration set for the topic, so that producers follow the
+    /// normal route again. A topic that already used an `orderTopicConf` before the migration keeps the new one.
     void release(String topic) throws Failure {
         var note = values(NOTES).get(topic);
         if (note != null) {

@@ -52,8 +52,9 @@ public final class OrderedMove {
         this.progress = progress;
     }
 
-    /// Moves the topic, without waiting for the `ignored` consumer groups. If `pauses` is true, this cluster
-    /// rejects sends until no producer can still have the old route, so that no producer overtakes another.
+    /// Moves the topic to the Trijet cluster, waiting for all consumer groups except `ignored` to drain the old
+    /// brokers. If `pauses` is true, the Trijet cluster rejects sends until all producers have switched routes,
+    /// which preserves order across producers.
     public void run(Set<String> ignored, boolean pauses) throws Failure, InterruptedException {
         var here = here();
         for (var broker : old.oldLeaders().entrySet())
@@ -168,8 +169,8 @@ public final class OrderedMove {
         return isChangedOver;
     }
 
-    /// Releases the order configuration on each name server, once the brokers' own registrations direct producers
-    /// to this cluster only.
+    /// Removes the temporary route override (`orderTopicConf`) from each name server. First waits until the normal
+    /// route directs producers to the Trijet cluster only.
     private void release() throws Failure, InterruptedException {
         for (var nameServer : present()) {
             var configuration = configuration(nameServer);
@@ -208,8 +209,8 @@ public final class OrderedMove {
                 .containsAll(old.ours());
     }
 
-    /// Removes the topic's write permission on an old broker, so that its future registrations omit it. Doing so
-    /// earlier would reject producers that still have the old route.
+    /// Removes the topic's write permission on an old broker, so that the broker no longer registers it as
+    /// writable. Call this only after all producers have switched routes, or their sends will fail.
     private void closeAtBroker(String name, OldTopic known) throws Failure {
         var close = Permissions.edit(known.config().permission() & ~Permission.WRITE, known.config(), Edit.Mode.ALTER);
         old.cluster().admin().editor().applyOn(name, known.broker(), close);

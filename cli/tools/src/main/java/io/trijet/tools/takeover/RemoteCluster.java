@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 
 /// A cluster whose name servers and brokers are called individually, with its own credentials.
 ///
-/// RocketMQ's name servers do not communicate with each other, so every update must be sent to all of them. Each
-/// request has the fields `always`.
+/// RocketMQ's name servers do not communicate with each other, so every update must be sent to all of them. `always`
+/// holds header fields that `ask` and `send` add to each request without a body.
 public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fields always) {
     /// The request timeout. It exceeds the 10 s that a broker waits when it relays a request to a client.
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -65,8 +65,8 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
                 nameServers.stream().filter(server -> !absent.contains(server)).toList(), caller, always);
     }
 
-    /// Registers a topic's queues on several shards with a name server at once. Version 4 name servers never
-    /// respond.
+    /// Registers a topic's queues with a name server, for several brokers in one request. RocketMQ 4 name servers
+    /// never respond to this request.
     void register(Address nameServer, String topic, List<QueueCounts> counts) throws Failure {
         var route = new TopicRoute(List.of(), counts, Optional.empty());
         ask(

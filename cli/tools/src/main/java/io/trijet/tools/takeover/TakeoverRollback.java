@@ -32,8 +32,9 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
         return open.stream().map(TopicConfig::name).toList();
     }
 
-    /// Marks this cluster's queues of the topics as read-only on the old name servers. Version 4 name servers can
-    /// only close a whole shard, so this returns false without a change if that would close other topics too.
+    /// Marks the topics' queues in the Trijet cluster as read-only on the old name servers. A RocketMQ 4 name
+    /// server can only do so for all topics of a broker at once. If that would affect other topics, changes nothing
+    /// and returns false.
     private boolean closeRoutes(List<TopicConfig> topics) throws Failure {
         var nameServers = old.cluster().present().nameServers();
         var early = new ArrayList<Address>();
@@ -70,7 +71,8 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
                         && Names.groupOf(name).isEmpty());
     }
 
-    /// Reopens the topics that the rollback closed, and returns their names.
+    /// Undoes a rollback: makes every read-only topic that also exists on an old broker writable again in the
+    /// Trijet cluster. Returns the names of those topics.
     public List<String> undo() throws Failure, InterruptedException {
         var there = new HashSet<String>();
         for (var broker : old.oldLeaders().values()) for (var topic : old.topics(broker)) there.add(topic.name());

@@ -31,9 +31,9 @@ public enum AckStatus {
         };
     }
 
-    /// Classifies an exception of the official client. The last attempt's cause decides: an earlier attempt that
-    /// got no response is not detected. Without a cause there was no attempt: the client rejected the message
-    /// itself.
+    /// Classifies a send that failed with an exception in the official client. The exception describes only the
+    /// last attempt, so an earlier attempt that timed out goes unnoticed. A client exception without a cause means
+    /// that the message was never sent.
     public static AckStatus of(Throwable thrown) {
         if (thrown instanceof MQClientException && thrown.getCause() == null) return FAILED;
         for (@Nullable Throwable cause = thrown; cause != null; cause = cause.getCause()) {

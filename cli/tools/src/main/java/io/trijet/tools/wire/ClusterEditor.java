@@ -26,7 +26,8 @@ import java.util.stream.Gatherers;
 /// The path by which commands change topics, consumer groups, users, policies and quotas: an `EditClient` that
 /// blocks, and throws a `Failure` for anything but success.
 public record ClusterEditor(ClusterAdmin cluster) {
-    /// The size of a batch. It leaves room in the response for configs that differ between shards.
+    /// The maximum number of edits per request. It is low enough for the response to fit even if it lists a
+    /// different config for each shard.
     private static final int MAX_BATCH = 100;
 
     /// The size of a batch with deletions, each of which runs on every shard.
@@ -64,9 +65,9 @@ public record ClusterEditor(ClusterAdmin cluster) {
         }
     }
 
-    /// Deletes a topic again although it is no longer in the catalog, because an interrupted deletion leaves
-    /// messages on some shards. Ignores a rejection. Skips retry and dead-letter topics, which brokers create on
-    /// demand.
+    /// Repeats the deletion of a topic that is no longer listed, in case an interrupted deletion left messages on
+    /// some shards. A permanent rejection is ignored. Retry and dead-letter topics are skipped, because brokers
+    /// create them on demand.
     public void completeDeletion(Edit.DeleteTopic edit, ExpectedState missing) throws Failure {
         var transport = BlockingTransport.to(cluster);
         if (transport.dialect() != AdminDialect.EDITS
@@ -80,8 +81,9 @@ public record ClusterEditor(ClusterAdmin cluster) {
         }));
     }
 
-    /// Returns the transport for a batch. A node withholds the cluster info until it knows all brokers, so
-    /// unconditional edits that need no broker name then use RocketMQ's requests.
+    /// Returns the transport for a batch of edits. This normally needs the cluster's broker list, which a node does
+    /// not serve until it is complete. Without the list, unconditional edits of users, ACLs and settings fall back
+    /// to individual admin requests, which any node accepts.
     private BlockingTransport transportFor(List<Edit> batch, ExpectedState expected) throws Failure {
         try {
             return BlockingTransport.to(cluster);

@@ -18,8 +18,8 @@ final class ArchiveWait {
         this.context = context;
     }
 
-    /// Retries the operation that hit this exception by running `again` shortly. If the message is unavailable, or
-    /// the fetch exceeds the request's time budget, runs `whenOver` and rejects the request with the reason.
+    /// Schedules a retry, `again`, for a request whose message is still being fetched from the archive. If the
+    /// message cannot be fetched or the request has timed out, runs `whenOver` and rejects the request instead.
     void hold(ArchivedRecordException archived, Exchange exchange, Runnable again, Runnable whenOver) {
         long waitedNanos = context.clock().nanos() - exchange.request().arrivedNanos();
         boolean isInTime = waitedNanos < context.config().limits().get(Limit.REQUEST_BUDGET);

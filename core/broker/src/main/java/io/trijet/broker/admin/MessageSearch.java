@@ -202,7 +202,8 @@ public final class MessageSearch implements Feature {
         }
     }
 
-    /// Compares the real key or tag, since the indexes only have hashes.
+    /// Returns true if the message has the requested topic, and the requested key or tag. The indexes store only
+    /// hashes, so they can return false matches.
     private static boolean matches(MemorySegment message, AdminRequest.QueryMessage request) {
         if (!MessageCodec.hasTopic(message, 0, request.topic())) return false;
         var properties = MessageCodec.properties(message, 0);

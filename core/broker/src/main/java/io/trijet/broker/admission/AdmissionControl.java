@@ -42,8 +42,8 @@ public final class AdmissionControl {
     private long changedNanos;
     private volatile Optional<String> rejectionReason = Optional.empty();
 
-    /// Creates the admission control. `voters` supplies each shard's voters; a majority must be alive in at least
-    /// one shard. An empty list means that all members count.
+    /// Creates an instance. `voters` supplies each shard's voters: clients are accepted only while some shard has a
+    /// live majority. If the list is empty, a majority of all members is required.
     public AdmissionControl(
             NodeConfig config, FailureDetector detector, Environment environment, Supplier<List<VotersView>> voters) {
         this.voters = voters;
@@ -113,9 +113,9 @@ public final class AdmissionControl {
         return new AdmissionRule.Facts(health.size(), alive(health), others(health), keepsUp ? "" : own.reason());
     }
 
-    /// Returns the health of each voter of the first shard that has a live majority. If no shard has one, uses a
-    /// voter set that lacks a majority. During a membership change, shards may have different voters, and may need
-    /// a majority of both the old and the new set.
+    /// Returns the health of one shard's voters, choosing a shard with a live majority if there is one. During a
+    /// membership change, both the old and the new voters need a majority. If no shard qualifies, returns a set of
+    /// voters that lacks a majority.
     private SequencedMap<NodeId, MemberHealth> ofVoters() {
         SequencedMap<NodeId, MemberHealth> missed = new TreeMap<>();
         for (var shard : voters.get()) {

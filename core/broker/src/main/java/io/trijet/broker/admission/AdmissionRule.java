@@ -13,8 +13,8 @@ import java.time.Duration;
 public final class AdmissionRule {
     private AdmissionRule() {}
 
-    /// The current state: how many members are healthy, this node included; a description of the others'
-    /// problems; and the reason why this node itself does not keep up, if any.
+    /// The inputs for deciding whether to accept clients. `alive` counts the healthy members, including this node,
+    /// and `others` describes the unhealthy ones. `localProblem` describes this node's own problem, or is empty.
     record Facts(int members, int alive, String others, String localProblem) {
         boolean hasMajority() {
             return alive > members / 2;
@@ -27,9 +27,9 @@ public final class AdmissionRule {
         }
     }
 
-    /// Whether the node accepts clients, which it does while `rejectionReason` is empty. `hasSeenMajority` is true
-    /// once a majority has been reachable. `contraryNanos` is how long the health checks have called for the
-    /// opposite decision.
+    /// The current decision: clients are accepted while `rejectionReason` is empty. `hasSeenMajority` is true once
+    /// a majority has been reachable. The decision flips only after a delay; `contraryNanos` is how long a flip has
+    /// been pending.
     record State(boolean hasSeenMajority, String rejectionReason, long contraryNanos) {
         static final State AT_START = new State(false, "", 0);
 

@@ -68,9 +68,8 @@ final class BackupDirectory {
         return new BackupDirectory(root, cluster);
     }
 
-    /// Adds the list of kept files (messages retained beyond the commit log) to a manifest that an earlier version
-    /// wrote. Such a manifest implicitly includes every kept file in the directory, so call this before copying
-    /// more.
+    /// Upgrades a manifest from an earlier version by listing its kept files (messages retained beyond the commit
+    /// log). The list is taken from the directory, so call this before copying more files into it.
     private static void nameKeptFiles(Disk root) throws IOException {
         var found = readable(root);
         if (found.isEmpty() || found.get().shards().getFirst().kept().isPresent()) return;

@@ -24,9 +24,10 @@ import java.util.zip.CRC32C;
 public record BackupManifest(String cluster, String clusterId, String takenAt, List<Shard> shards) {
     private static final String NAME = "backup.json";
 
-    /// The backup of one shard: the log from `start` to `end`, whose last record has `term`. `state` is the
-    /// position of the saved broker state, if the state cannot be rebuilt from the log alone. `kept` lists the file
-    /// numbers of messages retained beyond the log, and is absent in manifests of earlier versions.
+    /// The backup of one shard. Its log spans the positions `start` to `end`, and `term` is the last record's term.
+    ///
+    /// `state` is the position of the saved checkpoint, or empty if the log alone suffices. `kept` identifies the
+    /// files of messages retained beyond the log; earlier versions omit it.
     public record Shard(String name, long start, long end, long term, OptionalLong state, Optional<List<Long>> kept) {
         Shard withKept(List<Long> numbers) {
             return new Shard(name, start, end, term, state, Optional.of(numbers));

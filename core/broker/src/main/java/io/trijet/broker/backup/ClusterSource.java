@@ -19,8 +19,8 @@ public interface ClusterSource {
         }
     }
 
-    /// The available part of a shard's log. Its first record follows `start`, and it is immutable below `safeEnd`.
-    /// `termBefore` is the term of the record that ends at the backup's end position.
+    /// The part of a shard's log that can be backed up: from `start` to the high watermark, `safeEnd`. `termBefore`
+    /// is this log's term at the position where the existing backup ends, and is used to detect divergence.
     record Extent(LogPoint start, long safeEnd, long termBefore) {
         /// Returns true if this log continues the backup, and false if the cluster has discarded messages that
         /// the backup contains. Two logs that have the same term at the same position are identical up to

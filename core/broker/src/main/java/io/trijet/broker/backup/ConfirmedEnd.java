@@ -22,8 +22,8 @@ public sealed interface ConfirmedEnd {
     /// The leader may run a version that does not support the request.
     record Unsupported() implements ConfirmedEnd {}
 
-    /// Requests the confirmed end from the leader through `node`. The callback runs within the request's time
-    /// budget. Thread-safe.
+    /// Requests the high watermark from the shard's leader, through the local node. The callback runs at the latest
+    /// when the request times out. Thread-safe.
     static void request(BrokerNode node, String shard, Consumer<ConfirmedEnd> whenKnown) {
         if (node.view().featureLevel() < FeatureLevel.OWNERSHIP) {
             boolean isLed = node.view(shard)

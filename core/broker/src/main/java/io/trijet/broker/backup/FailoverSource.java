@@ -33,7 +33,8 @@ public final class FailoverSource implements ClusterSource {
     /// The expected cluster id, taken from the first node that responded.
     private Optional<String> clusterId = Optional.empty();
 
-    /// The timeout and the means of waiting for a usable node. `whenWaiting` receives the reason once per wait.
+    /// The policy for retrying while no node can serve a request. `limit` is the timeout, and `whenWaiting`
+    /// receives an explanation when the wait starts.
     public record WaitPolicy(Duration limit, Clock clock, Pause pause, Consumer<String> whenWaiting) {}
 
     /// Blocks the caller for a while.

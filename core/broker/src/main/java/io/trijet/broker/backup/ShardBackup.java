@@ -26,9 +26,8 @@ import java.util.TreeMap;
 /// acknowledged before the backup began, and is at least as recent as every other part: no kept file extends beyond it,
 /// and it names the object of each file that the cluster has archived meanwhile.
 final class ShardBackup {
-    /// The maximum number of copy rounds. While a first backup copies the kept files (messages retained beyond the
-    /// log), retention may delete more of the log, which requires another round. Each round has fewer files to
-    /// copy.
+    /// The maximum number of copy rounds. A first backup needs another round if retention deletes more of the
+    /// commit log while older messages are being copied. Each round has less to copy than the previous one.
     private static final int MAX_ROUNDS = 10;
 
     private static final int READ_BYTES = 1 << 20;
@@ -79,9 +78,9 @@ final class ShardBackup {
                 + ": list all nodes in --url, and check their /health/ready for damage");
     }
 
-    /// Drops the kept files (messages retained beyond the log) that a restored cluster would not serve. Returns
-    /// false if files must be copied again: after a lossy failover, a file from the former leader may refer to an
-    /// archive object that the log no longer lists.
+    /// Checks the copied files of messages retained beyond the commit log, and drops those that have expired.
+    /// Returns false if some must be copied again because they refer to an archive object that the log does not
+    /// list. This can happen if they came from a former leader whose last records were lost.
     private boolean reconcileKept(State state) throws IOException {
         if (kept.numbers().isEmpty()) return true;
         var snapshot = StateSnapshot.restore(state.bytes());
@@ -127,8 +126,8 @@ final class ShardBackup {
         return new BackupManifest.Shard(shard, start, last.position(), last.term(), state, Optional.of(keptFiles));
     }
 
-    /// Copies the log up to its current end, and at least up to `min`. Returns the higher of the cluster's and the
-    /// backup's log start positions.
+    /// Copies the shard's new log records to the backup, up to the high watermark or position `min`, whichever is
+    /// higher. Returns the first position that both the cluster's log and the backup still have.
     private long continueLog(long min) throws BackupRejectedException, IOException {
         var confirmed = source.confirmedEnd(shard);
         isConfirmed = confirmed.isPresent();
@@ -186,8 +185,8 @@ final class ShardBackup {
                 + " that this backup has, in a promotion or a forced recovery";
     }
 
-    /// Restarts the copy at the start of the cluster's log, and returns that position. If this would destroy a
-    /// complete backup, throws instead with `why`, the reason that the copy cannot continue.
+    /// Discards the log copied so far, and returns the start of the cluster's log, where copying restarts. If the
+    /// directory holds a complete backup, leaves it intact and throws with the message `why`.
     private long restartCopy(Extent extent, String why) throws BackupRejectedException, IOException {
         if (directory.hasComplete(number))
             throw new BackupRejectedException(why + BackupDirectory.NEW_DIRECTORY_ADVICE);

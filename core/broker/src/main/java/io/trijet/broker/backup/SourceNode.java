@@ -26,8 +26,8 @@ public interface SourceNode {
     /// and empty if retention has deleted the records.
     Optional<MemorySegment> records(String shard, long from) throws IOException;
 
-    /// Fetches the next chunk of the messages retained beyond the commit log. Returns `Whole`, meaning that the
-    /// copy is complete, only if none remain below the requested position.
+    /// Fetches the next chunk of the messages retained beyond the commit log. Reports completion (`Whole`) only
+    /// once all such messages in the requested range have been fetched.
     KeptFetchResponse kept(String shard, KeptFetchRequest request) throws IOException;
 
     /// Returns the latest checkpoint, or empty if there is none yet.

@@ -41,7 +41,7 @@ sealed interface Expression {
         }
     }
 
-    /// A number with a minus sign. For a property the result is null, even if it holds a number.
+    /// The unary minus operator. Applied to a property, it yields null, even if the property's text is numeric.
     record Negated(Expression of) implements Expression {
         @Override
         public Value evaluate(Map<String, String> properties) {
@@ -128,8 +128,8 @@ sealed interface Expression {
         ENDSWITH
     }
 
-    /// A substring test (`CONTAINS`, `STARTSWITH` or `ENDSWITH`). It never yields null, and is false if either side
-    /// is not a string, with or without `NOT`.
+    /// A substring test (`CONTAINS`, `STARTSWITH` or `ENDSWITH`), which never yields null. It is false, even with
+    /// `NOT`, if the operand is not a string or the substring is empty.
     record HasPart(Expression of, Part part, String sought, boolean wanted) implements Condition {
         @Override
         public Value evaluate(Map<String, String> properties) {

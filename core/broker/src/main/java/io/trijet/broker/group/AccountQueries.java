@@ -46,8 +46,8 @@ public final class AccountQueries implements Feature {
     /// The estimated heap size of one response row, including two copies of its JSON and excluding names.
     private static final int ROW_BYTES = 1024;
 
-    /// The handler's dependencies. `accounts` computes the groups' outstanding messages from a broker state and the
-    /// current indexes.
+    /// The handler's dependencies. `accounts` takes a broker state and returns a view of the messages that each
+    /// group has yet to consume.
     public record Parts(
             Replication replication,
             ShardLeadership leadership,
@@ -123,7 +123,7 @@ public final class AccountQueries implements Feature {
             this.request = request;
             this.source = source;
             this.exchange = exchange;
-            // A group that the request names was checked on admission.
+            // Access to a group that the request names has already been authorized.
             isVisible = request.group().isPresent() ? _ -> true : parts.access.visibleGroups(exchange.request());
         }
 
@@ -198,8 +198,8 @@ public final class AccountQueries implements Feature {
             return pending.isEmpty() || reservation.growOrReject(pending.size() * rowBytes("", subject.topic));
         }
 
-        /// Adds one group's counts of outstanding messages in one topic. As with consumer lag, a topic that the
-        /// group no longer subscribes to is omitted unless it has pending retries.
+        /// Adds one group's counts of outstanding messages in one topic. A topic that the group no longer
+        /// subscribes to is omitted, unless the request names it or it has pending retries.
         private void add(Subject subject) {
             var account = source.of(subject.group, subject.topic);
             boolean isAbandoned =

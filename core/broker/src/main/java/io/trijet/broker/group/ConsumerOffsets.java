@@ -104,9 +104,9 @@ public final class ConsumerOffsets {
         return fresh == null ? machine.offset(group, queue) : OptionalLong.of(fresh);
     }
 
-    /// Reads offsets with `read`, and passes the result to `report` once a failover cannot revert it: this node has
-    /// confirmed that it was the leader at the time of the request, and the offsets' log records are committed. If
-    /// no replica is available to commit records, reports the current state without waiting.
+    /// Reads consumer offsets in such a way that a failover cannot revert the result. First confirms this node's
+    /// leadership, then calls `read`, and calls `report` once the offsets' log records are committed. If the commit
+    /// times out or lacks replicas, reports the result anyway.
     public <T> void readCommitted(Exchange exchange, Supplier<T> read, Consumer<T> report) {
         replication.confirmLead(() -> exchange.guard(() -> whenSafe(exchange, read, report)), whenDeposed(exchange));
     }
@@ -140,8 +140,8 @@ public final class ConsumerOffsets {
                 && following.leader().isEmpty();
     }
 
-    /// Caps the offsets that consumers committed while there was no leader at the ends of their queues. They may
-    /// count messages that only the previous leader had.
+    /// Caps each offset that was committed while there was no leader at its queue's end. Such an offset may count
+    /// messages that were lost with the previous leader.
     void limitRemembered(ToLongFunction<QueueKey> ends) {
         forwarder.end().forEach(remembered::putIfAbsent);
         remembered.replaceAll((key, queueOffset) -> Math.min(queueOffset, ends.applyAsLong(key.queue())));
@@ -172,8 +172,9 @@ public final class ConsumerOffsets {
         forgetAll();
     }
 
-    /// Commits an offset received while there was no leader, if it exceeds the one in the log. The logged offset
-    /// may be higher, because the log's tail was not known to be committed when consumers queried this node.
+    /// Called after this node becomes the leader, to log an offset that a consumer committed while there was none.
+    /// A higher offset already in the log is kept: its record was uncommitted at the time, so the consumer may have
+    /// resumed from an older one.
     private void takeOver(OffsetKey key, long queueOffset) {
         var logged = machine.offset(key.group(), key.queue());
         if (logged.isEmpty() || queueOffset > logged.getAsLong())

@@ -26,8 +26,8 @@ final class CorrectedReaders {
         this.clock = clock;
     }
 
-    /// Records that a consumer was rewound from offset `untrusted` to `movedTo`. Evicts the oldest entry if there
-    /// are more than `maxCount`.
+    /// Records that the broker rewound a consumer. `untrusted` is its old offset, and `movedTo` the new one. Evicts
+    /// the oldest entry if there are more than `maxCount`.
     void add(StaleOffsets.Reader reader, long untrusted, long movedTo, int maxCount) {
         corrections.putLast(reader, new Correction(movedTo, clock.nanos(), untrusted, false));
         if (count() > maxCount) corrections.pollFirstEntry();
@@ -37,10 +37,12 @@ final class CorrectedReaders {
         corrections.remove(reader);
     }
 
-    /// Records an offset commit, and returns true if it may be a stale offset from before the broker rewound the
-    /// consumer. Even after the grace period, an unchanged offset below `fetchedTo` counts as stale, because a
-    /// polling consumer would have advanced it. Returns false for the rewind target, which a push consumer commits
-    /// and then queries.
+    /// Records an offset commit, and returns true if it may be stale. After the broker rewinds a consumer, the
+    /// client can keep committing its old offset until the application polls again.
+    ///
+    /// So for `SETTLE_NANOS`, any offset above the rewind target counts as stale. After that only the unchanged old
+    /// offset does, and only if the client has fetched beyond it (`fetchedTo`). The target itself is accepted,
+    /// because a push consumer commits it and then reads it back.
     boolean isSettling(StaleOffsets.Reader reader, long committed, long fetchedTo) {
         var last = corrections.get(reader);
         if (last == null) return false;

@@ -37,8 +37,8 @@ public final class ExpirySweep implements Feature {
     /// How long a count of dropped messages is retained after it last increased.
     private static final Duration TOTALS_KEPT = Duration.ofDays(30);
 
-    /// How long the sweep keeps ignoring a group's unused offsets, such as those of a broadcasting group, after the
-    /// group's last member has left.
+    /// How long a consumer group without members is assumed to be restarting. If it was broadcasting or had
+    /// unsubscribed from a topic, the sweep does not count its expired messages during this time.
     private static final long RESTART_NANOS = Duration.ofMinutes(10).toNanos();
 
     private static final int SECONDS_BETWEEN_ROUNDS = 5;

@@ -42,8 +42,8 @@ public final class GenerationLog implements Feature {
                 .ifPresent(this::begin);
     }
 
-    /// Appends a record that starts a new generation (the log history after a lossy recovery or restore). The
-    /// number of lost messages is recorded as unknown, because only the lost log could show it.
+    /// Appends a record that marks where the log continues after possible data loss, as in a forced recovery or a
+    /// restore. The number of lost messages cannot be determined, so it is recorded as unknown.
     private void begin(Fork fork) {
         long term = replication.leadership().term();
         var entry = new Lineage.Entry(

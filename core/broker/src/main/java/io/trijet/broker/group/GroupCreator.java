@@ -23,10 +23,11 @@ public record GroupCreator(
         ShardLeadership leadership,
         RequestRouter router,
         FeatureLevel level) {
-    /// Creates the client's consumer groups that do not exist yet. `whenDone` runs on the lane whatever the
-    /// outcome, since the next heartbeat retries; without a leader it runs at once, because registration needs no
-    /// leader. No request is sent to a leader of an earlier version, which would reset the settings of an existing
-    /// group.
+    /// Creates the client's consumer groups that do not exist yet, and then runs `whenDone` on the lane. Failures
+    /// are ignored, because the next heartbeat retries.
+    ///
+    /// Nothing is created while there is no leader. The request is also not forwarded to a leader of an earlier
+    /// version, which would reset the settings of existing groups.
     void createMissing(Client client, boolean isVersion5, Runnable whenDone) {
         var wanted = isVersion5
                 ? ofVersion5(client)

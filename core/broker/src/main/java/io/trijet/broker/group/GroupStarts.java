@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// queue count on every shard. The earliest record applies, whichever shard has it. A group that has offsets but no
 /// such record is taken to have started before every queue in which it has no offset.
 public final class GroupStarts {
-    /// The `QUERY_CONSUMER_OFFSET` extension field with which one shard asks another how many queues the requester
-    /// had when the group began consuming the topic. Its value is the requester's shard number.
+    /// The extension field that turns `QUERY_CONSUMER_OFFSET` into a query between shards. It holds a shard number.
+    /// The response says how many queues the topic had on that shard when the group began consuming it.
     static final String QUEUES_OF_SHARD = "trijetQueuesOfShard";
 
     private static final int NONE_ADDED = Integer.MAX_VALUE;
@@ -60,9 +60,9 @@ public final class GroupStarts {
         return level.current() >= FeatureLevel.OWNERSHIP;
     }
 
-    /// Records the topic's queue counts as the group begins consuming it, unless this shard already has such a
-    /// record or offsets for the group. Call this before the group gets its first offset. A missing record can only
-    /// make the group receive more messages.
+    /// Records how many queues the topic has when the group begins consuming it, so that queues added later are
+    /// read from their start. Does nothing if the group has already begun on this shard, so call this before it
+    /// gets its first offset. If the record is lost, the group may receive older messages, but skips none.
     public void record(String group, String topic) {
         boolean hasRoom =
                 machine.state().startCount() < context.config().limits().count(Limit.MAX_CONSUMER_OFFSETS)
@@ -84,9 +84,9 @@ public final class GroupStarts {
         return !fromTopicOn.isEmpty() && fromTopicOn.firstKey().topic().equals(topic);
     }
 
-    /// Finds the id of this shard's first queue that was added after the group began consuming; all higher ids are
-    /// newer too. Reports empty if a shard that may know the group did not respond. Stops querying other shards
-    /// once the result is at most `lowestId`, the lowest queue id that the caller needs.
+    /// Finds the lowest id among this shard's queues that were added after the group began consuming the topic. The
+    /// group may have begun on another shard, so those are queried too; the result is empty if one does not
+    /// respond. The search ends early once the queue `lowestId` is known to be an added one.
     public void findFirstAdded(String group, String topic, int lowestId, Consumer<OptionalInt> whenKnown) {
         if (!isEnabled()) {
             whenKnown.accept(OptionalInt.of(NONE_ADDED));

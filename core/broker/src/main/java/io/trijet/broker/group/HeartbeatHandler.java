@@ -147,9 +147,9 @@ public final class HeartbeatHandler implements Feature {
         }
     }
 
-    /// Renews the client's existing registration after a heartbeat was rejected for adding too many groups or
-    /// topics. The existing subscriptions take their versions from that heartbeat, because a pull is served only
-    /// with its client's latest subscription version.
+    /// Keeps a client's existing registration alive when its heartbeat is rejected for adding too many groups or
+    /// topics. The existing subscriptions are still updated, because pulls fail if the broker has an outdated
+    /// subscription version.
     private void renewKnownPart(Connection connection, Client rejected, boolean withoutSubscriptions, long nowNanos) {
         var known = registry.client(connection);
         if (known == null) return;
@@ -229,11 +229,10 @@ public final class HeartbeatHandler implements Feature {
         changed.addAll(changedGroups);
     }
 
-    /// Notifies all members of the changed groups, including new ones. Each then requests the member list and
-    /// rebalances.
+    /// Notifies the members of each changed consumer group, including new members, so that they rebalance.
     ///
-    /// If another node has already reported the new member, only that member is notified: it may have received a
-    /// list from this node before the report arrived.
+    /// A new member may already be known through another node, so that the member list is unchanged. Only that
+    /// member is notified then, because it may have fetched the list before it was on it.
     private void notifyMembers() {
         var toReport = List.copyOf(changed);
         changed.clear();

@@ -29,8 +29,9 @@ final class LastOffsets {
         if (byHost.size() > maxCount) byHost.pollFirstEntry();
     }
 
-    /// Returns true if this is the last offset returned to the consumer's host, and the host has been idle since.
-    /// Without the idle period, a stale offset could match by chance as another process on the host reads past it.
+    /// Returns true if the consumer is resuming exactly where its host stopped pulling, as a periodic job does. The
+    /// host must have been idle for some minutes. Otherwise another consumer on that host might just be passing
+    /// this offset by coincidence.
     boolean stoppedAt(StaleOffsets.Reader reader, long queueOffset) {
         var last = byHost.get(withoutPort(reader));
         return last != null

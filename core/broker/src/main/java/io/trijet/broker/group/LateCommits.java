@@ -22,8 +22,8 @@ public final class LateCommits {
 
     private int next;
 
-    /// Attaches the group's offset as known to this replica to an offset commit that is first being forwarded, so
-    /// that the leader can detect reordered commits.
+    /// Prepares an offset commit for forwarding, by attaching the group's current offset on this replica. The
+    /// leader uses that value to detect commits that arrive out of order. A value that is already attached is kept.
     public static ArrivedRequest withKnownOffset(ArrivedRequest request, BrokerState state) {
         if (!(request.content() instanceof UpdateConsumerOffset commit)
                 || request.fields().get(KNOWN_OFFSET) != null) return request;

@@ -180,8 +180,8 @@ public final class OffsetHandler implements Feature {
         }
     }
 
-    /// Returns true, after responding, if the commit is discarded because its offset may count messages that were
-    /// lost.
+    /// Checks whether the committed offset may count messages that the cluster has lost. If so, discards the
+    /// commit, responds to the request, and returns true.
     private boolean isStale(ConsumerRequest.UpdateConsumerOffset request, QueueKey queue, Exchange exchange) {
         // Consumers commit one-way; a tool may set any offset.
         boolean isBeyondEnd = exchange.request().isOneWay()
@@ -195,7 +195,8 @@ public final class OffsetHandler implements Feature {
         if (parts.stale.admitsCommit(reader, request.queueOffset()) && !isBeyondEnd && !mayBeOld) return false;
         var why = "offset " + request.queueOffset()
                 + " may count messages that were lost: consume up to it, or reset the group's offsets";
-        // A follower would repeat a rejected commit until it is trusted.
+        // Report success to a forwarding follower, which would otherwise retry until the stale offset is
+        // accepted.
         if (fields.get(ProgressForwarder.IF_FURTHER) != null) exchange.answer(Response.ok());
         else exchange.reject(ResponseCode.SYSTEM_ERROR, why);
         return true;
@@ -210,8 +211,8 @@ public final class OffsetHandler implements Feature {
                 && parts.stale.mayBeTool(reader);
     }
 
-    /// Returns true, after responding, if the commit is ignored because its offset may predate a reset. As in
-    /// RocketMQ, the response reports success.
+    /// Checks whether the committed offset may predate an offset reset. If so, ignores the commit, responds with
+    /// success as RocketMQ does, and returns true.
     private boolean precedesReset(ConsumerRequest.UpdateConsumerOffset request, QueueKey queue, Exchange exchange) {
         var client = exchange.connection().remote();
         if (parts.resets.admitsCommit(client, request.group(), queue, request.queueOffset())) return false;

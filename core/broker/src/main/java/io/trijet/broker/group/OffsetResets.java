@@ -47,7 +47,8 @@ public final class OffsetResets implements Feature {
     public sealed interface PullCheck {
         record Unaffected() implements PullCheck {}
 
-        /// The pull is served, and `reader` must be notified of the response's next offset.
+        /// The pull is consistent with the offset reset and may be served. The caller must record the
+        /// response's next offset in `reader`.
         record Follows(ResetGuard.Reader reader) implements PullCheck {}
 
         record MoveTo(long queueOffset) implements PullCheck {}
@@ -123,8 +124,8 @@ public final class OffsetResets implements Feature {
         return new PullCheck.Follows(reader);
     }
 
-    /// Moves each connection of a broadcasting group to the reset offset once, because such consumers send no
-    /// commit that could confirm the reset.
+    /// Redirects each broadcasting consumer to the reset offset, once per connection. Such consumers store their
+    /// offsets locally, so the broker cannot wait for a commit to show that they have moved.
     private PullCheck checkBroadcastPull(Address client, String group, QueueKey queue, ResetGuard guard) {
         if (guard.isConfirmed() || guard.hasMoved(client)) return UNAFFECTED;
         if (!hasRoom()) return new PullCheck.NoRoom(memory.reject());
@@ -135,7 +136,8 @@ public final class OffsetResets implements Feature {
         return new PullCheck.MoveTo(start(group, queue));
     }
 
-    /// Returns false if the commit must be ignored. The first accepted commit ends a pending reset.
+    /// Returns false if an offset commit must be ignored because it may predate an offset reset. The first accepted
+    /// commit completes a pending reset.
     public boolean admitsCommit(Address client, String group, QueueKey queue, long queueOffset) {
         if (!isAffected(group, queue) || isBroadcasting(group)) return true;
         if (isMirror(group)) return end(group, queue);
@@ -234,8 +236,8 @@ public final class OffsetResets implements Feature {
         }
     }
 
-    /// Removes an expired guard, and completes the reset if a consumer has moved to the new offset. If the reset
-    /// stayed pending, that consumer would be rewound again when it reconnects.
+    /// Stops tracking a queue's offset reset after a timeout. If a consumer has already moved to the new offset,
+    /// also marks the reset as complete, so that the consumer is not moved again when it reconnects.
     private void expire(OffsetKey key, ResetGuard guard) {
         forget(key);
         if (guard.isFollowed()

@@ -28,7 +28,7 @@ public record PeerPushes(ShardContext context, Forwarder forwarder, FeatureLevel
     /// cannot collide with a shard name.
     static final String CHECKS_CHANNEL = "transaction checks";
 
-    /// See `ClientRelay.send`.
+    /// Forwards a push to the client's node, and passes the response to `then`; see `ClientRelay.send`.
     void send(PushToClient call, NodeId node, Consumer<Response> then) {
         var push = call.push();
         boolean isToolsRequest = push.code() == RequestCode.CONSUME_MESSAGE_DIRECTLY

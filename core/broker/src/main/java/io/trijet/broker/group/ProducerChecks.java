@@ -55,8 +55,8 @@ public record ProducerChecks(
         }
     }
 
-    /// Chooses a local producer for a transaction check. The original sender gets every second check; the others go
-    /// to a random producer, because this node keeps no round-robin state.
+    /// Chooses a producer connected to this node for a transaction check. Odd-numbered checks go to the message's
+    /// original sender, if possible. Other checks go to a random producer, which needs no round-robin state.
     private Optional<String> chooseLocal(StoredMessage half) {
         var permitted = Set.copyOf(roster.candidates(half).ids().values());
         var ids = clients.locateProducers(HalfMessages.producerGroup(half))

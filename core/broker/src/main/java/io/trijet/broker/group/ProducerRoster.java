@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 /// Written by the first shard's lane; any thread may read. Producers are numbered from 1 in the order in which this
 /// node learned of them, and one that returns gets a new number.
 public final class ProducerRoster {
-    /// The producers that may receive a transaction check for a half message. `ids` maps their numbers to client
-    /// ids.
+    /// The producers that may receive the transaction check for a half message. `ids` maps each producer's serial
+    /// number to its client id. `sender` is the number of the RocketMQ 5 client that sent the message, if it is
+    /// among them.
     ///
-    /// `sender` is the number of the version 5 client that sent the message, if it is a candidate. `isAnswerable`
-    /// is true if some candidate is known to respond to checks. Among version 5 clients only the sender qualifies,
-    /// because its group consists of all producers of its topic, and the others may have no checker.
+    /// `isAnswerable` is true if some candidate is known to handle checks. With RocketMQ 5 clients this is known
+    /// only of the sender, because the topic's other producers may have no transaction checker.
     public record Candidates(NavigableMap<Long, String> ids, OptionalLong sender, boolean isAnswerable) {}
 
     private record Producer(long number, Client client) {}

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 /// queried first, so that a consumer that has since committed a higher offset there is not set back. Failed commits are
 /// retried while there is a leader.
 final class ProgressForwarder {
-    /// The extension field of `UPDATE_CONSUMER_OFFSET` that makes the leader ignore an offset that does not exceed
-    /// its own.
+    /// The extension field of `UPDATE_CONSUMER_OFFSET` that makes the leader apply the commit only if it raises the
+    /// group's offset.
     static final String IF_FURTHER = "trijetIfFurther";
 
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -61,7 +61,7 @@ final class ProgressForwarder {
         if (!waiting.isEmpty()) awaitLeadersLog(round, term);
     }
 
-    /// Called when there is no leader any more. Returns the offsets that were not forwarded.
+    /// Stops forwarding, and returns the offsets that the leader has not acknowledged.
     Map<OffsetKey, Long> end() {
         stop();
         var rest = new LinkedHashMap<>(waiting);

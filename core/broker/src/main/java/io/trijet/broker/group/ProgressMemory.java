@@ -11,10 +11,10 @@ import io.trijet.shard.request.RequestMemory;
 /// Counts the queries for consumer progress in the share `REQUESTS`. One can take tens of megabytes, which it keeps
 /// while it yields the lane or waits for offsets to be committed. Owned by the shard's lane.
 final class ProgressMemory {
-    /// Progress queries of all shards together may use `heap size / ASSURED_DIVISOR` even if the request memory
-    /// budget is exhausted, because an offset reset starts with such a query.
+    /// The divisor of the heap size that gives the memory guaranteed to consumer progress queries, across all
+    /// shards. They must work even when request memory is exhausted, because an offset reset starts with one.
     private static final int ASSURED_DIVISOR = 16;
-    /// A query must leave `query size / SPARE_DIVISOR` of the request memory budget free, for sends and smaller
+    /// The divisor of a query's size that gives the request memory it must leave free for sends and smaller
     /// queries.
     private static final int SPARE_DIVISOR = 4;
 

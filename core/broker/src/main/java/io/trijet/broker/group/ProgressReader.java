@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Computes the progress of consumer groups in the queues of one shard, in messages and in time. Owned by the shard's
 /// lane; read-only.
 final class ProgressReader {
-    /// The estimated heap size of one queue's progress objects. `QUEUE_JSON_BYTES` adds their JSON, excluding
-    /// names.
+    /// The estimated heap size of one queue's progress objects, excluding their JSON encoding.
     private static final int QUEUE_BYTES = 140;
 
     private static final int QUEUE_JSON_BYTES = 140;
@@ -111,8 +110,9 @@ final class ProgressReader {
         }
     }
 
-    /// Returns the number of retried messages that are reported under the retry topic instead of their own queue.
-    /// Those of an ordered group stay in their queue, because they block later messages.
+    /// Returns the adjustment that reports POP messages being retried as lag of the group's retry topic, rather
+    /// than of their original queue. Ordered groups get no adjustment, because their retries block the original
+    /// queue.
     private ShownRetries shownRetries(String group, QueueKey queue) {
         var retryTopic = sources.topics().find(Names.retryTopic(group));
         if (retryTopic == null || retryTopic.readQueues() == 0) return ShownRetries.NONE;
@@ -122,9 +122,9 @@ final class ProgressReader {
         return shown.equals(ShownRetries.NONE) || sources.groups().config(group).orderly() ? ShownRetries.NONE : shown;
     }
 
-    /// Returns the number of the queue's messages that are being retried, but only if the group has acknowledged
-    /// out of order. Otherwise returns 0: the group's offset is then exact, and a queue in which every message
-    /// fails still shows its lag.
+    /// Returns how many of the queue's POP retries are reported under the retry topic: all of them if the group has
+    /// acknowledged messages out of order, and otherwise none. This way, a queue in which every message fails still
+    /// shows its full lag.
     private long overtaken(String group, QueueKey queue) {
         var popped = sources.machine().state().deliveries(group, queue);
         if (popped.retriedCount() == 0 || Names.isRetryTopic(queue.topic())) return 0;

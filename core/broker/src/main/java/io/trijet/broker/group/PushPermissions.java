@@ -74,9 +74,11 @@ public final class PushPermissions {
         return client.signer().isEmpty() && access.isEnforcing();
     }
 
-    /// Returns the client registrations that have the needed permissions. If there are none, falls back to clients
-    /// on older nodes that do not report users, excluding client ids that were denied. During an upgrade the only
-    /// producer may be on such a node, which then decides itself.
+    /// Returns the clients that have the needed permissions.
+    ///
+    /// During an upgrade, older nodes do not report their clients' users, so those clients cannot be checked here.
+    /// If no other client qualifies, they are returned and their own node decides. A client id that was denied on
+    /// any connection is excluded from this fallback.
     <T> List<T> candidates(List<T> registrations, Function<T, Client> clientOf, List<RequiredAccess> needed) {
         var permitted = new ArrayList<T>();
         var deniedIds = new HashSet<String>();

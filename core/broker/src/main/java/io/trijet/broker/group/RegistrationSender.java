@@ -43,8 +43,8 @@ final class RegistrationSender {
     private final Map<Connection, String> names = new LinkedHashMap<>();
 
     private final SequencedMap<String, Optional<Client>> changes = new LinkedHashMap<>();
-    /// The nodes that have requested the full state. It is being sent to the first of them while `unsent` is not
-    /// empty.
+    /// The nodes waiting for a full copy of this node's client registrations. They are served one at a time, in
+    /// order.
     private final SequencedSet<NodeId> requesters = new LinkedHashSet<>();
 
     private final SequencedMap<String, Optional<Client>> unsent = new LinkedHashMap<>();
@@ -101,16 +101,16 @@ final class RegistrationSender {
         for (var peer : peers) send(peer, message);
     }
 
-    /// Starts sending the full state. It may include changes that are still to be sent, because changes are
-    /// idempotent.
+    /// Starts sending a full copy of the client registrations. The copy may already reflect queued changes, which
+    /// is harmless because applying a change twice has no effect.
     private void beginFullState() {
         names.forEach((connection, name) -> unsent.put(name, Optional.ofNullable(registry.client(connection))));
         nextPart = 0;
         sendPart();
     }
 
-    /// Sends the next part of the full state. The part count need not be exact, because receivers of all versions
-    /// use it only to recognize the last part.
+    /// Sends the next part of the full copy of the client registrations. The total number of parts need not be
+    /// exact, because receivers of all versions use it only to recognize the last part.
     private void sendPart() {
         var entries = takePart(unsent);
         int part = nextPart++;

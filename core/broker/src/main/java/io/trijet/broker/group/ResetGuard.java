@@ -18,8 +18,8 @@ public final class ResetGuard {
     static final int READER_BYTES = 160;
     /// The estimated heap size of a guard with its readers, key and map entry, excluding names.
     static final int BYTES = 416 + READER_BYTES * MAX_READERS;
-    /// How long a consumer must pull after an offset reset before its commits are trusted. A lite pull consumer
-    /// that polls replaces its old offset within two commit intervals of 5 s.
+    /// How long a consumer must pull after an offset reset before its commits are assumed to reflect the reset. A
+    /// lite pull consumer that is polling may commit its old offset for two more commit intervals of 5 s.
     private static final long SETTLE_NANOS = Duration.ofSeconds(30).toNanos();
     /// How long commits of the old offset are expected after a consumer is notified of a reset. Go clients and
     /// older Java clients keep sending them for 10 s.
@@ -33,8 +33,8 @@ public final class ResetGuard {
     /// The pulls and commits of one connection since the reset.
     public final class Reader {
         private final Address client;
-        /// The start of the inclusive range `[from, to]` of offsets that the reader has pulled. The range is
-        /// empty before its first accepted pull.
+        /// The lowest offset that this consumer has pulled since the reset; `Long.MAX_VALUE` until its first
+        /// pull is served.
         private long from = Long.MAX_VALUE;
 
         private long to = NONE;
@@ -44,8 +44,8 @@ public final class ResetGuard {
         private boolean isCurrent;
 
         private long ignoredOffset = NONE;
-        /// Whether the consumer is stuck at its pre-reset offset, judging by its last ignored commit. If so,
-        /// the absence of further commits must not be taken as progress.
+        /// Whether the consumer keeps fetching, but its application appears to be stuck at the offset from
+        /// before the reset. Its pulls then do not show that the reset has taken effect.
         private boolean hasStalled;
 
         private Reader(Address client) {
@@ -72,10 +72,9 @@ public final class ResetGuard {
             return isSettled && offset == ignoredOffset && offset < to;
         }
 
-        /// Returns true if committing `offset` proves that the consumer has consumed since the reset. Having
-        /// pulled the offset is not enough, because after a rewind prefetching soon reaches the pre-reset
-        /// offset again. The consumer must also be known to have dropped that offset, for example because its
-        /// last ignored commit was above `offset` or below the pulled range.
+        /// Returns true if a commit of `offset` must result from consuming after the reset. The consumer must
+        /// have pulled that offset since the reset, and must also have discarded its old offset. Pulling alone
+        /// proves nothing, because after a rewind, prefetching soon reaches the old offset again.
         private boolean provesProgress(long offset) {
             boolean hasJumped = ignoredOffset != NONE && (ignoredOffset < from || offset < ignoredOffset);
             return hasRead(offset) && (isCurrent || hasJumped);
@@ -101,8 +100,8 @@ public final class ResetGuard {
     /// Whether a consumer committed an old offset well after it was last notified of the reset.
     private boolean isDisregarded;
 
-    /// The time since which no commit has contradicted the offset reset. Set by the first accepted pull, and again
-    /// by each commit of an offset that no consumer has pulled.
+    /// The time of the last commit that evidently carried an offset from before the reset, or of the first pull
+    /// served after the reset, whichever is later.
     private long unopposedSinceNanos;
 
     private boolean isConfirmed;
@@ -126,15 +125,17 @@ public final class ResetGuard {
         return reader;
     }
 
-    /// Called when the reader queries the group's offset. A client does so when it is assigned a queue, and then
-    /// holds no other offset.
+    /// Called when a consumer queries the group's offset. Clients do so when they are assigned a queue, so this
+    /// consumer cannot hold an offset from before the reset.
     void queried(Reader reader) {
         reader.isCurrent = true;
     }
 
-    /// Returns true if the pull may be served, and false if the consumer must be redirected to `start`, the group's
-    /// current offset. The first pull after a reset is redirected even if it requests `start`, so that the client
-    /// drops its cached messages. After that the consumer may seek freely.
+    /// Returns true if the pull may be served, and false if the consumer must be redirected to the group's current
+    /// offset, `start`.
+    ///
+    /// A consumer that may have cached messages from before the reset is redirected even if it requests `start`, so
+    /// that it drops them. Once one of its pulls has been served, it may seek freely.
     boolean admitsPull(Reader reader, long offset, long start, long nowNanos) {
         if (!reader.hasPulled()) {
             boolean isAtStart = offset == start || (target <= offset && offset < start);
@@ -191,8 +192,9 @@ public final class ResetGuard {
         return givenFrom <= offset && offset <= givenTo;
     }
 
-    /// Returns true if the group's pulls have been advancing since the reset, although no commit confirms it. This
-    /// happens if the group stores its offsets elsewhere, or its connections are too short-lived to become trusted.
+    /// Returns true if the offset reset can be considered complete without a commit: pulls have advanced, and no
+    /// pre-reset offset has been committed for a minute. This covers groups that store their offsets elsewhere, or
+    /// reconnect too often for their commits to be accepted.
     boolean advancesUnopposed(Reader reader, long nowNanos) {
         return givenTo > givenFrom
                 && readers.stream().noneMatch(each -> each.hasStalled)
@@ -240,7 +242,7 @@ public final class ResetGuard {
     }
 
     /// Returns true if the broker must push the reset to the consumer, because the consumer keeps committing its
-    /// old offset. If `countsSilence` is set, also returns true if no consumer has pulled since the reset.
+    /// old offset. If `countsSilence` is set, also returns true if no consumer has learned of the reset yet.
     boolean needsPush(boolean countsSilence) {
         return (countsSilence && !isAnnounced) || isDisregarded;
     }

@@ -27,7 +27,8 @@ import java.util.TreeMap;
 /// Each push suspends its client for 10 s, so it is the last resort, goes only to a locked queue's owner, and is
 /// repeated at growing intervals. It rewinds no committed progress, because the first commit ends a reset.
 public final class ResetPushes implements Feature {
-    /// The interval between checks, within which any consumer that can pull will have done so.
+    /// The interval between checks for offset resets that consumers have not picked up. It is long enough for any
+    /// working consumer to pull at least once.
     private static final int CHECK_SECONDS = 10;
     /// The delay before a push is first repeated. It allows for a client that handles the pushes of several shards
     /// sequentially.
@@ -118,8 +119,8 @@ public final class ResetPushes implements Feature {
         return !byOwner.isEmpty();
     }
 
-    /// Returns the resets that need a push, grouped by lock owner. Omits those that a leader change could still
-    /// revert.
+    /// Returns the offset resets that must be pushed to consumers, grouped by the client that holds each queue's
+    /// lock. Unlocked queues are listed under `ALL_MEMBERS`. Resets that are not committed yet are omitted.
     private SortedMap<String, SortedMap<MessageQueue, Long>> overdueByOwner(
             String group, String topic, boolean countsSilence) {
         var byOwner = new TreeMap<String, SortedMap<MessageQueue, Long>>();

@@ -27,7 +27,7 @@ import java.util.function.Function;
 /// Translates pushes for a version 5 client of this node. Such a client takes commands instead of requests, and cannot
 /// report its status, which comes from its registration. Owned by the first shard's lane.
 public record SessionPushes(ShardContext context, SubscriptionGroups groups) {
-    /// See `ClientRelay.send`.
+    /// Delivers a push to a RocketMQ 5 client, and passes the response to `then`; see `ClientRelay.send`.
     void send(SessionConnection session, Client client, PushToClient call, Consumer<Response> then) {
         var push = call.push();
         switch (push.code()) {

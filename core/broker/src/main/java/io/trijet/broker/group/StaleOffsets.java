@@ -128,8 +128,9 @@ public final class StaleOffsets implements Feature {
         return forks.lineage().lastTerm() == term;
     }
 
-    /// Returns the lower offset at which the reader must resume, or empty if `queueOffset` is trusted. A push
-    /// consumer that is rewound discards the messages that it has pulled but not consumed.
+    /// Checks a pull's offset after possible data loss. If the offset may count lost messages, returns the earlier
+    /// offset at which the consumer must resume; otherwise returns empty. A push consumer may be rewound further,
+    /// because a rewind makes it discard its cached messages.
     public OptionalLong correction(Reader reader, long queueOffset, boolean isPush) {
         var movedTo = validate(reader, queueOffset, isPush);
         if (movedTo.isEmpty()) return movedTo;
@@ -176,8 +177,8 @@ public final class StaleOffsets implements Feature {
                 || lastOffsets.stoppedAt(reader, queueOffset);
     }
 
-    /// Returns true if the connection may belong to a tool: it has not pulled the queue, and no forced recovery is
-    /// in progress.
+    /// Returns true if an offset commit on this connection may be treated as coming from an admin tool. This
+    /// requires that the connection has not pulled the queue, and that no forced recovery is in progress.
     boolean mayBeTool(Reader reader) {
         return !given.containsKey(reader) && !forks.isRecovering();
     }
@@ -194,14 +195,15 @@ public final class StaleOffsets implements Feature {
         return corrected.isSettling(reader, committed, given.getOrDefault(reader, 0L));
     }
 
-    /// Called when the reader queries the group's offset. A client does so when it is assigned a queue, and then
-    /// holds no other offset.
+    /// Called when a consumer queries the group's offset. Clients do so when they are assigned a queue, so this
+    /// consumer no longer holds a stale offset.
     void queried(Reader reader) {
         corrected.remove(reader);
     }
 
-    /// Returns the offset at which to resume a consumer that waits beyond `end`, the queue's next offset. Such a
-    /// consumer has read a different history, so it may have received none of this log's messages.
+    /// Returns the offset at which a consumer must resume if it pulls beyond the queue's end. Such a consumer has
+    /// read messages that were since lost, and may have missed those that replaced them. It resumes at the group's
+    /// committed offset if that is valid, and otherwise at the queue's start.
     public long correctionBeyond(Reader reader, long end) {
         if (reader.group.equals(Names.TOOLS_GROUP)) return end;
         meter.add(BrokerMetric.OFFSETS_DISTRUSTED, 1);
@@ -209,14 +211,16 @@ public final class StaleOffsets implements Feature {
         return Math.max(committed <= end ? committed : 0, queues.minOffset(reader.queue));
     }
 
-    /// Records that `nextOffset` was returned to a reader whose offset was trusted.
+    /// Records the next offset returned by a valid pull, so that the consumer's later pulls and commits up to that
+    /// offset are accepted.
     public void recordReturned(Reader reader, long nextOffset) {
         validated.pulled(reader);
         lastOffsets.recordReturned(reader, nextOffset, maxReaders());
         remember(reader, Math.max(nextOffset, given.getOrDefault(reader, 0L)));
     }
 
-    /// Records that the client has looked up this offset on this node, so that it may start exactly there.
+    /// Records the result of a client's offset lookup, so that a pull from exactly that offset is not treated as
+    /// stale.
     public void lookedUp(Address client, QueueKey queue, long queueOffset) {
         if (isValidating()) remember(new Reader(client, LOOKED_UP, queue), queueOffset);
     }
@@ -225,9 +229,11 @@ public final class StaleOffsets implements Feature {
         if (isValidating()) remember(new Reader(client, MINIMUM, queue), 0);
     }
 
-    /// Records that the client looked up the queue's maximum offset, so that it may start there. Does not apply if
-    /// it looked up the minimum first: it is then only range-checking its own offset, which may equal the maximum
-    /// by chance (RocketMQ: `DefaultLitePullConsumerImpl.seek`).
+    /// Records that a client looked up the queue's maximum offset, so that a pull from there is not treated as
+    /// stale.
+    ///
+    /// The lookup is ignored if it follows one for the minimum offset. `DefaultLitePullConsumerImpl.seek` sends
+    /// that pair to range-check its own offset, which may be stale and equal the maximum by chance.
     void reportedMaximum(Address client, QueueKey queue, long queueOffset) {
         if (given.remove(new Reader(client, MINIMUM, queue)) == null) lookedUp(client, queue, queueOffset);
     }

@@ -17,13 +17,14 @@ sealed interface StartOffsetRule {
     /// The start offset cannot be determined without a leader.
     record Unknown() implements StartOffsetRule {}
 
-    /// Decides where a group without a committed offset starts. `from` is the group's policy; `isStrict` means that
-    /// the client wants "not found" in that case.
+    /// Decides where a group without a committed offset starts. `from` is the group's start policy. If `isStrict`
+    /// is true, the client has asked for "not found" instead of a default offset.
     ///
-    /// A queue that still has its first message is consumed from the start, as in RocketMQ. So is an empty queue,
-    /// because a message that arrived while the client was choosing would be skipped. Without a leader the group is
-    /// never sent to the queue's end: it may have an offset that this replica lacks, and no new messages can arrive
-    /// anyway.
+    /// By default, a queue that still has its first message is read from the start, as in RocketMQ. So is an empty
+    /// queue, so that a message arriving meanwhile is not skipped.
+    ///
+    /// Without a leader, a group never starts at the queue's end, because it may have an offset that this replica
+    /// lacks. Waiting costs nothing, since no new messages can arrive.
     static StartOffsetRule decide(Range queue, boolean isStrict, boolean hasLeader, ConsumeFrom from) {
         if (!isStrict && (queue.isWhole || queue.min == queue.max)) return new At(queue.min);
         if (hasLeader) return new ClientDecides();

@@ -58,8 +58,8 @@ final class ValidatedConsumers {
         if (pulling.size() > maxConsumers) pulling.pollFirstEntry();
     }
 
-    /// Restarts the period for which a consumer must pull before its offsets are trusted. Called when it still
-    /// holds a stale offset, perhaps for a queue that it does not pull.
+    /// Restarts the period for which a consumer must pull before it is exempt from offset validation. Called when
+    /// it commits a stale offset, even for a queue that it does not pull.
     void startOver(StaleOffsets.Reader reader) {
         pulling.remove(key(reader));
     }
@@ -76,8 +76,8 @@ final class ValidatedConsumers {
         return machine.propose(change, AppendListener.NOBODY);
     }
 
-    /// Resets the rate limit. On the leader, also deletes the records of validated consumers once no recent lossy
-    /// recovery or restore requires offset validation.
+    /// Resets the per-second limit on state changes. Once the offset validation that follows a data loss has ended,
+    /// the leader also deletes the stored list of validated consumers.
     void everySecond() {
         changeCount = 0;
         var recorded = machine.state().keyValues(RecentForks.VALIDATED);

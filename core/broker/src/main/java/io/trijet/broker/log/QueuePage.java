@@ -51,9 +51,9 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
     /// The indexes and the finder with which messages are read.
     public record Source(ConsumeQueues queues, StoreTimes times, MessageFinder finder) {}
 
-    /// Reads a page, on the shard's lane. A page ends before an archived message. If the first message is archived,
-    /// the read is retried through `guard` until the request's time budget expires; the message is then omitted
-    /// like a corrupt one.
+    /// Reads a page of messages, on the shard's lane. The page ends early at a message that must be fetched from
+    /// the archive. If that would leave the page empty, waits for the fetch, and skips the message if the request
+    /// times out first. Retries run on the executor `guard`.
     public static void read(
             ShardContext context, Source source, Range wanted, Executor guard, Consumer<QueuePage> whenRead) {
         long deadline = context.clock().nanos() + context.config().limits().get(Limit.REQUEST_BUDGET) - PAUSE_NANOS;

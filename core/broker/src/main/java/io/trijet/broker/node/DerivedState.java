@@ -56,8 +56,9 @@ final class DerivedState {
         parts.checkpointer().reset();
     }
 
-    /// Reverts the uncommitted changes in the state. Committed state and the indexes below `indexed` are untouched,
-    /// so the cost does not depend on their size.
+    /// Reverts the uncommitted changes to the broker state, and resumes indexing. `indexed` is the log position up
+    /// to which the indexes are still valid. Nothing is rebuilt, so the cost does not depend on the size of the
+    /// state.
     void rewind(long indexed) {
         machine.rewind();
         resumeIndexing(Math.max(machine.safeStateEnd(), indexed));
@@ -89,9 +90,9 @@ final class DerivedState {
         parts.checkpointer().pause();
     }
 
-    /// Parses another member's checkpoint after `clear`. Works incrementally, because parsing can take seconds and
-    /// other shards' leaders may run on the same event loop. Returns true once `restore` has little or nothing left
-    /// to parse.
+    /// Starts parsing a snapshot from another member, and returns true once `restore` can install it quickly. Call
+    /// this repeatedly, after `clear`. Parsing can take seconds, so it runs in small steps that do not block other
+    /// shards on the same thread.
     boolean load(MemorySegment state) {
         if (state.byteSize() <= parts.services().context().tuned(SMALL_BYTES)) return true;
         var reader = loading;

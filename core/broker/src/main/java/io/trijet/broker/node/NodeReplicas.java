@@ -95,7 +95,7 @@ public final class NodeReplicas {
         bootstrapAddedShards();
     }
 
-    /// Bootstraps the shards that were added to the cluster later with their initial voters.
+    /// Sets the initial voters of each shard that was added after the cluster was formed.
     private void bootstrapAddedShards() {
         for (var replica : all)
             config.added()
