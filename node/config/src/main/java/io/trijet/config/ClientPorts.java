@@ -31,8 +31,9 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         vip = List.copyOf(vip);
     }
 
-    /// Assigns the ports. `first` is the port of `broker-listen`. `others` holds the known ports of this machine
-    /// and of other members, and `clients` the subset that are other members' client ports.
+    /// Assigns the client ports of all shards, starting at `first`, the port of `broker-listen`. `others` holds the
+    /// ports known to be in use on this machine, which are avoided. `clients` holds the first client port of each
+    /// other member on this machine.
     static ClientPorts of(Configuration values, int first, int shards, Set<Integer> others, Set<Integer> clients)
             throws ConfigException {
         check(first, values.get(Keys.SHARD_PORTS).orElse(List.of()), clients);
@@ -51,8 +52,8 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         return new ClientPorts(ofShards, spare, vip);
     }
 
-    /// Returns whether a member whose first port is in `firstPorts` uses `port` by default, for an existing or a
-    /// future shard.
+    /// Returns whether another member would use `port` as the default client port of an existing or future shard.
+    /// `firstPorts` holds each member's first client port, from which its default ports are derived.
     private static boolean isDefaultForAny(Set<Integer> firstPorts, int port) {
         return firstPorts.stream()
                 .anyMatch(first -> defaultPorts(first, NodeConfig.MAX_SHARDS).contains(port));
@@ -128,7 +129,7 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         }
     }
 
-    /// Returns the default ports for all shards of a member whose first shard is at `broker`.
+    /// Returns the default client ports of a member's shards, given the client address of its first shard.
     static List<Integer> defaultPorts(Address broker, int shards) {
         return defaultPorts(broker.port(), shards);
     }

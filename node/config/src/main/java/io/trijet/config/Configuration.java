@@ -77,8 +77,8 @@ public final class Configuration {
             entries.put(Keys.MODE.name(), read(Keys.MODE, "single", mode.source() + ", without members"));
     }
 
-    /// Derives this node's name and client addresses, unless they are set, from the member whose address belongs to
-    /// this machine. Members on different machines can therefore use the same file.
+    /// Finds this machine's entry in the member list, and uses it to fill in the node's name and client addresses
+    /// if they are not set. This lets all members share one configuration file.
     private static void findSelf(Map<String, Entry> entries) throws ConfigException {
         boolean isNamed = !isDefault(entries, Keys.NODE);
         boolean isReached = !isDefault(entries, Keys.BROKER_LISTEN) || !isDefault(entries, Keys.BROKER_HOST);
@@ -92,7 +92,7 @@ public final class Configuration {
             entries.put(Keys.NODE.name(), read(Keys.NODE, found.get().getKey().name(), source));
         if (isReached) return;
         var member = found.get().getValue();
-        // The other members advertise the same port to clients.
+        // By default, the other members also assume that this node's client port is its member port minus 1.
         var broker = new Address(member.host(), member.port() - 1);
         entries.put(Keys.BROKER_LISTEN.name(), read(Keys.BROKER_LISTEN, broker.toString(), source));
         if (!isDefault(entries, Keys.NAMESRV_LISTEN)) return;

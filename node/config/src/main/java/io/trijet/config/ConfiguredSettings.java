@@ -50,7 +50,8 @@ final class ConfiguredSettings {
         return withChanged(fixed, values);
     }
 
-    /// Returns a copy of `others` in which the settings that can change at runtime are taken from `values`.
+    /// Returns a copy of the given settings in which those that can change at runtime are replaced by the
+    /// configuration's values.
     static NodeConfig.Settings withChanged(NodeConfig.Settings others, Configuration values) {
         var keep = others.retention();
         return others.with(new Retention.Limits(

@@ -20,8 +20,9 @@ public final class HeapEstimate {
 
     private HeapEstimate() {}
 
-    /// Estimates the size of the broker state at the configured limits. Few groups consume in order, so only the
-    /// queue locks above the default limit are counted.
+    /// Estimates the heap needed for the configured maximum numbers of topics, groups, offsets and queue locks.
+    /// Only ordered consumers take queue locks, and they are rare, so locks are counted only to the extent that the
+    /// operator has raised their limit.
     private static long stateBytes(NodeConfig config) {
         var limits = config.limits();
         long locks = Math.max(0, limits.get(Limit.MAX_QUEUE_LOCKS) - Limit.MAX_QUEUE_LOCKS.standard());

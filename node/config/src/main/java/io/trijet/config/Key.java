@@ -69,7 +69,7 @@ public final class Key<T> {
         }
     }
 
-    /// Normalizes a value as the operator wrote it; see `WrittenValue`.
+    /// Normalizes the raw text of a value before it is parsed; see `WrittenValue`.
     String normalize(String text) {
         return normalizer.apply(text);
     }

@@ -29,8 +29,8 @@ final class KeyNames {
         return Optional.ofNullable(known.get(name));
     }
 
-    /// Returns the effective values by canonically spelled name. Adds errors to `problems`, and ignored settings to
-    /// `notes`.
+    /// Returns the settings that have an effect, keyed by the canonical spelling of their names. Reports invalid
+    /// settings in `problems`, and ignored ones in `notes`.
     Map<String, String> effectiveValues(
             String where, Map<String, String> written, List<String> problems, List<String> notes) {
         var effective = new TreeMap<String, String>();

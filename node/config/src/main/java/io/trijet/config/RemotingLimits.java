@@ -59,8 +59,8 @@ public record RemotingLimits(
         return total > totalOutboundBytes && queued > FAIR_BYTES;
     }
 
-    /// Returns the maximum memory that the responses to all clients of a loop may use before a connection is
-    /// closed.
+    /// Returns the memory limit for the queued responses of all clients on one event loop. Above it, the
+    /// connections that use the most are closed.
     public long maxCopiedBytes() {
         return 2 * Math.max(totalOutboundBytes, outboundBytes);
     }

@@ -28,7 +28,8 @@ final class RocketKeys {
         /// The key is not supported; `advice` says what to do instead.
         record Rejected(String advice) implements Treatment {}
 
-        /// The key must be replaced by `key = value`. `more` is appended to the advice.
+        /// The setting must be replaced by the given Trijet key and value. `more` is extra text for the error
+        /// message.
         record Replaced(String key, String value, String more) implements Treatment {
             String advice() {
                 return "write " + key + " = " + value + " instead" + more;
@@ -170,7 +171,8 @@ final class RocketKeys {
                 "filter servers are not supported: consumers filter by tags or SQL");
     }
 
-    /// Rejects any value except the one that disables the feature.
+    /// Registers RocketMQ keys for an unsupported feature. Such a key is ignored if its value is empty or equals
+    /// `harmless`, and is otherwise rejected with the given advice.
     private static void reject(
             Map<String, Function<String, Treatment>> treatments, List<String> names, String harmless, String advice) {
         var rejected = new Treatment.Rejected(advice);

@@ -44,9 +44,8 @@ public record ServerConfig(
     private static final int DEFAULT_GRPC_PORT = 8081;
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]");
 
-    /// The addresses on which this node listens, except the member address, which is in `memberAddresses`.
-    /// `openPages` are the HTTP routes that need no authentication. `publicUrl` is where browsers reach `http`
-    /// through a proxy.
+    /// The addresses on which this node listens for clients and HTTP requests. `openPages` are the HTTP routes that
+    /// need no authentication. `publicUrl` is the console's URL behind a reverse proxy.
     public record Listening(
             Address broker,
             List<ClientAddress> more,
@@ -68,8 +67,8 @@ public record ServerConfig(
     public record ClientAddress(Address listen, int shard, boolean isOptional) {}
 
     /// The settings for membership changes. `areAllowed` is true if operators may add or remove nodes through this
-    /// node, `isNew` if `members` does not list this node, and `joinsAutomatically` if this new node requests to
-    /// join automatically.
+    /// node. `isNew` is true if this node is not in the configured member list, and `joinsAutomatically` if it then
+    /// joins without an operator's command.
     public record NodeChanges(boolean areAllowed, boolean isNew, boolean joinsAutomatically) {}
 
     /// The number of event loops, and the maximum number of requests that other loops may queue for one lane (a
@@ -81,8 +80,8 @@ public record ServerConfig(
         }
     }
 
-    /// Validates all settings together. `clusterId`, which comes from the data directory or is newly generated, is
-    /// used if the configuration sets none.
+    /// Validates the settings and builds the node's configuration. The given cluster id is used unless the settings
+    /// specify one; it comes from the data directory or is newly generated.
     public static ServerConfig of(Configuration values, String clusterId) throws ConfigException {
         try {
             var members = members(values);
@@ -276,7 +275,7 @@ public record ServerConfig(
     }
 
     /// Rejects a loopback client address if the members are on several machines, because remote clients could not
-    /// connect. Setting `broker-host` to it is accepted as intentional.
+    /// connect. The check is skipped if the operator has set `broker-host` explicitly.
     private static void checkIsReachable(Configuration values, SequencedMap<NodeId, Address> members, Address own)
             throws ConfigException {
         if (!values.get(Keys.BROKER_HOST).isEmpty() || !HostNames.isLoopback(own)) return;

@@ -69,9 +69,9 @@ public final class AccessRule {
                 "send the request to this server directly"));
     }
 
-    /// Returns whether the request comes from another site's page. A proxy may replace `Host`, so the public origin
-    /// is accepted with any host. For the public host no other origin is accepted, because a page loaded from it
-    /// without TLS could be forged.
+    /// Returns whether the request comes from another site's page. If a public URL is configured, pages from that
+    /// URL are accepted whatever the `Host` header says, because a proxy may rewrite it. A request to the public
+    /// host must have exactly that origin, because an attacker could forge its plain HTTP variant.
     private boolean isCrossSite(RequestSource source) {
         if (publicUrl.isEmpty()) return source.isCrossSite();
         var url = publicUrl.get();
@@ -86,8 +86,8 @@ public final class AccessRule {
                 .map(PublicUrl::origin);
     }
 
-    /// Returns whether the caller is trusted because of its source address. `isLocal` is true if the peer is on
-    /// this machine. A request for the public host name counts as proxied even without a proxy header.
+    /// Returns whether the caller needs no authentication because it connects directly from this machine. Requests
+    /// through a proxy never qualify, and a request for the public host name is assumed to have come through one.
     public boolean trustsAddress(RequestSource source, boolean isLocal) {
         return !source.isProxied() && !isPublicName(source.hostName()) && (!isReachable || isLocal);
     }

@@ -32,8 +32,8 @@ public record Callers(boolean isInContainer) {
         }
     }
 
-    /// Returns whether systemd reports a container. WSL is reported as one but does not count, because remote calls
-    /// never come from its own addresses.
+    /// Returns whether the container type that systemd recorded denotes a container. WSL is excluded: unlike in a
+    /// container, remote callers there never appear to have a local address.
     static boolean isContainer(String containerType) {
         return !containerType.isBlank() && !containerType.strip().equals("wsl");
     }

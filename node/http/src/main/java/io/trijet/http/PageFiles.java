@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The static files of a web page. They are built from `web` (`lab/web/build`) and committed, so using the page does
-/// not require Node.js.
+/// The static files of a web page. They are built by `lab/web/build` and committed, so using the page does not require
+/// Node.js.
 ///
 /// All files except the page itself are named by their content, so browsers may cache them; `cacheScope` says which
 /// caches may. They are read for each request and never held in memory. The page loads nothing from other origins, and

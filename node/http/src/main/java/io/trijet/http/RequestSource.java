@@ -71,8 +71,8 @@ public record RequestSource(
         return hasPort ? host.substring(0, colon) : host;
     }
 
-    /// Returns whether a browser sent the request on behalf of another site. An origin is a scheme, a host and a
-    /// port (RFC 6454). The scheme may be https if this server is behind a proxy.
+    /// Returns whether a browser sent the request on behalf of another site, by comparing its origin (RFC 6454)
+    /// with the `Host` header. Both `http` and `https` match, because a proxy may terminate TLS.
     public boolean isCrossSite() {
         return isForeignTo("http://" + host) && isForeignTo("https://" + host);
     }

@@ -23,7 +23,7 @@ record RequestStart(String text) {
 
     private static final String HTTP_10 = " HTTP/1.0";
     private static final String END_OF_HEADERS = "\r\n\r\n";
-    /// The headers that are removed from an HTTP/1.0 request: the connection options, and `Expect`, because such a
+    /// The headers that are removed from an HTTP/1.0 request. The connection is never kept alive, and an HTTP/1.0
     /// client does not wait for `100 Continue`.
     private static final Set<String> DROPPED = Set.of("connection", "keep-alive", "expect");
 
@@ -54,8 +54,9 @@ record RequestStart(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /// Rewrites the request as HTTP/1.1, using `host` if it has no `Host` header. Adds `Via`, as any gateway does
-    /// (RFC 9110 7.6.3), so the request counts as proxied: HTTP/1.0 is the only sign of a plain nginx `proxy_pass`.
+    /// Rewrites an HTTP/1.0 request as HTTP/1.1, adding the given host if there is no `Host` header. Also adds a
+    /// `Via` header (RFC 9110 7.6.3), so that the caller is not trusted as a local process. This is needed because
+    /// nginx by default forwards requests as HTTP/1.0 without any proxy header.
     RequestStart toHttp11(String host) {
         int end = text.indexOf(END_OF_HEADERS);
         if (end < 0) return this;

@@ -74,8 +74,8 @@ public final class BlockedLoopDetector implements AutoCloseable {
                 .toList();
     }
 
-    /// Starts a detector. A loop counts as blocked after stalling for `blocked`, and as recovered after running for
-    /// `running`.
+    /// Starts a detector. The two durations specify how long an event loop must stall to count as blocked, and how
+    /// long it must then run to count as recovered.
     public static BlockedLoopDetector start(
             EventLoops loops, Clock clock, Duration blocked, Duration running, Reaction reaction) {
         var detector = new BlockedLoopDetector(loops, clock, new Thresholds(blocked, running), reaction);
@@ -83,7 +83,7 @@ public final class BlockedLoopDetector implements AutoCloseable {
         return detector;
     }
 
-    /// Returns the longest time for which any loop has not run a probe. Thread-safe.
+    /// Returns the time since the most delayed event loop last ran a probe task. Thread-safe.
     public long silentNanos() {
         long now = clock.nanos();
         return loops.stream().mapToLong(one -> now - one.ranNanos).max().orElse(0);

@@ -14,8 +14,9 @@ final class BlockedLoopRule {
 
     private BlockedLoopRule() {}
 
-    /// One observation, `awakeNanos` after the previous one: whether the loop has run a probe since then, and
-    /// whether its thread is running or waiting for a processor.
+    /// One periodic check of an event loop. `hasRun` is true if the loop ran its probe task, and `isRunnable` if
+    /// its thread is running or waiting for a CPU. `awakeNanos` is the time since the previous check, excluding
+    /// long process pauses.
     record Observation(boolean hasRun, boolean isRunnable, long awakeNanos) {}
 
     /// How long a loop must stall to count as blocked, and how long it must run to count as recovered.
@@ -26,13 +27,15 @@ final class BlockedLoopRule {
         }
     }
 
-    /// The state of a loop. `contraryNanos` is how long the observations have contradicted `isBlocked`.
+    /// The state of an event loop. `contraryNanos` measures progress towards the opposite state: how long a healthy
+    /// loop has been stalled, or a blocked one has been running again.
     record State(boolean isBlocked, long contraryNanos) {
         static final State AT_START = new State(false, 0);
     }
 
-    /// Returns whether a loop that has run no task for `silentNanos` should be reported as hung to a load balancer.
-    /// A spinning loop never counts as blocked, so a long enough silence is sufficient by itself.
+    /// Returns whether an event loop should be reported as hung to a load balancer. It is hung if it has been
+    /// waiting in the kernel for too long. It is also hung if it has run no probe task for much longer, which
+    /// catches infinite loops.
     static boolean isHung(State state, long silentNanos) {
         return state.isBlocked || state.contraryNanos >= HUNG_WAITING_NANOS || silentNanos >= HUNG_SILENT_NANOS;
     }

@@ -21,11 +21,11 @@ final class ChannelReceivers {
     private final long maxWaitingBytes;
     private final MemberMemory memory;
 
-    /// A receiver and the lane (executor) on which it runs. `waitingBytes` is the size of the message copies queued
-    /// for that lane if it is on another event loop.
+    /// A receiver and its lane (single-threaded executor). `waitingBytes` is the total size of the messages that
+    /// are queued for the receiver.
     private record Registered(Lane lane, Receiver receiver, AtomicLong waitingBytes) {}
 
-    /// Creates a registry that drops messages for a lane while more than `maxWaitingBytes` are queued for it.
+    /// Creates a registry that drops a receiver's messages while more than `maxWaitingBytes` are queued for it.
     ChannelReceivers(Meter meter, long maxWaitingBytes, MemberMemory memory) {
         this.memory = memory;
         this.maxWaitingBytes = maxWaitingBytes;
@@ -36,13 +36,13 @@ final class ChannelReceivers {
         receivers.put(channel, new Registered(lane, receiver, new AtomicLong()));
     }
 
-    /// Passes an event to every receiver, on the receiver's own lane.
+    /// Passes an event to every receiver, on the receiver's own executor.
     void report(Consumer<Receiver> what) {
         for (var each : receivers.values()) EventLoops.deliver(each.lane(), () -> what.accept(each.receiver()));
     }
 
-    /// Delivers a message to its channel's receiver. `message` is valid only during the call, so a lane on another
-    /// loop gets a copy.
+    /// Delivers a message to its channel's receiver. The message is valid only during the call, so a receiver on
+    /// another thread gets a copy.
     void deliver(NodeId peer, Received message) {
         var to = receivers.get(message.channel());
         if (to == null) {

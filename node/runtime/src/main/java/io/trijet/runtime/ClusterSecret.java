@@ -44,8 +44,8 @@ public final class ClusterSecret {
         return new ClusterSecret(bytes);
     }
 
-    /// Returns whether the file held an unexpanded variable or template expression. A cluster that already uses
-    /// such a secret keeps running.
+    /// Returns whether the secret looks like an unexpanded variable or template expression. Such a secret is
+    /// rejected when a node is formatted, but not at startup, so that existing clusters keep running.
     public boolean isPlaceholder() {
         return SecretPlaceholders.isPlaceholder(new String(key.getEncoded(), StandardCharsets.ISO_8859_1));
     }

@@ -30,7 +30,8 @@ public final class EventLoopLane implements Lane {
     private final Consumer<Throwable> whenFailed;
     private final FailedRequests failedRequests;
     private final AtomicInteger offered = new AtomicInteger();
-    /// Whether a task has thrown, which stops the lane. Written by the loop's thread; read by any thread.
+    /// Whether a task has thrown an exception, after which this executor runs no more tasks. Written by the loop's
+    /// thread; read by any thread.
     private volatile boolean failed;
 
     EventLoopLane(
@@ -50,11 +51,12 @@ public final class EventLoopLane implements Lane {
         this.whenFailed = whenFailed;
     }
 
-    /// An event loop, the scheduler for tasks that run at the end of each of its iterations, and the executor that
-    /// submits tasks to it.
+    /// An event loop with two ways to schedule work on it: `passEnd` runs tasks at the end of an iteration, and
+    /// `inbox` accepts tasks from any thread.
     record LoopAndPassEnd(SingleThreadEventLoop loop, EventLoopPass passEnd, Executor inbox) {}
 
-    /// Returns this lane's event loop. Connections on that loop reach the lane without switching threads.
+    /// Returns the event loop on which this executor runs. Requests from connections on that loop need no thread
+    /// switch.
     public EventLoop loop() {
         return loop;
     }

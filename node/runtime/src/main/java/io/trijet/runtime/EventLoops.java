@@ -91,7 +91,8 @@ public final class EventLoops implements AutoCloseable {
         return new LoopInbox(loop, passEnds);
     }
 
-    /// Runs `task` immediately if the caller is on the thread of `lane`; otherwise queues it there.
+    /// Runs the task on the given lane (single-threaded executor): immediately if the caller is already on its
+    /// thread, and otherwise by queuing it.
     static void deliver(Lane lane, Runnable task) {
         if (lane instanceof EventLoopLane here && here.isCurrent()) here.enter(task);
         else lane.post(task);
@@ -118,7 +119,7 @@ public final class EventLoops implements AutoCloseable {
         return passEnds.keySet().iterator().next();
     }
 
-    /// Returns the object to which lanes and listeners report an exception that failed a single request.
+    /// Returns the reporter for exceptions that fail a single request without stopping the node.
     public FailedRequests failedRequests() {
         return failedRequests;
     }

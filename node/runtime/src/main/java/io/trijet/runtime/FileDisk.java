@@ -39,8 +39,8 @@ public final class FileDisk implements Disk, AutoCloseable {
     private final FsyncThread flusher;
     private final FsyncThread.Syncable names = this::fsyncNames;
 
-    /// The lock files, which stay open until `close`. POSIX drops a process's lock as soon as it closes *any*
-    /// descriptor of the file, so no other code here closes one.
+    /// The channels of the lock files. They must stay open until `close`, because POSIX releases a process's lock
+    /// as soon as it closes *any* descriptor of the file.
     private final List<FileChannel> lockFiles = new ArrayList<>();
 
     /// The options with which existing files are opened.
@@ -203,7 +203,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         return true;
     }
 
-    /// Releases the file locks, for a process that continues without the directory.
+    /// Releases the file locks. Needed only if the process keeps running after it is done with the directory.
     @Override
     public void close() throws IOException {
         for (var file : lockFiles) file.close();

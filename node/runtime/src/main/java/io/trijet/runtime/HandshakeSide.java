@@ -17,7 +17,8 @@ abstract sealed class HandshakeSide {
     sealed interface Step {
         record Answer(byte[] bytes) implements Step {}
 
-        /// The peer has proven its identity. `last` must still be sent, if present.
+        /// The peer has proven its identity. `last` is the final handshake message, if this side still has to
+        /// send one.
         record Established(NodeId peer, Optional<byte[]> last, long sendSeed, long receiveSeed) implements Step {}
 
         /// The handshake failed, and the connection must be closed without a response.

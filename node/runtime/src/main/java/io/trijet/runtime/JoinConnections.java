@@ -46,8 +46,8 @@ final class JoinConnections {
         }
     }
 
-    /// Registers an authenticated connection, replacing any older one to the same peer. The number of peers is
-    /// bounded by the limit on unauthenticated connections.
+    /// Registers an authenticated connection, replacing any older one to the same peer. Closes it instead if there
+    /// are too many peers; the limit `maxUnauthenticated` is reused for this.
     void established(MemberConnection connection, NodeId peer) {
         boolean isRoom = links.containsKey(peer) || links.size() < limits.maxUnauthenticated();
         if (!isRoom) {
@@ -61,7 +61,8 @@ final class JoinConnections {
         if (old != null) old.close();
     }
 
-    /// Called when a connection closes. A link that this node initiated is kept, so that it reconnects.
+    /// Called when a connection closes. The link to a configured member is kept so that it can reconnect; any other
+    /// is removed.
     void closed(MemberConnection connection, NodeId peer) {
         var link = links.get(peer);
         if (link == null || link.connection != connection) return;

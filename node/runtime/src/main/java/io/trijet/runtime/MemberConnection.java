@@ -41,9 +41,9 @@ final class MemberConnection extends ByteToMessageDecoder {
         void silent(MemberConnection connection);
     }
 
-    /// The factor by which the timeout for a silent peer is extended when epoll is used. With epoll the kernel
-    /// detects dead machines, so a silent member is usually just starved of CPU. The extended timeout is longer
-    /// than the election timeout.
+    /// The factor by which the keep-alive timeout is extended when epoll is used. In that case TCP timeouts already
+    /// detect dead machines, so a member that is connected but silent is usually just starved of CPU. The extended
+    /// timeout is longer than the election timeout.
     private static final int STARVATION_FACTOR = 3;
 
     private static final int MIN_READ_BYTES = 1 << 11;

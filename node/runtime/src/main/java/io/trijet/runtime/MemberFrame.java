@@ -41,8 +41,7 @@ final class MemberFrame {
         target.setInt(start + LENGTH_BYTES, checksums.next(target.nioBuffer(covered, start + size - covered)));
     }
 
-    /// Decodes the message in `frame` (the bytes that `length` counts). Throws if the checksum or the layout
-    /// is wrong.
+    /// Decodes a frame, given without its length prefix. Throws if the checksum or the layout is invalid.
     static Received read(ByteBuf frame, Checksums checksums) throws BadFrameException {
         if (frame.readableBytes() < CHECKSUM_BYTES + 1) throw new BadFrameException("too short to be a frame");
         int start = frame.readerIndex();
@@ -71,7 +70,8 @@ final class MemberFrame {
         }
     }
 
-    /// The checksums of one direction of one connection, in order. Owned by the connection's loop.
+    /// Computes the checksums of consecutive frames in one direction of a connection. Owned by the connection's
+    /// loop.
     static final class Checksums {
         private final CRC32C crc = new CRC32C();
         private final ByteBuffer prefix = ByteBuffer.allocate(2 * Long.BYTES);

@@ -34,9 +34,9 @@ public final class SecretFile {
         return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
 
-    /// Returns a permission that lets other users read or write the file, if there is one. `ownersOnly` supplies
-    /// the permissions reported for a test file created with mode 600. If even that file appears accessible, the
-    /// file system does not store permissions (Windows drives under WSL), and the result is empty.
+    /// Returns a permission that lets other users read or write the file, if there is one. Returns empty on file
+    /// systems that do not store permissions, such as Windows drives under WSL. To detect those, `ownersOnly`
+    /// supplies the reported permissions of a test file created with mode 600.
     static Optional<PosixFilePermission> openFor(
             Set<PosixFilePermission> permissions, Supplier<Set<PosixFilePermission>> ownersOnly) {
         return permissions.stream()

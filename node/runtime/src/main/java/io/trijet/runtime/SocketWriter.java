@@ -58,7 +58,7 @@ public final class SocketWriter {
         this.passEnd = passEnd;
     }
 
-    /// Sets the callback that receives each change in the writer's memory use. Once `account` returns false, the
+    /// Sets the callback that receives each change in the writer's memory use. Once the callback returns false, the
     /// connection is about to be closed, and nothing more is sent.
     public void countIn(LongPredicate account) {
         memory = account;
@@ -109,8 +109,8 @@ public final class SocketWriter {
         var _ = channel.close();
     }
 
-    /// Returns whether `addBorrowed` sends `body` without copying it, and so retains it until it is sent. All parts
-    /// must be off-heap, because a retained heap part would escape memory accounting.
+    /// Returns whether a body is eligible for zero-copy sending by `addBorrowed`. All its parts must be off-heap,
+    /// because heap memory that is retained until it is sent would not be accounted for.
     public static boolean borrows(List<MemorySegment> body) {
         for (var part : body) if (!part.isNative()) return false;
         return true;

@@ -96,7 +96,8 @@ public final class TcpNetwork implements Network, AutoCloseable {
         return new Address(listen.host(), ((InetSocketAddress) server.localAddress()).getPort());
     }
 
-    /// Starts to connect to the members that this one dials. Idempotent.
+    /// Starts connecting to the members whose names sort after this node's; the others connect to this node.
+    /// Idempotent.
     public void dial() {
         loop.execute(() -> {
             if (!dials) links.values().stream().filter(this::dials).forEach(this::resolve);
@@ -104,14 +105,14 @@ public final class TcpNetwork implements Network, AutoCloseable {
         });
     }
 
-    /// Sets whether any peer that knows the secret may connect under any name. A joining node needs this, because
-    /// it may be configured with nodes that have since left the cluster.
+    /// Sets whether peers that are not in the configured member list may connect, provided they know the cluster
+    /// secret. A joining node needs this, because its configured list may be out of date.
     public void open(boolean toAll) {
         loop.execute(() -> isOpen = toAll);
     }
 
-    /// Opens or closes the connections over which this non-member requests to join the configured members. They
-    /// carry only the `JOINING` channel.
+    /// Opens or closes the connections to the configured members that this node uses to request to join the
+    /// cluster. They carry only the `JOINING` channel.
     public void setJoining(boolean isJoining) {
         loop.execute(() -> {
             if (isJoining) joins.begin().forEach(this::resolve);
@@ -183,8 +184,8 @@ public final class TcpNetwork implements Network, AutoCloseable {
         return link == null ? 0 : link.queuedBytes();
     }
 
-    /// Adds a link to a member unless one exists. A configured address therefore takes precedence over `address`,
-    /// since the machine may have moved.
+    /// Adds a member at the given address, unless it is already known. An address from the configuration therefore
+    /// takes precedence, which lets an operator correct it after a machine has moved.
     @Override
     public void admit(NodeId member, Address address) {
         inbox.execute(() -> {

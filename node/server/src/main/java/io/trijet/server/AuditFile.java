@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /// The audit log, `audit-file`: who changed what, and who was denied. It is rotated daily and at 64 MiB.
 final class AuditFile {
     private static final String CHANGES = "audit";
-    /// The name of the logger for denied requests, which also writes to the node's log.
+    /// The name of the logger for denied requests. Its lines go to both the audit file and the node's log.
     private static final String REJECTIONS = "io.trijet.dispatch.access.AccessLog";
 
     private static final FileSize LARGEST = FileSize.valueOf("64MB");

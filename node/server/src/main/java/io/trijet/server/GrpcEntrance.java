@@ -55,8 +55,8 @@ final class GrpcEntrance {
         return service.map(MessagingService::warnings).orElse(List.of());
     }
 
-    /// Returns the reason why the node is not ready while the port's TLS is being prepared. Clients that connect in
-    /// the meantime are still served.
+    /// Returns a not-ready reason while the gRPC port is warming up TLS, and otherwise empty. Clients that connect
+    /// in the meantime are still served.
     Optional<String> preparing() {
         return port.filter(open -> !open.isPrepared()).map(_ -> ReplicationReport.PREPARING);
     }

@@ -22,15 +22,16 @@ public record LastFailure(Instant at, boolean isOfDisk, String reason) {
     private static final String OTHER = "other";
     private static final String TOO_MANY_FILES = "Too many open files";
 
-    /// Creates a failure record from the root cause of the exception that stopped a lane or the node's startup.
+    /// Creates a failure record from the root cause of the exception that stopped the node or its startup.
     static LastFailure of(Throwable why, Instant now) {
         var root = why;
         while (root.getCause() != null && !root.getCause().equals(root)) root = root.getCause();
         return new LastFailure(now, isOfDisk(root), root.toString());
     }
 
-    /// Creates a failure record from the exit code of a process that recorded no reason. A failing node records one
-    /// unless its disk rejects the write, so `Exit.INTERNAL` counts as a disk failure.
+    /// Creates a failure record for a process that exited without recording why. A node tries to write the reason
+    /// to disk before it exits with `Exit.INTERNAL`, so that code without a reason implies a disk failure. Any
+    /// other code means that the process crashed or was killed.
     static LastFailure ofExit(int code, Instant now) {
         if (code == Exit.INTERNAL)
             return new LastFailure(now, true, "the reason could not be written to the disk either");

@@ -134,8 +134,8 @@ public final class Node implements AutoCloseable {
         this.member = config.memberAddresses().listen();
     }
 
-    /// Starts everything except the clients' ports, and recovers the log. `whenFailed` is called once the node
-    /// can no longer be trusted. Call `serve` next.
+    /// Starts everything except the client ports, and recovers the log. `whenFailed` is called on a fatal error,
+    /// after which the process must exit. Call `serve` next.
     public static Node open(ServerConfig config, FileDisk disk, Consumer<Throwable> whenFailed)
             throws ConfigException, IOException {
         var report = new ProcessReport(config);
@@ -243,9 +243,9 @@ public final class Node implements AutoCloseable {
         return Optional.ofNullable(node.get()).flatMap(known -> known.bootstrap.waitsFor());
     }
 
-    /// Starts the detector for blocked event loops. If a loop blocks, the node rejects clients after the same delay
-    /// as when it loses its quorum. The remaining loops then stop sending to other members too; otherwise the node
-    /// would remain a leader that no client can reach.
+    /// Starts the detector that takes the node out of service while an event loop is blocked, using the same delays
+    /// as for a lost quorum. The node then rejects clients and stops sending to other members. Otherwise its
+    /// unblocked loops would keep sending heartbeats, and it would remain a leader that no client can reach.
     private static BlockedLoopDetector detector(
             EventLoops loops, ServerConfig config, SystemClock clock, Listener listener, TcpNetwork network) {
         var delays = config.node().settings().admission();
@@ -261,8 +261,8 @@ public final class Node implements AutoCloseable {
         return BlockedLoopDetector.start(loops, clock, delays.shut(), delays.open(), reaction);
     }
 
-    /// Opens the liveness socket; empty on failure. A watchdog then probes over HTTP, where other callers can delay
-    /// it.
+    /// Opens the Unix socket through which the watchdog probes this node. Returns empty on failure; the watchdog
+    /// then falls back to HTTP, where other callers can delay its probes.
     private static Optional<LivenessSocket> liveness(ServerConfig config, NodeQueries queries) {
         try {
             return Optional.of(LivenessSocket.listen(config.data(), queries::isAlive));
@@ -334,8 +334,9 @@ public final class Node implements AutoCloseable {
         return broker().orElseThrow(() -> new IllegalStateException("the log is not recovered yet"));
     }
 
-    /// Handles a client's frame on its connection's event loop. `shard` is the index of the shard whose port
-    /// received it. An exception in the broker marks one of this loop's executors as failed, which stops the node.
+    /// Decodes a client's frame and passes it to the broker, on the connection's event loop. `shard` is the index
+    /// of the shard whose port received it. If this loop hosts a shard, the call runs as a task of that shard's
+    /// executor, so that an uncaught exception stops the node.
     private void handle(MemorySegment bytes, Connection connection, int shard) throws MalformedFrameException {
         var frame = FrameCodec.decode(bytes, config.node().settings().protocol());
         var node = recovered();

@@ -87,7 +87,8 @@ final class ParentProcess implements Watchdog.Nodes {
         }
     }
 
-    /// Raises the heap for the next run if the stored state has outgrown it since the launcher measured it.
+    /// Raises the heap size for the node's next run if its stored state no longer fits the size that the launcher
+    /// chose.
     private void fitToState(ChosenHeap heap) {
         try {
             long needed = StoredState.heapMebibytes(data);
@@ -101,8 +102,8 @@ final class ParentProcess implements Watchdog.Nodes {
         }
     }
 
-    /// Returns the command line for a restart. It passes on the exit code, because the previous run may have been
-    /// unable to record a reason.
+    /// Returns the command line for a restart. It includes the previous run's exit code, so that the new process
+    /// can report the failure even if no reason was recorded.
     private List<String> restartCommand(int code) {
         var line = new ArrayList<>(command);
         line.addAll(List.of(ProcessCommand.LAST_EXIT, Integer.toString(code)));

@@ -124,8 +124,8 @@ final class ServerCommand implements Callable<Integer> {
         return run(values);
     }
 
-    /// Prints a warning if the configuration is invalid. The exit code stays 0, so that an incomplete file can be
-    /// printed too.
+    /// Prints a warning if the configuration is invalid. The exit code stays 0, so that `--print-config` also works
+    /// for an incomplete file.
     private static void reportIfRejected(Configuration values) {
         try {
             ServerConfig.of(values, "any");

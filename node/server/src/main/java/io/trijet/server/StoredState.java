@@ -30,8 +30,8 @@ final class StoredState {
         if (!size.canBeLoaded(heapBytes)) throw new ConfigException(size.advice());
     }
 
-    /// Returns the heap size (`-Xmx`) that the checkpoints need or, if larger, the size that the node requested
-    /// when it last stopped because newer state did not fit.
+    /// Returns the heap size (`-Xmx`) needed to load the checkpoints. If the last run stopped because its state
+    /// outgrew the heap, the result is at least the size that its failure message recommended.
     static long heapMebibytes(Path data) throws IOException {
         long asked = StateSize.advisedMebibytes(
                 LastFailure.in(data).map(LastFailure::reason).orElse(""));

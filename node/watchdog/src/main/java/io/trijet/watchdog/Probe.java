@@ -8,7 +8,7 @@ enum Probe {
     MISSED,
     /// The node did not respond, but was waiting for a CPU, so it may be slow rather than hung.
     STARVED,
-    /// The node did not respond, but the probe is inconclusive because the watchdog itself was late or no node
-    /// responded.
+    /// The node did not respond, but may not be at fault: the watchdog itself was delayed, or all the other watched
+    /// nodes were unresponsive too.
     TELLS_NOTHING
 }

@@ -21,7 +21,7 @@ public final class RestartRule {
 
     private RestartRule() {}
 
-    /// Returns whether the node died so soon after starting that a restart is unlikely to help.
+    /// Returns whether the node died soon enough after starting to count towards a crash loop.
     public static boolean isQuick(long livedNanos) {
         return livedNanos < QUICK.toNanos();
     }

@@ -26,12 +26,13 @@ public final class WatchdogRule {
         private int starved;
     }
 
-    /// The thresholds for killing a node.
+    /// The thresholds for killing an unresponsive node.
     ///
-    /// Once a node has responded to `settledProbes` consecutive probes, it counts as hung after `missedProbes`
-    /// consecutive misses. Before that it takes `missedAtFirst` misses, and a node that has never responded is not
-    /// killed. A node that is starved of CPU counts as hung after `starvedProbes`. Kills of the same node are at
-    /// least `perNode` apart, and any two kills at least `anyNode` apart.
+    /// A node normally counts as hung after `missedProbes` consecutive misses. The limit is `starvedProbes` if it
+    /// is starved of CPU, and `missedAtFirst` during startup, which ends after `settledProbes` consecutive
+    /// responses. A node that has never responded is not killed.
+    ///
+    /// `perNode` is the minimum interval between kills of the same node, and `anyNode` between any two kills.
     public record Limits(
             int missedProbes,
             int settledProbes,

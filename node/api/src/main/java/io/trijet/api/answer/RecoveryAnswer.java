@@ -5,12 +5,12 @@ import java.util.List;
 
 /// What a forced recovery would do, or did, with each broker name, as one node sees it: the response of `/v1/recovery`.
 public record RecoveryAnswer(String node, List<RecoveryRow> brokerNames) {
-    /// The recovery status of one shard.
+    /// The status of one shard's forced recovery (unclean leader election).
     ///
-    /// `verdict` is `needless`, `refused`, `contested`, `possible` or `done`. `founder` is the node with the most
-    /// complete log, and is empty unless the recovery is possible. `isRecovering` means that an earlier recovery is
-    /// incomplete because voters are missing. `newestMillis` is the store time of the last message that this node
-    /// knows to be acknowledged, or 0 if there is none.
+    /// `verdict` is `needless`, `refused`, `contested`, `possible` or `done`. `founder` is the surviving node with
+    /// the most complete log, which performs the recovery; it is empty if none was chosen. `isRecovering` is true
+    /// if an earlier recovery still lacks some voters. `newestMillis` is the store time of the last message that
+    /// this node knows to be acknowledged, or 0.
     public record RecoveryRow(
             String brokerName,
             String verdict,

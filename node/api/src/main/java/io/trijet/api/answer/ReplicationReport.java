@@ -24,18 +24,20 @@ public record ReplicationReport(
         int newestFeatureLevel,
         @JsonProperty("groups") List<ShardReport> shards,
         Optional<ZoneReport> zones) {
-    /// The reason in `unready` for a node that is already serving and will shortly become ready by itself.
+    /// The not-ready reason that a node reports while it warms up TLS for gRPC clients. Such a node already serves
+    /// clients, and soon becomes ready without intervention.
     public static final String PREPARING = "TLS for version 5 clients is being prepared: wait";
 
-    /// Defaults to the lowest feature level for nodes of version 0.1.0, which support only that level and report
-    /// none.
+    /// Treats a missing feature level as level 1, because nodes of version 0.1.0 support only that level and do not
+    /// report it.
     public ReplicationReport {
         featureLevel = Math.max(1, featureLevel);
         newestFeatureLevel = Math.max(1, newestFeatureLevel);
     }
 
-    /// The zone configuration. `ofNodes` maps members to their zones, where known. `ackZones` is this node's
-    /// `ack-zones` setting, which an operator may have `relaxed`.
+    /// The zone configuration. `ofNodes` maps members to their zones, where known. `ackZones` is the number of
+    /// zones in which this node requires a write to be stored (`ack-zones`). `relaxed` is true if an operator has
+    /// suspended that requirement.
     public record ZoneReport(Map<String, String> ofNodes, int ackZones, boolean relaxed) {}
 
     /// This node's view of one shard. `start`, `end`, `persistedEnd` and `safeEnd` (the high watermark) are log
@@ -78,8 +80,9 @@ public record ReplicationReport(
             String reason,
             long silentMillis) {}
 
-    /// A leadership event: at `atMillis` by its own clock, the node became leader or follower, voted, or lost its
-    /// leader. `whom` is the leader or the candidate voted for, and appears in JSON as `leader` or `votedFor`.
+    /// A leadership event on this node, such as becoming leader or follower, voting, or losing the leader.
+    /// `atMillis` is the node's wall-clock time. `whom` names the leader or, for a vote, the candidate; its JSON
+    /// field is `leader` or `votedFor`.
     public record Change(
             long atMillis,
             String change,

@@ -21,9 +21,10 @@ public record Verification(
         String whatToDo,
         String judgedBy,
         List<ReplicaCounts> replicas) {
-    /// The message counts of one replica. `notYetServed` messages are in its log but cannot be served without a
-    /// leader, and count as neither found nor lost. `misplaced` messages were found, but not where their
-    /// acknowledgement said. `reusedOffsets` counts acknowledged offsets that hold a different message.
+    /// The result of checking one replica against the acknowledged messages. `notYetServed` counts messages that
+    /// are in the log but cannot be served without a leader; they are neither found nor lost. `misplaced` counts
+    /// messages found at a location other than the acknowledged one. `reusedOffsets` counts acknowledged offsets
+    /// that hold a different message.
     public record ReplicaCounts(
             String node,
             long read,

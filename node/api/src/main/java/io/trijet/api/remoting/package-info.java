@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// A blocking client for RocketMQ's remoting protocol, for programs that send one request at a time. Start with
-/// `RemotingClient`; `CallerIdentity` signs its requests. Independent of HTTP.
+/// Simple clients for RocketMQ's remoting protocol. Start with `RemotingClient`, which sends one request at a time;
+/// `PipelinedClient` has many in flight, and `CallerIdentity` signs the requests of both. Independent of HTTP.
 @NullMarked
 package io.trijet.api.remoting;
 

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// The share's other users can exceed it by more than that reserve. The calls that consumers need to make progress
 /// therefore have a second reserve, on top of what all calls held when the first ran out.
 final class CallMemory {
-    /// The memory up to which a connection counts as lightly loaded: a few ordinary calls.
+    /// The memory usage up to which a connection counts as lightly loaded. It is enough for a few ordinary calls.
     private static final int LIGHT_BYTES = 8 << 10;
 
     private static final long NO_CEILING = -1;
@@ -29,12 +29,13 @@ final class CallMemory {
     private final int loopCount;
     private final long reserveBytes;
     private final AtomicLong largeBytes = new AtomicLong();
-    /// The emergency memory limit for the calls that consumers need to make progress: what all calls held when the
-    /// normal reserve ran out, plus a second reserve. `NO_CEILING` while the normal reserve has room.
+    /// An emergency memory limit that lets consumers make progress when request memory is exhausted. When that
+    /// happens, it is set to the current usage of all gRPC calls plus a small reserve. At other times it is
+    /// `NO_CEILING`.
     private final AtomicLong ceilingBytes = new AtomicLong(NO_CEILING);
 
-    /// The per-loop budgets that are empty and waiting to admit a large request, in arrival order. Guarded by this
-    /// object's lock.
+    /// The queue of event loops that are waiting for memory to read a large request. Each loop is represented by
+    /// its memory budget. Guarded by `this`.
     private final SequencedSet<MessageBudget> turns = new LinkedHashSet<>();
 
     CallMemory(MemoryBudget budget, int loopCount) {
@@ -52,9 +53,9 @@ final class CallMemory {
         return connectionBytes < (isNewWork ? freeWithReserveBytes() : freeWithBothReservesBytes());
     }
 
-    /// Returns whether gRPC calls have exceeded their memory limit, including all reserves, and the connection
-    /// holds more than `LIGHT_BYTES`. This can happen because even a rejected call holds memory until its client
-    /// reads the rejection.
+    /// Returns whether all gRPC calls together exceed their memory limit and reserves, and this connection uses
+    /// more than `LIGHT_BYTES`. The limit can be exceeded because even a rejected call holds memory until its
+    /// client reads the error.
     boolean isOverdrawnBy(long connectionBytes) {
         return connectionBytes > LIGHT_BYTES && freeWithBothReservesBytes() < 0;
     }
@@ -88,23 +89,23 @@ final class CallMemory {
         return account.reject();
     }
 
-    // ---- memory of admitted requests
+    // ---- memory of request bodies
 
-    /// Returns the limit of one `MessageBudget`. Small and large requests each get a third of the memory for sends,
-    /// divided among the loops.
+    /// Returns how much memory one event loop may use for the bodies of small requests; large requests get the same
+    /// amount again. It is a third of the memory for sends, divided by the number of loops.
     long messageBytesPerLoop() {
         return budget.limitBytes(MemoryShare.REQUESTS) / 9 * 2 / loopCount;
     }
 
-    /// Accounts for an admitted request; `bytes` is negative when the request ends.
+    /// Records the memory granted to a request body; `bytes` is negative for a release.
     void addMessage(long bytes) {
         add(bytes);
         if (Math.abs(bytes) > GrpcConnection.WINDOW_BYTES) largeBytes.addAndGet(bytes);
     }
 
-    /// Returns whether an event loop's budget, which currently holds no memory, may admit a large request. One such
-    /// request can exceed the per-loop limit, so the loops take turns. If this returns false, the budget stays
-    /// queued until a later call succeeds or it calls `leave`.
+    /// Returns whether an event loop that has no large request in progress may start reading one. A single request
+    /// can exceed a loop's part of the memory, so the loops queue here and take turns. If the result is false, the
+    /// caller keeps its place in the queue, and must either retry or call `leave`.
     synchronized boolean admitsFirst(MessageBudget requester, long bytes) {
         turns.add(requester);
         long large = largeBytes.get();

@@ -21,15 +21,15 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     /// The number of response bytes that a connection may always queue, however much the other connections have
     /// queued.
     private static final int FAIR_BYTES = 16 << 10;
-    /// The size up to which a response is always queued, since its rejection would be no smaller. Writes up to this
-    /// size, such as pings, do not count as progress.
+    /// The size up to which a response is always queued, because an error response would be no smaller. Also the
+    /// number of bytes per second that a client must exceed to count as reading, so that pings alone do not count.
     private static final int SMALL_BYTES = 1 << 10;
     /// How long a client that makes no progress may hold memory that other clients need.
     private static final long STALL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /// The number of unsent responses at which further calls are rejected with a stream reset instead of an error
-    /// response. The limit is needed because Netty is slow to close a stream with a queued response, and closes all
-    /// streams of a connection in one step.
+    /// The maximum number of unsent responses per connection before rejected calls get a stream reset instead of an
+    /// error response. Netty is slow to close a stream with a queued response, so closing a connection with too
+    /// many would block the event loop.
     static final int MAX_UNSENT = 2048;
 
     private final GrpcConnection connection;
@@ -45,7 +45,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     private long queuedBytes;
     private int unsentCount;
     private long heldBytes;
-    /// The heap held by this connection's calls, excluding requests whose memory was reserved through `claim`.
+    /// The heap used by this connection's calls. Excludes the request bodies that a `MessageBudget` accounts for.
     private long callBytes;
     private boolean isHandshakeDone;
     private boolean isPinged;
@@ -93,12 +93,13 @@ final class ConnectionLimits extends ChannelDuplexHandler {
                 .claim(bytes, () -> connection.context().executor().execute(whenGranted));
     }
 
-    /// Records that more of an admitted request has arrived.
+    /// Records that the client has made progress in sending a request, so that it is not treated as stalled.
     void advanced() {
         hasAdvanced = true;
     }
 
-    /// Adjusts the request bytes that are buffered outside the message budgets; `bytes` is negative for a release.
+    /// Adjusts the number of bytes buffered for requests that cannot be read yet; `bytes` is negative for a
+    /// release.
     void held(long bytes) {
         if (bytes == 0) return;
         heldBytes += bytes;
@@ -128,8 +129,8 @@ final class ConnectionLimits extends ChannelDuplexHandler {
             close(ServerMetric.CLIENT_STALLED_CLOSED, "not reading responses while the memory for calls is used up");
     }
 
-    /// Charges a write to the connection's buffer memory until it completes. Used for writes that no call limit
-    /// covers.
+    /// Counts the fixed overhead of a pending write towards the connection's memory until the write completes. This
+    /// bounds the writes that the limit on calls does not, such as ping acknowledgements.
     void countUntil(ChannelFuture written) {
         connection.memory().addBuffers(BufferPool.MIN_WRITE_BYTES);
         written.addListener(_ -> connection.memory().addBuffers(-BufferPool.MIN_WRITE_BYTES));
@@ -236,8 +237,8 @@ final class ConnectionLimits extends ChannelDuplexHandler {
                     "an incomplete request holds memory that other requests are waiting for");
     }
 
-    /// Closes an idle connection that has no calls. Pings a connection that has calls, and closes it if it stays
-    /// silent.
+    /// Pings a silent client, and closes the connection if it does not respond. Also closes a connection that has
+    /// not completed its handshake in time, or has had no calls for the idle timeout.
     private void checkIdle() {
         long now = loop.nanos();
         long idleNanos = limits.idle().toNanos();

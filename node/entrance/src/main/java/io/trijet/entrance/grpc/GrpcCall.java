@@ -145,7 +145,7 @@ final class GrpcCall implements Responder {
         heldBytes = bytes;
     }
 
-    /// Counts heap that the current request takes outside the `MessageBudget`.
+    /// Charges additional heap to this call, for a small request body or the objects parsed from a request.
     void holdRequest(long bytes) {
         hold(heldBytes + bytes);
     }
@@ -165,14 +165,14 @@ final class GrpcCall implements Responder {
     /// resources.
     void request(byte[] bytes) {
         var service = Objects.requireNonNull(listener);
-        // Headers overtake request bodies. Under the same limit, new calls would starve those whose request is
-        // complete.
+        // The headers of new calls arrive before the bodies of earlier ones. A call whose request is complete
+        // therefore gets a more generous limit; otherwise new calls would starve it.
         if (!method.isStream() && !isWithinBudget(otherCallsBytes() / 2)) return;
         holdRequest(RequestParser.objectBytes(method, bytes));
         if (method != Method.RECEIVE_MESSAGE) service.request(bytes);
         else {
             paused = () -> unlessEnded(() -> {
-                // The service counts a waiting receive in the share for polls.
+                // From here on, the service charges the waiting receive to the memory for long polls.
                 hold(0);
                 paused = null;
                 service.request(bytes);
@@ -186,8 +186,8 @@ final class GrpcCall implements Responder {
         else reject(Code.BAD_REQUEST, "the call has no request");
     }
 
-    /// Called when the stream closes. Cancels the call, unless its response is already being written, in which case
-    /// the result of that write determines the call's outcome.
+    /// Called when the stream closes. Cancels the call if it has no response yet. If a response is already being
+    /// written, the call is cancelled only if that write fails.
     void closed() {
         hold(0);
         if (isEnded) return;

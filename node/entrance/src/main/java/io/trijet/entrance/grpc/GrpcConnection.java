@@ -90,9 +90,9 @@ final class GrpcConnection extends Http2ConnectionHandler {
         private final GrpcConnections loop;
         private final GrpcClientConnection client;
 
-        /// Configures HTTP/2 without limits on concurrent streams or resets. At a stream limit, clients
-        /// silently queue calls, so sends would wait behind long polls. And in a failover, a client resets
-        /// every call whose deadline passes.
+        /// Configures HTTP/2. Concurrent streams are not limited, because clients silently queue calls at the
+        /// limit, and sends would wait behind long polls. Stream resets are not limited either, because during
+        /// a failover a client resets every call that times out.
         Builder(GrpcConnections loop, GrpcClientConnection client) {
             this.loop = loop;
             this.client = client;
@@ -281,8 +281,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
             countAcknowledgement(ctx);
         }
 
-        /// Charges the acknowledgement that Netty has just written to the connection's memory. Netty alone
-        /// would queue up to 10,000 per connection.
+        /// Counts a pending PING or SETTINGS acknowledgement towards the connection's memory. Otherwise Netty
+        /// would queue up to 10,000 of them for a client that does not read.
         private void countAcknowledgement(ChannelHandlerContext ctx) {
             limits.countUntil(ctx.write(Unpooled.EMPTY_BUFFER));
         }

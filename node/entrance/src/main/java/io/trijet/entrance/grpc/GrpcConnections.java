@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 /// The gRPC connections of one event loop, with their total memory. Owned by the loop.
 final class GrpcConnections {
     private static final long RETRY_MILLIS = 5;
-    /// The limit on the buffered bytes of waiting requests while the node is short of network buffers.
+    /// The maximum number of bytes buffered for requests that cannot be read yet. This stricter limit applies only
+    /// while the node is short of network buffers.
     private static final long SHORT_HELD_BYTES = 1 << 20;
 
     private final CallService service;
@@ -31,7 +32,8 @@ final class GrpcConnections {
     private final Clock clock;
     private final Meter meter;
     private final RejectionLog rejections;
-    /// The budget for small requests. It is separate so that ordinary messages do not wait behind large ones.
+    /// The memory budget for small requests. It is separate so that ordinary messages do not wait behind large
+    /// ones.
     private final MessageBudget smallMessages;
     private final MessageBudget largeMessages;
     private final Set<GrpcConnection> open = new LinkedHashSet<>();
@@ -92,8 +94,8 @@ final class GrpcConnections {
         assert heldBytes >= 0 : "waiting requests hold " + heldBytes + " bytes";
     }
 
-    /// Rejects waiting calls until their buffered bytes are within the limit. Picks calls of the connection that
-    /// buffers the most, because the newest call overall could be any client's.
+    /// Rejects calls that are waiting for memory until their buffered bytes are within the limit. Starts with the
+    /// connection that buffers the most, so that other clients are not penalized.
     void shedHeldBytes(ConnectionMemory buffers) {
         while (heldBytes > limits.heldBytes() || (heldBytes > SHORT_HELD_BYTES && buffers.isShort())) {
             var heaviest = Collections.max(

@@ -10,8 +10,8 @@ import io.trijet.config.RemotingLimits;
 /// - `calls`: calls in progress on all connections, and `connectionCalls` on one.
 public record GrpcLimits(RemotingLimits connections, int messageBytes, int calls, int connectionCalls) {
     private static final int ROOM_FOR_PROPERTIES = 64 << 10;
-    /// The heap per permitted call, from which the call limit is derived. A waiting call uses about a quarter of
-    /// it.
+    /// The heap allowance per call: the maximum number of concurrent calls is the heap size divided by this. A
+    /// waiting call actually uses about a quarter of it.
     private static final int HEAP_BYTES_PER_CALL = 8 << 10;
 
     /// Derives the limits of one event loop. `heapBytes` is the loop's part of the heap.
@@ -23,13 +23,13 @@ public record GrpcLimits(RemotingLimits connections, int messageBytes, int calls
                 connectionCalls);
     }
 
-    /// Returns the budget for admitted requests that fit one flow-control window. Larger requests have a second
-    /// budget of the same size.
+    /// Returns the memory limit for the bodies of requests in progress. It applies separately to small requests,
+    /// which fit one HTTP/2 flow-control window, and to large ones.
     long admittedBytes() {
         return connections.unfinishedBytes() / 4;
     }
 
-    /// Returns the limit on the buffered bytes of requests that wait to be admitted.
+    /// Returns the maximum number of bytes buffered for requests that are waiting for memory.
     long heldBytes() {
         return connections.unfinishedBytes() / 2;
     }

@@ -59,8 +59,8 @@ public final class GrpcPort {
         return bound;
     }
 
-    /// Loads the gRPC classes in advance. The first client often connects because another node is stopping, when
-    /// this node can least afford a stalled event loop.
+    /// Loads the gRPC classes in advance, so that the first client does not stall an event loop. That client often
+    /// arrives during a failover, when a stall is most harmful.
     private void loadClasses(Address any) {
         MessageClasses.initialise();
         var _ = GrpcConnection.of(connections.values().iterator().next(), new GrpcClientConnection(any, false));

@@ -18,14 +18,14 @@ final class MessageBudget {
     private long usedBytes;
     private boolean isRetryDue;
 
-    /// Creates an empty budget. `soon` runs a task on the event loop after a short delay.
+    /// Creates a memory budget with nothing in use. `soon` runs a task on the event loop after a short delay.
     MessageBudget(long configuredBytes, CallMemory memory, Executor soon) {
         this.configuredBytes = configuredBytes;
         this.memory = memory;
         this.soon = soon;
     }
 
-    /// Creates the object that tracks a new connection's use of this budget.
+    /// Creates the object that tracks a new connection's use of this memory budget.
     Share share() {
         return new Share();
     }
@@ -46,8 +46,8 @@ final class MessageBudget {
         return false;
     }
 
-    /// Retries the waiting claims. Polling is needed when other loops hold the memory, since no release on this
-    /// loop will trigger a grant.
+    /// Tries again to grant memory to the waiting requests. Runs on a timer, because this event loop is not
+    /// notified when another loop releases memory.
     private void retry() {
         isRetryDue = false;
         grantWaiting();
@@ -93,7 +93,7 @@ final class MessageBudget {
         }
     }
 
-    /// The memory of one request.
+    /// One request's memory reservation, either granted or still waiting.
     final class Claim {
         private final Share share;
         private final long bytes;

@@ -26,7 +26,8 @@ final class RequestReader {
     /// Heartbeats, acknowledgements and receive requests therefore never wait behind sends.
     private static final int FREE_BYTES = 1 << 10;
 
-    /// The bytes of a request that must arrive to count as progress in the stall check.
+    /// The number of bytes of a large request that a client must send to count as making progress rather than
+    /// stalled.
     private static final int PROGRESS_BYTES = 16 << 10;
 
     private static final byte[] NO_BYTES = {};
@@ -183,7 +184,8 @@ final class RequestReader {
         claim = null;
     }
 
-    /// Returns the time since the current incomplete request was admitted, or 0 if there is none.
+    /// Returns how long the body of the current request has been arriving, counted from when its memory was
+    /// granted; 0 if no body is being read.
     long incompleteNanos() {
         return state == State.BYTES ? connection.loop().nanos() - admittedNanos : 0;
     }

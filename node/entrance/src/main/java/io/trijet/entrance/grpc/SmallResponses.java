@@ -27,11 +27,12 @@ final class SmallResponses extends ChannelOutboundHandlerAdapter {
     private static final int MAX_RESPONSE_BYTES = 1 << 10;
     private static final int FULL_BYTES = 14 << 10;
 
-    /// HPACK (RFC 7541) for `GrpcHeaders.BEGIN`: static entry 8, then a literal value for the name of entry 31.
+    /// The HPACK encoding (RFC 7541) of the response headers: `:status: 200` (static entry 8) and `content-type:
+    /// application/grpc` (the name of entry 31 with a literal value).
     private static final byte[] BEGIN =
             "\u0088\u000f\u0010\u0010application/grpc".getBytes(StandardCharsets.ISO_8859_1);
 
-    /// HPACK for `GrpcHeaders.SUCCESS`: a literal name and value.
+    /// The HPACK encoding of the trailer `grpc-status: 0`, as a literal name and value.
     private static final byte[] SUCCESS = "\0\u000bgrpc-status\u00010".getBytes(StandardCharsets.ISO_8859_1);
 
     private static final int FRAMING_BYTES = 3 * Http2CodecUtil.FRAME_HEADER_LENGTH + BEGIN.length + SUCCESS.length;

@@ -36,8 +36,8 @@ public final class BacklogCounter {
     private final BiPredicate<String, String> isSubscribed;
     private Map<String, Map<QueueKey, Standstill>> before = Map.of();
     private long beforeNanos;
-    /// The rotation cursor, used when there are too many lagging queues to watch at once: the number of queues that
-    /// have already had their turn. Queues known to be stalled are not counted.
+    /// The number of lagging queues to skip in the next pass. If there are too many to track at once, each pass
+    /// tracks the next batch. Stalled queues remain tracked, and are not part of this count.
     private int passedCount;
 
     /// Creates a counter. `isSubscribed` returns whether a group still subscribes to a topic.

@@ -68,7 +68,8 @@ public final class ClusterHistory {
         samples.add(List.of(sample));
     }
 
-    /// Adds a node's new events, which must follow its cursor, and advances the cursor.
+    /// Adds the events that a node has reported, and remembers the latest one for `cursorOf`. They must be newer
+    /// than the events already added for that node.
     public void add(String node, NodeActivity activity) {
         var added = activity.events().stream()
                 .map(event -> new RecordedEvent(
@@ -106,8 +107,8 @@ public final class ClusterHistory {
                 merged.size() > MAX_SHOWN_EVENTS);
     }
 
-    /// Returns the events since `fromMillis`, oldest first. Equal events from several nodes or shards are merged,
-    /// unless the same node saw another event about the same subject in between: "down, up, down" remains three
+    /// Returns the events since `fromMillis`, oldest first, merging the duplicates that several nodes or shards
+    /// reported. An event that really recurs is not merged: "down, up, down" as seen by one node remains three
     /// events.
     private List<ClusterEvent> merged(long fromMillis) {
         var merged = new ArrayList<ClusterEvent>();

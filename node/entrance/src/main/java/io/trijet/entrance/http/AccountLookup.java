@@ -29,7 +29,7 @@ record AccountLookup(ClusterQueries cluster, NodeView view, boolean isUpgraded) 
     }
 
     /// Queries a consumer group's counts of outstanding and dropped messages, using this node's replicas where
-    /// possible. Only leaders report why an offset reset is pending.
+    /// possible. The result may lack the reason for a pending offset reset, which only leaders know.
     Pending<GroupAccount> nearest(String group) {
         return sum(shard -> of(shard.name(), group));
     }
@@ -93,8 +93,8 @@ record AccountLookup(ClusterQueries cluster, NodeView view, boolean isUpgraded) 
         return isUpgraded || cluster.hasLocalReplica(shard);
     }
 
-    /// Infers a message's progress from the consumer offsets, which every version reports. Offsets do not show
-    /// which timers and popped messages are pending.
+    /// Infers a message's delivery state from the group's offsets, as a fallback for nodes of earlier versions.
+    /// This cannot show whether a timer or a popped message is still pending.
     private Optional<MessageProgress> byOffsets(String group, MessageQueue queue, long queueOffset) {
         var request = new AdminRequest.DescribeConsumeStats(group, List.of(queue.topic()));
         return cluster.query(queue.brokerName(), request).await().map(stats -> {

@@ -103,8 +103,8 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
                         name + VIP_SUFFIX, brokerName, publicPort - VIP_STEP, reachableAddress(vip.listen(), node)));
     }
 
-    /// Removes each VIP port whose public port is already in use, as happens when public ports are 2 apart. A
-    /// second listener on a port would take connections from the first.
+    /// Removes each VIP channel port (the client port minus 2) that collides with another port on the load
+    /// balancer. A second listener on the same port would take connections from the first.
     private static void removeConflictingVipPorts(List<BalancerTargets.Port> ports) {
         var taken = ports.stream()
                 .filter(port -> !port.name().endsWith(VIP_SUFFIX))

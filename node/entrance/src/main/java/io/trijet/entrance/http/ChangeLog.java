@@ -19,7 +19,7 @@ record ChangeLog(NodeQueries node, HttpAccess access) {
         request.context().register(new Change(kind, text));
     }
 
-    /// Describes the request by its path and body, unless it is a preview.
+    /// Sets the request's path and body as its description in the change log. Previews are not logged.
     static void describe(ServerRequest request, JsonNode body) {
         var path = request.path().path();
         if (!path.endsWith("preview"))

@@ -34,8 +34,8 @@ record ClusterQueries(NodeQueries node) {
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
     /// The timeout for calls that need a leader; longer than the time for which a request waits for an election.
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
-    /// The placeholder client address of operators' requests. Port 0 tells the shards not to record an event for a
-    /// change, because `ChangeLog` already records one.
+    /// The placeholder client address for requests from the HTTP API. Shards recognize it by port 0 and record no
+    /// event for such a request, because `ChangeLog` already does.
     private static final Address OPERATOR = new Address("127.0.0.1", 0);
 
     /// The pending result of a query. If the query fails, the console shows the value as unknown.
@@ -134,7 +134,8 @@ record ClusterQueries(NodeQueries node) {
         return queryQueues(shard, topic).await();
     }
 
-    /// Starts the query of `queues` without waiting for the result, so that several can run in parallel.
+    /// Starts a query for the offset ranges of a topic's queues in a shard. Does not wait for the result, so
+    /// several queries can run in parallel.
     Pending<SortedMap<QueueKey, QueueRange>> queryQueues(ShardView shard, String topic) {
         if (hasLocalReplica(shard.name())) return () -> Optional.of(TopicPages.ranges(shard, topic));
         var asked = query(shard.name(), new AdminRequest.DescribeTopicStats(topic));

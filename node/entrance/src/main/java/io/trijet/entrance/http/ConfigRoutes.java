@@ -164,8 +164,8 @@ final class ConfigRoutes {
                 "GET /v1/config lists the keys and shows which can be changed at runtime");
     }
 
-    /// Throws a `Problem` if the caller is a cluster user but not a super user. Callers that the node trusts
-    /// without a user are its operators, and may change settings.
+    /// Throws a `Problem` unless the caller may change settings. Super users may, as may operators who use the
+    /// node's token or call anonymously from the node's machine.
     private void checkSuper(ServerRequest request) {
         var users = node.requiredNode().catalog().access();
         access.checkSuper(request, name -> {

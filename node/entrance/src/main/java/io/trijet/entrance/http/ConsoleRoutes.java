@@ -161,9 +161,9 @@ final class ConsoleRoutes {
                 .sum();
     }
 
-    /// Redirects the browser to the identity provider. If none is configured, or the parameter `user` is present,
-    /// makes the browser prompt for basic credentials, which it sends with all later requests. The browser then
-    /// returns to the console view named by `view`.
+    /// Starts a login. Normally redirects the browser to the identity provider. If there is none, or the query
+    /// parameter `user` is present, prompts for HTTP basic credentials instead. Afterwards the browser returns to
+    /// the console page given by the query parameter `view`.
     private void login(ServerRequest request, ServerResponse response) {
         var view = request.query()
                 .first("view")

@@ -44,8 +44,8 @@ import java.util.function.Supplier;
 
 /// Cluster-wide views of consumer groups for operators: each group's account, its lag with the cause, and its clients.
 record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<FailingGroup>> failing) {
-    /// The maximum number of replica queries for one page of the list. These queries share their limits with
-    /// forwarded client requests.
+    /// The maximum number of replica queries for one page of the group list. It is capped because these queries
+    /// count against the same limits as forwarded client requests.
     private static final int MAX_QUERIES = 500;
     /// Orders queues by topic, with retry topics last.
     private static final Comparator<ConsumedQueue> BY_TOPIC = Comparator.comparing(
@@ -169,8 +169,9 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                 .map(message -> new Oldest(message.offsetMessageId(), message.storeTimestamp()));
     }
 
-    /// The cluster's responses about one group. `asksReplicas` receives whether the group's oldest message is
-    /// overdue, and returns whether to query the replicas for the group's activity too.
+    /// Collects the shards' responses about one consumer group, and builds the group's console page from them.
+    /// Queue owners and rates need a further query to every replica; the constructor's predicate decides whether to
+    /// send it, given whether the group has an old backlog.
     private final class Responses {
         private final NodeView view;
         private final String group;
@@ -193,8 +194,8 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                     .sum();
             account = broadcasts() ? Optional.empty() : asked.account.await();
             var stats = broadcasts() ? List.<ConsumeStats>of() : await(asked.progress);
-            // A partial sum would be mistaken for the total. An unknown lag marks the dead-letter count as
-            // a lower bound.
+            // If a shard did not respond, report the lag as unknown, because a partial sum would be
+            // mistaken for the total. This also signals that the dead-letter count is only a lower bound.
             progress = broadcasts() || !missing.isEmpty() ? Optional.empty() : Optional.of(progress(stats));
             oldestMillis = progress.stream()
                     .flatMap(List::stream)

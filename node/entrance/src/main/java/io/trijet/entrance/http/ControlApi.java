@@ -284,8 +284,8 @@ public final class ControlApi implements AutoCloseable {
         send(response, new ReadyStatus(health.isReady(), health.reasons(), health.notes()));
     }
 
-    /// Reports whether a cluster user may read (`action=get`) or make changes (`action=update`). Intended for
-    /// programs that authorize cluster users themselves.
+    /// Responds with whether the authenticated caller may read (`action=get`) or make changes (`action=update`).
+    /// Other programs use this route to check their own callers against the cluster's users.
     private void access(ServerRequest request, ServerResponse response) {
         var action = switch (request.query().first("action").orElse("get")) {
             case "get" -> Action.GET;

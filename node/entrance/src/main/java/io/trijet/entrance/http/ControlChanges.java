@@ -115,9 +115,9 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
         send(response, new ClockResult(true));
     }
 
-    /// Returns the broker name in the body, or the first shard if there is none. Unknown fields are tolerated,
-    /// because released tools may send them, unless the body has no broker name: an unknown field may then be a
-    /// misspelling, and the first shard would be the wrong target.
+    /// Returns the broker name in the request body, by default that of the first shard. Before using the default,
+    /// rejects unknown fields, so that a misspelt `brokerName` cannot select the wrong shard. Otherwise unknown
+    /// fields are ignored, because older tools may send them.
     private String shard(JsonNode body, String otherField) {
         for (var field : List.of("brokerName", "group"))
             if (body.hasNonNull(field)) return body.path(field).asString(firstShard);
@@ -125,7 +125,8 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
         return firstShard;
     }
 
-    /// Rejects a body with any other field: a misspelt field would otherwise be treated as omitted.
+    /// Rejects a body that contains a field other than the given ones, so that a misspelt field is not silently
+    /// ignored.
     static void requireKnown(JsonNode body, String... fields) {
         for (var name : body.propertyNames())
             if (!List.of(fields).contains(name))
@@ -166,8 +167,8 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
         return body(access, request);
     }
 
-    /// Checks that the caller may make changes, and returns the request's JSON body. Rejects a dry run, which a
-    /// route that ignores unknown fields would execute as a real change.
+    /// Checks that the caller may make changes, and returns the request's JSON body. For routes that do not support
+    /// `dryRun`: a request that sets it is rejected rather than executed.
     static JsonNode body(HttpAccess access, ServerRequest request) {
         return requireNoDryRun(bodyWithDryRun(access, request));
     }

@@ -60,7 +60,8 @@ final class DeadLetters {
         return history;
     }
 
-    /// Redrives the dead letter with this id, provided that it has been redriven exactly `times` times before.
+    /// Redrives the dead letter with this id. `times` is the expected number of earlier redrives; if the actual
+    /// number differs, the request is rejected, which prevents duplicates.
     RedriveResult redriveById(String consumer, String id, int times) {
         var letter = find(consumer, id);
         var uniqueKey = letter.properties().get(PropertyNames.UNIQUE_KEY);

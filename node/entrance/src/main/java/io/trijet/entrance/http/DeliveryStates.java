@@ -17,7 +17,8 @@ import java.util.Set;
 
 /// Decides the state of a message in one consumer group from what the shards have reported. Pure.
 record DeliveryStates(String group) {
-    /// The drop reasons that skip a message or remove its retry without recording which message was affected.
+    /// The reasons for dropping messages that leave only a count, so that a trace cannot tell whether a particular
+    /// message was affected.
     private static final Set<DropReason> UNTRACEABLE =
             Set.of(DropReason.RESET, DropReason.DELETION, DropReason.RETRIES_DISABLED, DropReason.DATA_LOSS);
 
@@ -74,8 +75,9 @@ record DeliveryStates(String group) {
                 group, true, true, 0, Math.max(0, letter.tries() - 1), true, "dead-lettered", "dead-lettered");
     }
 
-    /// Determines whether a message was consumed or may have been dropped, given that the group has advanced past
-    /// `last`, its newest copy. `accounts` holds the group's counts of dropped messages on that copy's shard.
+    /// Returns the state of a message that the group has advanced past: `consumed`, or `consumed-or-dropped` if the
+    /// drops recorded in `accounts` could include it. `last` is the message's latest retry, or else the message
+    /// itself.
     MessageDelivery passed(FoundMessage last, Accounts accounts) {
         if (!accounts.countsDrops()) return passedUncounted(last);
         return accounts.drops().stream()

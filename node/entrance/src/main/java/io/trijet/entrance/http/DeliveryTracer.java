@@ -55,8 +55,8 @@ final class DeliveryTracer {
     }
 
     /// Returns the state of a message that the group has advanced past, by following its retries and dead letters.
-    /// These are searched for after the progress is read, because a consumer advances past a failed message only
-    /// once its copy is stored.
+    /// Must be called after the group's progress was read: a retry is stored before the consumer advances, so this
+    /// order cannot miss one.
     private MessageDelivery passed(DeliveryStates states) {
         var last = message;
         for (int step = 0; step < MAX_STEPS; step++) {
@@ -77,7 +77,7 @@ final class DeliveryTracer {
         return states.passed(last, required(found, last));
     }
 
-    /// Returns the state of a retry or dead letter, or empty if the group has advanced past this copy too.
+    /// Returns the state of a retry or dead letter, or empty if the group has advanced past the retry.
     private Optional<MessageDelivery> ofCopy(DeliveryStates states, FoundMessage copy) {
         if (Names.isDeadLetterTopic(copy.topic())) return Optional.of(states.deadLettered(copy));
         return states.ofRetry(copy, required(accounts.progress(states.group(), copy), copy));

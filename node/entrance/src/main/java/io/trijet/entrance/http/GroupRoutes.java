@@ -104,7 +104,8 @@ final class GroupRoutes {
         };
     }
 
-    /// Rejects the reset of a broadcasting group, because only the first client to pull would apply the reset.
+    /// Rejects an offset reset for a broadcasting group. Its clients each store their own offsets, and only the
+    /// first one to pull would learn of the reset.
     private void rejectBroadcasting(String group) {
         var members = node.requiredNode().parts().clients().memberships().of(group);
         if (members != null && members.first().model() == MessageModel.BROADCASTING)
@@ -190,8 +191,8 @@ final class GroupRoutes {
         requireAll(asked);
     }
 
-    /// Waits for all parts of a change, which are keyed by name, and throws a `Problem` if any failed. Unless all
-    /// parts were rejected, the change may then be partly applied.
+    /// Waits for all the calls that make up one change, and throws a `Problem` if any failed. The status is 409 if
+    /// all were rejected, and otherwise 504, because the change may be partly applied.
     private static void requireAll(Map<String, ClusterQueries.PendingCall<?>> parts) {
         var failed = new ArrayList<String>();
         int rejectedCount = 0;

@@ -52,7 +52,7 @@ final class HttpAccess {
             "/v1/console/pause");
 
     private final AccessRule rule;
-    /// The token's file, which is named in the error for an unauthenticated caller.
+    /// The file with the node's access token, which is named in the error for an unauthenticated caller.
     private final Path tokenFile;
     private final Callers callers;
     private final Policy policy;
@@ -83,7 +83,8 @@ final class HttpAccess {
             checkTrusted(request, OperatorAccess.toGroup(Action.GET, group, Action.GET, Action.SUB, Action.UPDATE));
     }
 
-    /// Throws a `Problem` unless the caller is trusted or authenticated, regardless of the authentication mode.
+    /// Throws a `Problem` unless the caller is a trusted local process, has the node's token, or is an
+    /// authenticated user. Applies even if authentication is disabled for clients.
     void checkAuthenticated(ServerRequest request) {
         checkTrusted(request, OperatorAccess.AUTHENTICATED);
     }
@@ -164,7 +165,8 @@ final class HttpAccess {
         return isTrustedByPlace || rule.hasToken(authorization(request));
     }
 
-    /// Throws a `Problem` unless the caller has the node's token, is a super user, or is trusted and names no user.
+    /// Throws a `Problem` unless the caller is a super user, has the node's token, or is a trusted local process
+    /// that sends no user credentials.
     void checkSuper(ServerRequest request, Predicate<String> isSuper) {
         if (rule.hasToken(authorization(request))) return;
         var given = Credentials.ofBasic(authorization(request));

@@ -139,8 +139,8 @@ final class LagCauses {
                 queue.oldestId());
     }
 
-    /// Returns one cause per owner of the stalled queues. Returns none if `mayPull` is false, because a quota can
-    /// keep a healthy client from pulling for a long time.
+    /// Reports stalled queues as causes of lag, one for each client that owns any, up to `MAX_NAMED`. Reports
+    /// nothing if a quota throttles the group (`mayPull` is false), because healthy clients then look stalled too.
     private static List<LagCause> stuck(List<ConsumedQueue> stalled, boolean mayPull) {
         if (!mayPull) return List.of();
         var byOwner = stalled.stream()
@@ -167,8 +167,8 @@ final class LagCauses {
                         longest.oldestId());
     }
 
-    /// Describes a client that holds a message without acknowledging it. A delivery does not record its consumer,
-    /// so the client is named only if the group has no other.
+    /// Describes a client that holds a message without acknowledging it. The broker does not record which client
+    /// received a message, so the client is named only if it is the group's only one.
     private static LagCause hung(ConsumedQueue queue, List<ConnectedClient> clients) {
         var who = clients.size() == 1 ? "Client " + clients.getFirst().client() : "A client";
         return new LagCause(

@@ -50,7 +50,7 @@ final class LargeAnswers {
         for (var path : paths) byPath.put(path, permits);
     }
 
-    /// Acquires a permit if the path is limited, and runs `answer`, which builds and sends the response.
+    /// Runs the given request handler, after acquiring a permit if the path has a concurrency limit.
     void serve(String path, Runnable answer) {
         var permits = byPath.get(path);
         if (permits == null) {

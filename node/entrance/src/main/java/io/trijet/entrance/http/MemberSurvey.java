@@ -32,7 +32,7 @@ record MemberSurvey(ClusterQueries cluster, NodeView view) {
         return () -> asked.stream().map(Supplier::get).toList();
     }
 
-    /// Queries each node once, with the request that `request` returns for its name.
+    /// Queries each node for its recent activity. The given function builds the request from the node's name.
     Supplier<List<Reply<NodeActivity>>> ofNodes(Function<String, ConsoleRequest.DescribeNodeActivity> request) {
         var first = view.shards().getFirst().replication();
         var asked = first.replicas().stream()

@@ -22,8 +22,9 @@ record MessageCopies(ClusterQueries cluster, NodeView view) {
     private static final List<String> WAITING_TOPICS =
             List.of(Names.TIMER_TOPIC, Names.SCHEDULE_TOPIC, Names.HALF_TOPIC, Names.TRANSACTION_CHECK_TOPIC);
 
-    /// The newest retry or dead letter of a message. `isComplete` is false if a search reached its limit, so that
-    /// the newest copy may be missing. `maxTries` and `hasDeadLetter` cover all copies.
+    /// The result of a search for a message's retries and dead letters. `copy` is the newest one found, and
+    /// `maxTries` the highest retry count. `isComplete` is false if the search hit its result limit and may have
+    /// missed a newer one.
     record Newest(Optional<FoundMessage> copy, boolean isComplete, int maxTries, boolean hasDeadLetter) {}
 
     /// Returns the topic to which a message is to be delivered.
@@ -43,8 +44,8 @@ record MessageCopies(ClusterQueries cluster, NodeView view) {
         return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
     }
 
-    /// Returns the newest copy of each delayed or transactional message that has this key and is destined for the
-    /// topic. Passes the failure of a shard to `whenUnknown`.
+    /// Searches the system topics for delayed and transactional messages with this key and destination topic, and
+    /// returns the newest copy of each. If a shard's lookup fails, passes the error to `whenUnknown`.
     List<FoundMessage> waitingFor(String topic, String key, Consumer<Problem> whenUnknown) {
         var newest = new LinkedHashMap<String, FoundMessage>();
         for (int shard = 0; shard < view.shards().size(); shard++)
@@ -58,8 +59,8 @@ record MessageCopies(ClusterQueries cluster, NodeView view) {
         return List.copyOf(newest.values());
     }
 
-    /// Returns the newest copy of a delayed or half message, which may be in its destination topic. Any other
-    /// message is returned unchanged.
+    /// Follows a delayed or half message to its most recently stored copy, which may already be in the destination
+    /// topic. Any other message is returned unchanged.
     FoundMessage successor(FoundMessage message) {
         if (!isWaitingCopy(message) || message.uniqueKey().isEmpty()) return message;
         int shard = ClusterQueries.shardOf(MessageId.parse(message.id()).physicalOffset());

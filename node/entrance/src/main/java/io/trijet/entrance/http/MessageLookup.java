@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Finds messages in this node's replicas by id, by key or by store time.
+/// Finds messages by id, by key or by store time, in this node's replicas where possible.
 ///
 /// An id is either the position of a message (`offsetMsgId`) or the unique key that its producer assigned (`msgId`).
 final class MessageLookup {
@@ -35,8 +35,8 @@ final class MessageLookup {
         reader = new TopicReader(node, cluster);
     }
 
-    /// Runs the search that the query parameters describe. An `id` that contains a position suffices; all other
-    /// searches need `topic`. With only a topic, returns its newest messages.
+    /// Searches for messages as the query parameters specify. A topic is required, except for a lookup by
+    /// `offsetMsgId`. If only a topic is given, returns its newest messages.
     MessagePage answer(ServerRequest request) {
         var query = request.query();
         var id = query.first("id").map(String::strip).filter(text -> !text.isEmpty());

@@ -55,9 +55,9 @@ public final class NodeQueries implements MessageLocator {
             new HeldResponses(() -> requiredNode().parts().environment().memory());
     private final Supplier<List<String>> warnings;
 
-    /// Creates the queries for a node. `node` is empty until the log is recovered. `portTrouble` supplies the
-    /// reason why a client port is unexpectedly closed, `preparing` the reason why the node is serving but not
-    /// ready, and `warnings` the warnings of the process itself.
+    /// Creates the queries for a node. `node` is empty until the node accepts clients. The other suppliers feed the
+    /// health checks: why a client port is unexpectedly closed, why the node is not ready yet, and the process's
+    /// warnings.
     public NodeQueries(
             Supplier<Optional<BrokerNode>> node,
             Supplier<Optional<String>> portTrouble,
@@ -71,8 +71,8 @@ public final class NodeQueries implements MessageLocator {
         this.warnings = warnings;
     }
 
-    /// Returns true if all event loops are running their tasks, or if one is blocked on a disk. Killing a node that
-    /// is blocked on a disk would take effect only when the disk responds.
+    /// Returns whether all event loops are running. A loop that is blocked on a disk also counts as alive, because
+    /// the process cannot be killed until the disk responds.
     public boolean isAlive() {
         return loops.isInKernel() || loops.areAllRunning(SHORT_TIMEOUT);
     }
@@ -161,8 +161,8 @@ public final class NodeQueries implements MessageLocator {
         return required(LONG_TIMEOUT, answer -> requiredNode().transfer(shard, to, answer));
     }
 
-    /// Returns the number of a shard's messages that the retention settings `after` would delete, or empty if
-    /// counting timed out.
+    /// Returns how many of a shard's messages the proposed retention settings would delete, or empty if counting
+    /// timed out.
     Optional<Long> deletedBy(DeletionForecasts.Forecast forecast, RetentionAgreement after) {
         return NodeQueries.<Long>ask(LONG_TIMEOUT, answer -> forecast.count(after, answer));
     }
@@ -186,8 +186,8 @@ public final class NodeQueries implements MessageLocator {
         return requiredNode().members();
     }
 
-    /// Drains the node, after waiting `linger` for clients to move to other nodes. Returns false, and changes
-    /// nothing, if no other node could take over this node's shards within that time.
+    /// Drains the node. With a nonzero `linger` time, first transfers leadership and waits up to that long for
+    /// clients to move away. Returns false without draining if no other node took over in time.
     boolean drain(Duration linger) {
         boolean mayLeave = linger.isZero()
                 || NodeQueries.<Boolean>required(

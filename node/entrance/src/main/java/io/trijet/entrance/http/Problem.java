@@ -31,7 +31,8 @@ final class Problem extends RuntimeException {
         return new Problem(400, "Wrong parameter", detail, hint);
     }
 
-    /// Returns the result, and turns an illegal argument into a wrong-parameter problem.
+    /// Calls the supplier and returns its result. Converts an `IllegalArgumentException` to a 400 error with the
+    /// given hint.
     static <T> T checked(String hint, Supplier<T> answer) {
         try {
             return answer.get();

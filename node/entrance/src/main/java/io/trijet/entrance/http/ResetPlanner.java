@@ -80,9 +80,9 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
         return new OffsetReset(group, resets, remaining(account.await(), resets, retriedCount));
     }
 
-    /// Returns the numbers of retries, delayed messages and undecided transactional messages that the group still
-    /// receives after the reset. `retriedCount` is the number of popped messages being retried in their original
-    /// queues; the reset cancels those retries.
+    /// Counts the retries, delayed messages and undecided transactional messages that the group still receives
+    /// after the reset. `retriedCount` is the number of POP retries in the queues being reset; they are subtracted
+    /// because the reset cancels them.
     private static Optional<OffsetReset.Remaining> remaining(
             Optional<GroupAccount> account, List<QueueReset> resets, long retriedCount) {
         if (account.isEmpty()) return Optional.empty();

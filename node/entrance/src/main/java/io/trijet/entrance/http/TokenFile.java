@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /// A file in the data directory with the access token of the control API. Only the node's user can read it, and any
 /// caller that presents the token is trusted. Created once.
 record TokenFile(Path path, AccessToken token) {
-    /// The file's name, under which `ApiAccess` in the command-line tools also reads it.
+    /// The name of the token file. Must match the name that `ApiAccess` uses in the command-line tools.
     static final String NAME = "http-token";
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenFile.class);

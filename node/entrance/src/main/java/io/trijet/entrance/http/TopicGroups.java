@@ -21,11 +21,12 @@ import java.util.stream.Gatherers;
 /// This node's replicas usually know them all. For a group that has consumed only shards without a local replica, those
 /// shards' leaders report the lag.
 record TopicGroups(NodeQueries node, ClusterQueries cluster) {
-    /// The maximum number of lag queries in flight. They share their limits with forwarded client requests.
+    /// The maximum number of lag queries in flight. It is capped because these queries count against the same
+    /// limits as forwarded client requests.
     private static final int MAX_PARALLEL_QUERIES = 100;
 
-    /// The consumer groups of a topic. `consumers` may omit groups and lag on `missingShards`, whose leaders did
-    /// not respond to every query.
+    /// The consumer groups of a topic, with their lag. `missingShards` lists the shards whose leaders failed to
+    /// respond; if there are any, the result may be incomplete.
     record Listing(List<TopicConsumer> consumers, List<String> missingShards) {}
 
     Listing of(NodeView view, String topic) {

@@ -57,8 +57,8 @@ record TopicReader(NodeQueries node, ClusterQueries cluster) {
         return new Page(List.copyOf(rows), isMore ? Optional.of(rows.getLast().position()) : Optional.empty());
     }
 
-    /// Reads up to one row more than a page holds from one queue; the extra row shows whether there is another
-    /// page.
+    /// Reads at most a page of messages from one queue, plus one extra message to detect whether another page
+    /// follows.
     private List<MessageRow> rows(String shard, int number, QueueKey queue, Position last, boolean isBackwards) {
         var found = new ArrayList<MessageRow>();
         var start = start(number, queue.queueId(), last, isBackwards);
@@ -73,8 +73,9 @@ record TopicReader(NodeQueries node, ClusterQueries cluster) {
         return found;
     }
 
-    /// Returns where to resume reading a queue after `last`, which may be in another queue. Messages stored in the
-    /// same millisecond are ordered by queue, so those in lower queues precede `last`.
+    /// Returns where the next page starts in one queue, given the last message of the previous page. That message's
+    /// own queue resumes by offset, and all other queues by store time. Ties in store time are broken by shard and
+    /// queue id.
     private static Start start(int shard, int queueId, Position last, boolean isBackwards) {
         int side = last.compareQueue(shard, queueId);
         if (side == 0) return new Start.Offset(isBackwards ? last.queueOffset() : last.queueOffset() + 1);

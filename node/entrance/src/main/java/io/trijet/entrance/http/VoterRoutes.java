@@ -126,8 +126,7 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
                 .collect(Collectors.toSet());
     }
 
-    /// Returns the current voters except those in `left`. All other voters remain, including any that have just
-    /// joined.
+    /// Returns the current voters minus the nodes that have left the cluster.
     private static Set<NodeId> without(Set<NodeId> left, NodeList before) {
         var voters = before.with(NodeList.Role.VOTER);
         voters.removeAll(left);

@@ -49,8 +49,8 @@ public final class LoginFlow {
     /// The state of a login in progress. `view` is the console view to return to afterwards.
     private record PendingLogin(String state, String nonce, String verifier, String view) {}
 
-    /// The content of a session cookie. `claim` is null if it did not fit, or if a node of an earlier version wrote
-    /// the cookie.
+    /// The content of a session cookie. `claim` describes the token claim that the roles came from. It is null if
+    /// it would make the cookie too large, or if an earlier version wrote the cookie.
     private record Session(
             String name, List<String> roles, @Nullable String claim) {}
 

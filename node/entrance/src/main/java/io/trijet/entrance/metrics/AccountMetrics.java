@@ -40,8 +40,8 @@ record AccountMetrics(NodeView view, MetricLines out) {
                     1);
     }
 
-    /// Writes the numbers of a shard's messages that consumer groups have yet to consume, and collects its pending
-    /// offset resets in `resets`. A value that is still being counted is NaN.
+    /// Writes each consumer group's outstanding messages in one shard, by state; a count that is not known yet is
+    /// NaN. Also adds each group's number of pending offset resets to `resets`.
     private void owed(NodeView.ShardView shard, Map<Labels, Long> resets) {
         boolean isComplete = shard.accounts().isComplete();
         var byGroup = shard.accounts().byGroup();

@@ -25,8 +25,9 @@ import java.util.function.LongSupplier;
 /// queue. Only messages stored before this process's first scrape are read. A result is remembered, within
 /// `StatisticsPart.LAG_AGES`, until the consumer group moves on.
 final class LagAges {
-    /// The maximum number of messages that one metrics scrape reads to find their store time. A message not yet
-    /// read is assumed to have been stored at the time of this process's first scrape, which understates its age.
+    /// The maximum number of messages that one metrics scrape reads from the log to get their store times. Only
+    /// messages older than this process's first scrape need to be read. Until one is read, its age is measured from
+    /// that first scrape, and so is too low.
     static final int READ_PER_SCRAPE = 64;
     /// The time limit for one scrape's lookups. The next scrape continues where this one stopped.
     static final Duration LOOKUP_TIME = Duration.ofSeconds(2);
@@ -43,7 +44,8 @@ final class LagAges {
     /// lookups.
     private volatile int passedCount;
 
-    /// The time at which a message was stored. Unless `isFinal` is set, the message may be older.
+    /// The estimated store time of a message. If `isFinal` is false, the estimate is provisional and the message
+    /// may be older.
     private record Stored(long nanos, boolean isFinal) {
         Stored earlier(Stored other) {
             return new Stored(other.nanos - nanos < 0 ? other.nanos : nanos, isFinal && other.isFinal);
@@ -86,8 +88,8 @@ final class LagAges {
             this.locator = locator;
         }
 
-        /// Returns the age of the oldest unconsumed message. If there is no time for a lookup, uses the previous
-        /// lookup's result, or returns empty if there is none.
+        /// Returns the age of the oldest unconsumed message. If this scrape has no time to look it up, falls
+        /// back to the cached store time, or returns empty if none is cached.
         OptionalDouble millis(TopicLag lag) {
             if (lag.messages() == 0) return OptionalDouble.of(0);
             var last = Optional.ofNullable(known.get(lag.series()));

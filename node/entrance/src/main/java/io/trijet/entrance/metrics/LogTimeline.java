@@ -39,8 +39,8 @@ final class LogTimeline {
         return position < ends[0];
     }
 
-    /// Returns the time of the last sample taken before the record at `position` existed, or else of the first
-    /// sample.
+    /// Estimates when the record at `position` was stored: returns the last sampled time at which the log did not
+    /// contain it yet. For a record older than all samples, returns the time of the first sample.
     synchronized long nanosBefore(long position) {
         int sample = count - 1;
         while (sample > 0 && ends[sample] > position) sample--;

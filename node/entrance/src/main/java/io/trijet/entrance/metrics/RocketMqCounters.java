@@ -27,7 +27,7 @@ final class RocketMqCounters {
 
     private RocketMqCounters() {}
 
-    /// Returns the counters in `own` that have a RocketMQ equivalent, under RocketMQ's names.
+    /// Returns those of the node's counters that have a RocketMQ equivalent, under RocketMQ's names.
     static List<MetricSnapshot> of(MetricSnapshots own, NodeView view) {
         var labels = labels(view);
         var found = new ArrayList<MetricSnapshot>();

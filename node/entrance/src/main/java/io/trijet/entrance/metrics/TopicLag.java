@@ -68,7 +68,7 @@ final class TopicLag {
         return oldest;
     }
 
-    /// Returns a hash of `oldest`.
+    /// Returns a hash of the queues' oldest unconsumed offsets, which changes when the group makes progress.
     long fingerprint() {
         return fingerprint;
     }

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 /// Metrics that a scrape reads from the node's view: positions, lag, roles, and those of RocketMQ's exported metrics
 /// that have the same meaning, under RocketMQ's names. Not shared between scrapes.
 public final class ViewMetrics {
-    /// The names of `Meter` gauges that are computed from the view instead. The recorded values would be wrong on a
-    /// node with several shards, or after a shard loses leadership.
+    /// The names of the gauges that are computed at scrape time, overriding the values that the shards record.
+    /// Those values would be wrong, because shards overwrite each other's and a former leader's go stale.
     static final Set<String> REPLACED = Stream.of(
                     StorageMetric.DAMAGED_RANGES,
                     ReplicationMetric.SAFE_END,
@@ -146,8 +146,8 @@ public final class ViewMetrics {
         gauge(ReplicationMetric.TERM, term);
     }
 
-    /// Adds the gauges that aggregate over the shards that this node leads. A `Meter` gauge would keep its last
-    /// value after leadership is lost.
+    /// Adds the gauges that aggregate over the shards that this node leads. They are omitted if it leads none, so
+    /// that no stale value is exported.
     private void leaderSums() {
         long unsafe = 0;
         long furthestLag = 0;

@@ -57,7 +57,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     /// limit on requests in flight.
     private boolean isQueued;
 
-    /// Whether the connection was below its limit on requests in flight when the current frame started to arrive.
+    /// Whether the frame being received has already passed the check against the connection's limit on requests in
+    /// flight.
     private boolean isInWindow;
     private long notedQueuedBytes;
     private long lastUsedNanos;
@@ -108,22 +109,23 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         else if (received > 0 && !isQueued && !closing) readInTurns();
     }
 
-    /// Discards the input buffer immediately. When clients disconnect, Netty reads all their sockets to the end,
-    /// paused or not, before it runs the tasks that close them.
+    /// Discards the buffered input of a connection that is about to be closed for lack of memory. This cannot wait
+    /// for the close: if many clients disconnect at once, Netty first reads all their remaining data, even from
+    /// paused sockets.
     private void dropInput() {
         closing = true;
         readAgain();
     }
 
-    /// Applies fair scheduling to reads of partial frames. Otherwise thousands of sockets could stretch one event
-    /// loop iteration to seconds.
+    /// Pauses reading a partial frame once this client has used up its time slice. Otherwise reading from thousands
+    /// of sockets could make one event loop iteration last seconds.
     private void readInTurns() {
         isQueued = !clients.turns().mayContinue(this);
         if (isQueued) connection.reading(false);
     }
 
-    /// Overridden so that reading can pause. Netty's decoder requests more bytes whenever it produced no message,
-    /// which is always the case here.
+    /// Suppresses the extra read that Netty's decoder issues whenever it has emitted no message. This handler never
+    /// emits one, so without this override reading could not be paused.
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         discardSomeReadBytes();
@@ -185,8 +187,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         connection.reading(connection.isLeaving() || (!isCrowded && !isQueued));
     }
 
-    /// Returns true while too many responses are queued, so that the client must read them before more of its
-    /// requests are handled. `channelWritabilityChanged` or the periodic check resumes them.
+    /// Returns whether the client has too many unread responses for more of its requests to be handled. Request
+    /// handling is resumed by `channelWritabilityChanged` or the periodic check.
     private boolean isBackpressured() {
         long queued = noteQueued();
         boolean wasCrowded = isCrowded;
@@ -196,8 +198,9 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         return isCrowded || queued > limits.pauseBytes();
     }
 
-    /// Returns whether a response may be queued, and closes the connection if its limit is exceeded. Pausing reads
-    /// is not enough, because responses to pops and forwarded requests are produced later.
+    /// Returns whether a response may be queued, and closes the connection if its queued responses exceed the
+    /// memory limit. Pausing reads does not bound that memory, because pops and forwarded requests that were
+    /// already read produce their responses later.
     private boolean hasRoom(long bytes) {
         if (copiedBytes() > limits.outboundBytes()) overflow();
         else if (!isOverflowed) clients.copying(bytes, limits.maxCopiedBytes());

@@ -22,8 +22,8 @@ final class FrameRejections {
         this.log = log;
     }
 
-    /// Sends an error response for a frame, of which at least the header must be present. One-way requests and
-    /// responses are just dropped. Returns false if the request cannot be identified; the caller must then close
+    /// Responds to an invalid frame with an error; only the frame's header is needed. Frames that expect no
+    /// response are just dropped. Returns false if the header is unreadable, in which case the caller must close
     /// the connection.
     boolean reject(MemorySegment frame, String why, Connection connection) {
         var head = FrameHead.read(frame);

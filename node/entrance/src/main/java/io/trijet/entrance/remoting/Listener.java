@@ -105,12 +105,14 @@ public final class Listener implements AutoCloseable {
         return listen(address, handler, loops.group());
     }
 
-    /// Listens on an address with its own frame handler, and runs its connections only on the event loops `on`.
+    /// Listens on an address with a dedicated frame handler, and runs its connections only on the given event
+    /// loops.
     public Address listen(Address address, FrameHandler own, EventLoopGroup on) throws IOException {
         return listen(address, bootstrap(channel -> accept(channel, own), on));
     }
 
-    /// Listens on an address for another protocol. `setUp` is called with each admitted connection, on its loop.
+    /// Listens on an address for a protocol other than remoting, such as gRPC. `setUp` is called for each accepted
+    /// connection, on its event loop.
     public Address listenWith(Address address, BiConsumer<Channel, SendBacklog> setUp) throws IOException {
         Consumer<Channel> takeTurns = channel -> {
             var backlog = new SendBacklog();
@@ -190,7 +192,8 @@ public final class Listener implements AutoCloseable {
         return true;
     }
 
-    /// Closes the ports and every connection, so that clients fail fast and try another node. Thread-safe.
+    /// Closes the ports and all remoting connections, so that clients fail fast and try another node.
+    /// `GrpcPort.shut` closes the gRPC connections. Thread-safe.
     public void shut() {
         // Set first, so that a connection being accepted is either rejected or closed with the others.
         isShut = true;
@@ -204,8 +207,8 @@ public final class Listener implements AutoCloseable {
         ports.forEach(ClientPort::open);
     }
 
-    /// Refuses new connections and ends existing ones without using the event loops. Called when a loop is blocked.
-    /// Thread-safe.
+    /// Refuses new connections and ends the existing remoting connections, without relying on the event loops.
+    /// Called when a loop is blocked. Thread-safe.
     public void cutOff() {
         isCutOff = true;
         ports.forEach(ClientPort::cutOff);
@@ -228,8 +231,8 @@ public final class Listener implements AutoCloseable {
                 .findFirst();
     }
 
-    /// Counts a connection of any protocol. Returns false, and closes it, if there are too many or clients are
-    /// currently rejected. Runs on the connection's loop.
+    /// Counts a new connection, and returns whether it is accepted. Closes it if the connection limit is exceeded
+    /// or the node currently rejects clients. Runs on the connection's event loop.
     private boolean admits(Channel channel) {
         int count = open.incrementAndGet();
         counts.meter().set(ServerMetric.CLIENT_CONNECTIONS, count);

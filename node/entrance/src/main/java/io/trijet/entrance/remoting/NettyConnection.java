@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 final class NettyConnection implements Connection, SendBacklog.Source {
     private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
     private static final Duration LINGER_TIME = Duration.ofSeconds(1);
-    /// The size up to which a response from another thread is copied to the heap without being charged to the
-    /// connection. This is safe because the request already used as much heap.
+    /// The largest response that is passed between threads as a plain heap copy, without memory accounting. Such a
+    /// response needs no more heap than its request did, so it cannot increase memory use.
     private static final int SMALL_BYTES = 512;
 
     private final Channel channel;
@@ -80,8 +80,8 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         }
     }
 
-    /// Copies a response into a buffer that is charged to the connection, and passes it to the socket's event loop.
-    /// The charge matters because another loop may produce thousands of responses in one iteration.
+    /// Passes a response from another thread to the socket's event loop. The copy counts towards the connection's
+    /// memory limit while in transit, because the other thread may produce thousands of responses in a burst.
     private void handOver(MemorySegment head, List<MemorySegment> body) {
         int size = Math.toIntExact(head.byteSize()
                 + body.stream().mapToLong(MemorySegment::byteSize).sum());
@@ -119,8 +119,8 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         return true;
     }
 
-    /// Sets the check that is called with the size of each response before it is copied. Once `room` returns false,
-    /// it must close the connection and keep returning false. Must be called on the loop.
+    /// Installs a check that decides from a response's size whether it may be queued. When the check rejects a
+    /// response, it must close the connection and reject all later ones. Must be called on the event loop.
     void limitWith(LongPredicate room) {
         hasRoom = room;
     }

@@ -21,7 +21,7 @@ final class UnreadRequests implements FairScheduler.Client {
     private final Consumer<ByteBuf> handler;
     private final Executor loop;
 
-    /// Takes the readable bytes of `unread`, which begin with a frame.
+    /// Takes over the remaining input of a closed connection, which must start at a frame boundary.
     UnreadRequests(
             ByteBuf unread,
             NettyConnection connection,

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the nodes that `trijet backup` reads if there is no `--url`, in the same order as the other commands. An
-/// address in the environment is used or rejected, never ignored: a backup of another cluster would look like a
-/// success.
+/// Finds the nodes that `trijet backup` reads if there is no `--url`, in the same order as the other commands. It never
+/// falls back to the local nodes if the environment names another cluster: a backup of the wrong cluster would look
+/// like a success.
 final class BackupAddresses {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
@@ -65,7 +65,7 @@ final class BackupAddresses {
                 .filter(text -> !text.isEmpty());
     }
 
-    /// Returns the URLs of the nodes of the lab at `url`; empty if no lab responds there.
+    /// Returns the node URLs of the local test cluster (`trijet lab`) at `url`; empty if none responds there.
     private Optional<List<String>> nodesOfLab(String url) {
         try (var lab = new NodeHttp(url, TIMEOUT, access)) {
             var nodes = lab.get("/v1/cluster").read(LabCluster.class).nodes();

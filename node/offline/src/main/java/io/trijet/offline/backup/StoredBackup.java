@@ -41,8 +41,8 @@ public final class StoredBackup implements AutoCloseable {
         return manifest.fingerprint();
     }
 
-    /// Returns the initial contents that restore this backup into `root`, the data directory of the configured
-    /// node.
+    /// Returns the step that copies this backup into a new node's data directory, `root`, when that directory is
+    /// formatted.
     public NodeDirectory.Contents into(NodeConfig config, Disk root) throws ConfigException, IOException {
         try {
             return new Restore(disk, config, root, thread, new ProgressLine(System.err));

@@ -44,8 +44,9 @@ final class ClusterIds {
         }
     }
 
-    /// Returns the cluster id that a running member reports, if its control API is reachable on the same port as
-    /// this node's. The id differs from the derived one if the cluster was formed in another way.
+    /// Asks the other members for the id of the running cluster, assuming that they use this node's HTTP port.
+    /// Returns empty if none responds. Asking is necessary because an existing cluster's id cannot always be
+    /// derived from the configuration.
     static Optional<String> running(ServerConfig config, Map<String, String> environment) {
         var access = new NodeHttp.Access(List.of(), environment);
         for (var member : config.memberAddresses().members().entrySet()) {

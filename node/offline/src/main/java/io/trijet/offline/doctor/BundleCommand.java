@@ -103,8 +103,8 @@ public final class BundleCommand implements Callable<Integer> {
         }
     }
 
-    /// Adds one node's status pages and metrics. Other nodes on this machine use different ports, so each needs a
-    /// bundle created with its own configuration.
+    /// Adds one node's status pages and metrics. The caller skips other nodes on this machine, whose ports are
+    /// unknown; each of those needs its own bundle.
     private static void addPages(Bundle bundle, String name, String url) throws IOException {
         try (var node = new NodeHttp(url, TIMEOUT, NodeHttp.Access.ofProcess())) {
             for (var page : PAGES) bundle.add("nodes/" + name + page.replace('/', '-') + ".txt", answer(node, page));

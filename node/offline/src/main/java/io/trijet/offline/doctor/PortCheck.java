@@ -16,7 +16,8 @@ import java.util.Map;
 final class PortCheck {
     private PortCheck() {}
 
-    /// Tries to bind each listen address. If the node `isRunning`, it holds the ports itself, and all checks pass.
+    /// Tries to bind each listen address. If the node is already running, it holds the ports itself, and all checks
+    /// pass.
     static List<CheckResult> run(ServerConfig config, boolean isRunning) {
         var findings = new ArrayList<CheckResult>();
         addresses(config).forEach((name, address) -> findings.add(check(name, address, isRunning)));

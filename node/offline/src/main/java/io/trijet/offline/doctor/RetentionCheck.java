@@ -69,7 +69,8 @@ final class RetentionCheck {
         return findings;
     }
 
-    /// Returns the local file's value if nodes must agree on the key and the other node's value differs.
+    /// Compares one of another node's settings with the local configuration file. Returns the local value if the
+    /// two differ but should be equal on all nodes; otherwise empty.
     private static Optional<String> differing(LiveSettings own, NodeSettings.Setting theirs) {
         if (theirs.key().equals(FileSettings.ARCHIVE))
             return Optional.of(own.reader().archiveLocation())

@@ -23,7 +23,8 @@ public final class NodeHttp implements AutoCloseable {
     private final String url;
     private final Duration timeout;
 
-    /// This program's credentials: copies of tokens, and an environment that may name a user (`Credentials.of`).
+    /// The sources of this program's credentials: files with nodes' access tokens, and environment variables that
+    /// may specify a user (see `Credentials.of`).
     public record Access(List<Path> tokenFiles, Map<String, String> environment) {
         public Access {
             tokenFiles = List.copyOf(tokenFiles);

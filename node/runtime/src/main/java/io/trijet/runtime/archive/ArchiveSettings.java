@@ -12,8 +12,8 @@ public sealed interface ArchiveSettings {
     /// A directory that all nodes share.
     record Directory(Path path) implements ArchiveSettings {}
 
-    /// A bucket and the key prefix of all archived objects. `endpoint` is empty for AWS. Unless `issuers` is empty,
-    /// these CAs are trusted instead of the public ones.
+    /// A bucket and the key prefix of all archived objects. `endpoint` is empty for AWS. `issuers` lists the CAs to
+    /// trust; if it is empty, the public CAs are used.
     record Bucket(
             String name,
             String prefix,

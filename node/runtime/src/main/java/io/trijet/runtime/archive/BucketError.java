@@ -38,7 +38,8 @@ final class BucketError {
         return false;
     }
 
-    /// Returns whether a read error is not specific to the object, and so also explains a failed upload.
+    /// Returns whether an error would affect every request to the bucket, as invalid credentials do, rather than a
+    /// single object.
     static boolean concernsAllRequests(SdkException error) {
         return error instanceof AwsServiceException rejected && !OF_ONE_OBJECT.contains(code(rejected));
     }

@@ -11,8 +11,8 @@ public final class BufferPool {
     /// writes, each of which also takes about 300 bytes of heap.
     public static final int MIN_WRITE_BYTES = 4 << 10;
 
-    /// The heap size per allocator arena. Arenas cannot share free space, so their number scales with memory, not
-    /// with the event loops.
+    /// The allocator gets one arena for each multiple of this heap size. Arenas cannot share free space, so their
+    /// number scales with memory, not with the event loops.
     private static final long HEAP_BYTES_PER_ARENA = 400L << 20;
 
     /// The number of free buffers that each thread caches per size class: `CACHED_SMALL` below 32 KiB, and

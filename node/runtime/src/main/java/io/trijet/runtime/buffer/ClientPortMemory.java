@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /// whole share, the connections that hold the most are closed. Their loops free that memory a little later, and until
 /// then reads on all connections are throttled.
 public final class ClientPortMemory {
-    /// The buffer size up to which a connection is not closed merely because its buffers grow during a memory
-    /// shortage. It may still be closed as one of the largest.
+    /// The buffer usage above which a connection is closed as soon as its buffers grow during a severe memory
+    /// shortage. Connections below it are closed only if they are among the largest.
     private static final int LIGHT_BYTES = 8 << 10;
     /// The maximum heap memory to reclaim per second by closing connections. It is limited because closing takes
     /// time on the event loops.
@@ -75,8 +75,9 @@ public final class ClientPortMemory {
         return buffers.heldBytes() > limitBytes;
     }
 
-    /// Returns whether there is memory for a connection's objects. Connections have a guaranteed minimum, so that
-    /// client registrations cannot lock out an operator's commands.
+    /// Returns whether there is enough heap for a connection's state. Connections share their memory limit with
+    /// client registrations, but are guaranteed a minimum, so that an operator can still connect when registrations
+    /// have used it up.
     boolean admitsObjects(Channel channel, long bytes) {
         if (objects.hasRoom(bytes) || objects.heldBytes() + bytes <= guaranteedObjectBytes) return true;
         meter.add(ServerMetric.CLIENT_CONNECTIONS_REFUSED, 1);
@@ -84,9 +85,9 @@ public final class ClientPortMemory {
         return false;
     }
 
-    /// Once connections use more heap than their guaranteed minimum, starts a periodic task that closes some of
-    /// them if the excess is needed elsewhere. Any event loop can run the task, because all loops live as long as
-    /// the node.
+    /// Starts the periodic task that reclaims heap from connections, the first time they exceed their guaranteed
+    /// minimum. Memory above that minimum is only borrowed, so the task closes connections when other components
+    /// need it back. Any event loop will do, because all live as long as the node.
     void scheduleReclaim(EventLoop loop) {
         if (objects.heldBytes() <= guaranteedObjectBytes || isLoanWatched.getAndSet(true)) return;
         var _ = loop.scheduleWithFixedDelay(this::reclaimExcess, 1, 1, TimeUnit.SECONDS);
@@ -113,9 +114,9 @@ public final class ClientPortMemory {
         stayingBytes.addAndGet(bytes);
     }
 
-    /// Called when a connection's buffers have grown. If the total exceeds the limit, closes the connections with
-    /// the largest buffers. If the event loops are far behind in closing those, also closes the connection that
-    /// grew.
+    /// Called when a connection's buffers have grown. If all buffers together exceed the limit, closes the largest
+    /// connections. Their memory is freed asynchronously, so if usage passes 125 % of the limit meanwhile, the
+    /// growing connection is closed too, unless it is small.
     void grew(ConnectionMemory connection) {
         if (stayingBytes.get() > limitBytes) evictHeaviest();
         if (buffers.heldBytes() > limitBytes / 4 * 5 && connection.stayingBytes() > LIGHT_BYTES) evict(connection);

@@ -10,8 +10,8 @@ import java.util.function.ToLongFunction;
 /// Chooses the connections to close when their total memory exceeds the limit. It picks the largest rather than the
 /// newest, which could belong to any client. Pure.
 public final class Heaviest {
-    /// When a memory limit is exceeded, an extra `1 / SPARE_DIVISOR` of it is freed, so that connections need not
-    /// be ranked again on every read.
+    /// Determines the headroom after closing connections: usage is brought `1 / SPARE_DIVISOR` below the memory
+    /// limit, so that the next read does not exceed it again.
     private static final int SPARE_DIVISOR = 64;
 
     private record Weighed<T>(T holder, long bytes) implements Comparable<Weighed<T>> {

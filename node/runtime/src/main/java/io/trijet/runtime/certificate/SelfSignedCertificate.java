@@ -54,7 +54,7 @@ public record SelfSignedCertificate(PrivateKey key, X509Certificate certificate)
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
 
-    /// Generates a certificate for the given host names and addresses that expires `validity` after `now`. It is
+    /// Generates a certificate for the given host names and addresses, valid for the given duration. It is
     /// backdated by one day to allow for clock skew.
     public static SelfSignedCertificate of(String name, List<String> hosts, Instant now, Duration validity)
             throws GeneralSecurityException {

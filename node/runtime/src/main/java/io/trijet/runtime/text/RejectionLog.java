@@ -24,7 +24,7 @@ public final class RejectionLog {
         this.silentUntilNanos = new AtomicLong(clock.nanos());
     }
 
-    /// Logs `what` and `why` with the remote address.
+    /// Logs a rejection with its reason and the remote address, unless the rate limit suppresses the line.
     public void rejected(String what, Object remote, String why) {
         long now = clock.nanos();
         long until = silentUntilNanos.get();

@@ -86,7 +86,7 @@ public final class NodeTls implements AutoCloseable {
         return Optional.of(httpTls(known().credentials()));
     }
 
-    /// Returns the current certificate, if any, for a port that negotiates its own protocol.
+    /// Returns the current certificate, if any, for a port that builds its own TLS context, as the gRPC port does.
     public Optional<NodeCertificate> certificate() {
         return Optional.ofNullable(contexts).map(TlsContexts::credentials);
     }

@@ -55,9 +55,9 @@ final class RegistrationSource {
                 topics.of(node.catalog(), isClosed || isForConsumers)));
     }
 
-    /// Returns the client addresses of this shard on all members. If a member has not advertised its address since
-    /// this node started, the shard's port is assumed to be as far from that member's first client port as it is on
-    /// this node.
+    /// Returns the client addresses under which this cluster's members may have registered this shard. A member may
+    /// not have advertised its address yet, so the result also includes a guess for each, which assumes the same
+    /// port layout as on this node.
     Set<String> ownAddresses() {
         return config.members().stream()
                 .map(NodeConfig.Member::node)
