@@ -5,7 +5,7 @@ package io.trijet.replication;
 public enum Acknowledgement {
     /// The message is acknowledged once it is committed, that is, below `safeEnd` (the high watermark).
     WHEN_SAFE,
-    /// No replica is connected that could commit the message. It is stored locally and will be served once it is
+    /// No in-sync replica is available to commit the message. It is stored locally and will be served once it is
     /// committed; the producer receives `SLAVE_NOT_AVAILABLE` immediately.
     STORED_ONLY
 }

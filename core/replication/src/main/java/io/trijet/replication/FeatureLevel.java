@@ -37,8 +37,8 @@ public final class FeatureLevel {
     /// The level that adds dynamic settings.
     public static final int SETTINGS = 3;
 
-    /// The level from which deleting or moving messages is decided once for the whole cluster, and only for data
-    /// that the cluster owns.
+    /// The level that moves several decisions from individual nodes into the replicated log: which retention
+    /// settings apply, which archive objects may be deleted, and which queues a FIFO topic uses.
     public static final int OWNERSHIP = 4;
 
     /// The level that adds priorities, per-group retry policies, and the exchange of gRPC addresses between
@@ -54,7 +54,7 @@ public final class FeatureLevel {
 
     /// The level that adds consumer group quotas.
     public static final int GROUP_QUOTAS = 4;
-    /// The level from which members query each other for events, totals and the consumers of a queue.
+    /// The level that adds operator queries between members, such as for recent events or a queue's consumers.
     public static final int ACTIVITY = 4;
     /// The level that adds the records and requests for counting each consumer group's pending and dropped
     /// messages.
@@ -102,12 +102,14 @@ public final class FeatureLevel {
         current = level;
     }
 
-    /// Returns an error message if the feature `what`, which needs level `TIMERS`, is not available yet.
+    /// Returns an error message if the cluster is below the level `TIMERS`; otherwise empty. The message names the
+    /// unavailable feature, `what`.
     public Optional<String> rejection(String what) {
         return rejection(TIMERS, what);
     }
 
-    /// Returns an error message if the feature `what`, which needs level `needed`, is not available yet.
+    /// Returns an error message if the cluster is below the required level, `needed`; otherwise empty. The message
+    /// names the unavailable feature, `what`.
     public Optional<String> rejection(int needed, String what) {
         if (current >= needed) return Optional.empty();
         return Optional.of(what + " need feature level " + needed + ", but this cluster is at level " + current

@@ -12,7 +12,8 @@ public record Fork(Cause cause, long term, long position) {
         REBUILD,
         RECOVERY,
         PROMOTION,
-        /// An operator has accepted a data directory that lacks acknowledged records.
+        /// An operator has allowed a node to continue from an older copy of its data directory, which lacks
+        /// acknowledged records.
         ROLLBACK
     }
 }

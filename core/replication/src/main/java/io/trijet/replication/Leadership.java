@@ -8,8 +8,8 @@ import java.util.Optional;
 public sealed interface Leadership {
     long term();
 
-    /// This member is the leader and accepts writes; `term` fences former leaders. The term's opening record is in
-    /// the log.
+    /// This member is the leader and accepts writes. It has already appended the first record of `term`, and that
+    /// term fences former leaders.
     record Leading(long term) implements Leadership {}
 
     /// This member is not the leader. `leader` is empty while the leader is unknown.

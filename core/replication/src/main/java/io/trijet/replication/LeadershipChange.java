@@ -8,8 +8,8 @@ import java.util.Optional;
 /// members.
 ///
 /// `whom` is the leader as far as this member knew: itself in `LEADS` and `SAFE`, empty in `LEADERLESS`. In `VOTED` it
-/// is the candidate that got its vote. `why` is the human-readable reason why this member gave up leadership, and is
-/// empty in all other kinds.
+/// is the candidate that got its vote. In `HANDED_OVER`, `why` is the human-readable reason for the transfer; in all
+/// other kinds it is empty.
 public record LeadershipChange(long wallMillis, Kind kind, long term, Optional<NodeId> whom, String why) {
     /// Kind of change.
     public enum Kind {

@@ -43,8 +43,8 @@ public final class LeadershipHistory {
         add(Kind.HANDED_OVER, term, Optional.of(to), why);
     }
 
-    /// Called when the safe end (high watermark) advances. Records the first advance under this leader, which
-    /// commits the record that opens its term.
+    /// Called when the high watermark advances. Adds a history entry if this is the first commit since this member
+    /// became the leader.
     public void safe() {
         var last = changes.peekLast();
         if (last != null && last.kind() == Kind.LEADS) add(Kind.SAFE, last.term(), last.whom());

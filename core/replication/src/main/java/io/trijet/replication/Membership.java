@@ -118,14 +118,15 @@ public final class Membership {
         return new Membership(clusterId, self, directoryId, numbered, initialMembers, leader);
     }
 
-    /// Returns a copy for a shard that was added after the cluster was bootstrapped. Such a shard's initial voters
-    /// are set separately, through `Replication`. `directoryId` is the current id of this member's data directory.
+    /// Returns a copy for a shard that was added to a running cluster. The copy has no initial members, because
+    /// `Replication.bootstrap` sets such a shard's first voters. `directoryId` is the current id of this member's
+    /// data directory.
     public Membership forAddedShard(String directoryId, NodeId leader) {
         return new Membership(clusterId, self, directoryId, numbered, Collections.emptySortedMap(), leader);
     }
 
-    /// Updates the members and the preferred leader. New members are added only at the end of the list, and this
-    /// member must remain in it. Must be called on the owner's lane.
+    /// Updates the members and the preferred leader. New members may be added only at the end of the list, and this
+    /// member must remain in it. Must be called on the lane (single-threaded executor) that owns this object.
     public void update(List<Optional<NodeId>> changed, NodeId leader) {
         numbered = List.copyOf(changed);
         numbers = numbers(changed);
@@ -183,8 +184,8 @@ public final class Membership {
                 .toList();
     }
 
-    /// Returns the only member that may lead in `term`, whose number is encoded in the term. Empty if that is this
-    /// member, or if there is no such member.
+    /// Returns the member that owns `term`. Each term number encodes the one member that may lead in it. Returns
+    /// empty if the owner is this member or does not exist.
     public Optional<NodeId> openerAmongOthers(long term) {
         if (term <= 0) return Optional.empty();
         return member(TermNumbers.opener(term)).filter(opener -> !opener.equals(self));

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 ///
 /// Owned by the log's lane. All events are reported to a single listener, on the lane.
 public interface Replication extends AutoCloseable {
-    /// Starts replication by opening a term or looking for the leader. The listener may be called before this
-    /// returns.
+    /// Starts replication, either as the leader of a new term or by looking for the leader. The listener may be
+    /// called before this returns.
     void start(Listener listener);
 
     /// Called on the leader after an append to the local log. Writing, fsync and replication are batched at the end
@@ -23,18 +23,18 @@ public interface Replication extends AutoCloseable {
     void onAppended();
 
     /// Returns the safe end (Kafka: high watermark; Raft: commit index, as a position). Everything below it may be
-    /// acknowledged, indexed and served. It decreases only together with `Listener.truncated`: in `async`, or if an
-    /// operator accepted data loss.
+    /// acknowledged, indexed and served. It can decrease only in `async` mode or after an operator has accepted
+    /// data loss, and `Listener.truncated` is then called.
     long safeEnd();
 
-    /// Runs `then` on the lane once every live member serves the log up to `position`, so that a request to any of
-    /// them sees the data. `position` must be committed locally. The wait is bounded, and skipped if there is no
-    /// member to wait for.
+    /// Runs the callback, on the shard's lane, once the log up to `position` is readable on every live member. The
+    /// position must already be committed locally. The callback also runs after a timeout, and immediately if there
+    /// is no member to wait for.
     void whenServed(long position, Runnable then);
 
     Leadership leadership();
 
-    /// Returns the acknowledgement that a producer can be given now.
+    /// Returns how a send would be acknowledged now: after its commit, or immediately as stored but not replicated.
     Acknowledgement acknowledgement();
 
     /// Promotes this member to leader (`async`, `sync`). It starts a higher term once it has the latest log and the
@@ -49,8 +49,8 @@ public interface Replication extends AutoCloseable {
                 RecoveryOutcome.rejected("forced recovery applies only to mode raft: see 'trijet promote --help'", 0));
     }
 
-    /// Returns the latest known forks: the points where a lossy recovery or a restore began a new log history. A
-    /// new leader records those that are not in its log yet.
+    /// Returns the latest known forks. A fork is a point at which the log continued after possible data loss, such
+    /// as after a restore. A new leader appends a record for each fork that its log does not mention yet.
     List<Fork> forks();
 
     default RecoveryStatus recovery() {
@@ -76,20 +76,20 @@ public interface Replication extends AutoCloseable {
     /// local directory is not listed, or already knows the voters.
     void bootstrap(SortedMap<Integer, String> founders);
 
-    /// Returns the reasons why the cluster cannot move to feature level `level`: other members that do not support
-    /// it, or that are unreachable and may run any version. Empty if there are none.
+    /// Returns the reasons why the cluster cannot move to the given feature level: members that do not support it,
+    /// and unreachable voters, whose version is unknown. Empty if there are none.
     List<String> upgradeBlockers(int level);
 
     /// Returns true if `member` supported the feature level when it was last connected.
     boolean supportsLevel(NodeId member, int level);
 
-    /// Returns the committed ids of the data directories that may vote, indexed by member number (`raft`). The
-    /// entry of a member without such a directory is an empty string, or missing.
+    /// Returns the id of the data directory with which each member may vote, indexed by member number (`raft`).
+    /// Reflects only committed changes. If a member has no such directory, its entry is an empty string or absent.
     List<String> votingDirectories();
 
-    /// Returns the lowest log position that a replica or an in-flight snapshot still needs, within the configured
-    /// limit. The leader never advances the log start beyond this position. A follower returns its own high
-    /// watermark, and deletes segments as the leader's records instruct.
+    /// Returns the log position from which retention must keep the log for replication. On the leader, this is the
+    /// lowest position that a follower or an in-flight snapshot still needs, up to a configured maximum lag. A
+    /// follower returns its own high watermark, because it deletes segments only as the leader instructs.
     long lowestNeeded();
 
     /// Persists the safe end (high watermark) for the next startup. Durable on return, unless the disk is full.
@@ -120,28 +120,31 @@ public interface Replication extends AutoCloseable {
         /// `position` is invalid.
         void truncated(long position);
 
-        /// Called when the log below `position` was deleted. Returns false if the state derived from the log
-        /// has not reached `position` yet; `emptied` is then called.
+        /// Called when the log below `position` was deleted. Returns true if the broker can keep its state, or
+        /// false if it still needed the deleted records. In the latter case `emptied` is called next.
         boolean startAdvanced(long position);
 
-        /// Returns whether any message below `position` may be retained longer than the commit log. If not, no
-        /// such messages need to be fetched from other members. Called after `startAdvanced`.
+        /// Returns whether the deleted log below `position` may have held messages whose topic has a longer
+        /// retention than the log. If so, those messages must be fetched from other members. Called after
+        /// `startAdvanced`.
         boolean mayKeepBelow(long position);
 
-        /// Called when all derived state becomes invalid; the log continues or restarts at `position`. Nothing
-        /// can be served until `restored` or `truncated` provides the state.
+        /// Called when the broker must discard all state that it built from the log, for example before a
+        /// snapshot is installed. `position` is the start of the log. The broker cannot serve requests until
+        /// `restored` or `truncated` is called.
         void emptied(long position);
 
-        /// Lets the listener decode the state that `restored` will deliver, without blocking the lane. Called
-        /// at each tick after `emptied` until it returns true, but not during startup.
+        /// Decodes a snapshot's state incrementally, so that a large snapshot does not block the event loop.
+        /// Returns true when done. Called repeatedly between `emptied` and `restored`, except during startup.
         default boolean load(MemorySegment state) {
             return true;
         }
 
-        /// Called when the log has reached `position`, with the leader's checkpoint of the state at that
-        /// position. The log may start earlier, and everything below `position` is committed. The state should
-        /// be durable on return. Until a local checkpoint is at least as recent, every startup repeats this
-        /// call before any other.
+        /// Called to replace the broker's state with a snapshot from the leader, taken at `position`. The local
+        /// log is committed up to that position, and may start before it. The state should be durable on
+        /// return.
+        ///
+        /// Every startup repeats this call, until the broker has its own checkpoint that is at least as recent.
         void restored(long position, MemorySegment state);
 
         /// Called when this member adopts the result of a forced recovery, whose log may diverge from the local
@@ -156,8 +159,8 @@ public interface Replication extends AutoCloseable {
         /// false when appends may resume.
         default void fenced(boolean isFenced) {}
 
-        /// Called when this member stops acknowledging because its own disk or lane is stalled, and with an
-        /// empty string when it resumes.
+        /// Called with the reason when this member stops acknowledging because its disk is stalled. Called with
+        /// an empty string when the disk has recovered.
         default void troubled(String why) {}
 
         /// Called when the disk has failed or an invariant is violated. The node must stop.

@@ -33,8 +33,8 @@ public record ReplicationView(
         List<LeadershipChange> changes,
         List<ReplicaView> replicas) {
 
-    /// The members whose votes and replicas count (`raft`; in other modes all members). During a membership change
-    /// a majority of `next` is required too; otherwise `next` is empty.
+    /// The members that count toward the quorum: the voters in `raft` mode, and all members otherwise. During joint
+    /// consensus, `next` holds the new voters, whose majority is also required; at other times it is empty.
     public record VotersView(Set<NodeId> now, Set<NodeId> next) {
         public VotersView {
             now = Set.copyOf(now);

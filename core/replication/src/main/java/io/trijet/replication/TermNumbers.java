@@ -7,8 +7,8 @@ public final class TermNumbers {
 
     private TermNumbers() {}
 
-    /// Returns a term above `known` in which member `number` may lead. Terms are allocated in rounds of one per
-    /// member; this is the member's term in the next round.
+    /// Returns a term higher than `known` that is reserved for the given member. A term is `round * 1024 + member
+    /// number`, and the result is in the next round.
     public static long next(long known, int number) {
         assert known >= 0 : "negative term " + known;
         assert number >= 0 && number < MEMBERS : "no such member " + number;

@@ -65,7 +65,8 @@ import java.util.function.Supplier;
 /// with `authentication = enforcing`, the signature is verified when a call begins, before an unauthenticated client's
 /// request is read, and again, with the permissions, for each request, so that a stream does not outlive its user.
 public final class MessagingService implements CallService {
-    /// The name of the session lane. It is not a valid shard name, so it cannot clash with a shard's lane.
+    /// The name of the lane (single-threaded executor) for gRPC sessions. It is not a valid shard name, so it
+    /// cannot clash with a shard's lane.
     private static final String LANE = "version 5 sessions";
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);

@@ -37,7 +37,8 @@ public final class MessageProperties {
         this.encoded = encoded;
     }
 
-    /// Uses the array without copying it; it must not change afterwards.
+    /// Creates properties that wrap the encoded bytes without copying them. The caller must not modify the array
+    /// afterwards.
     public static MessageProperties ofEncoded(byte[] encoded) {
         return encoded.length == 0 ? NONE : new MessageProperties(encoded);
     }
@@ -96,8 +97,8 @@ public final class MessageProperties {
         forEachPair((from, nameEnd, to) -> each.accept(text(from, nameEnd), text(nameEnd + 1, to)));
     }
 
-    /// Returns these properties followed by `added`. It copies only once, because brokers add properties to every
-    /// message.
+    /// Returns these properties with `added` appended. The bytes are copied only once, which matters because the
+    /// broker adds properties to every message.
     public MessageProperties plus(MessageProperties added) {
         boolean terminated = encoded.length == 0 || encoded[encoded.length - 1] == AFTER_VALUE;
         var sum = Arrays.copyOf(encoded, encoded.length + (terminated ? 0 : 1) + added.encoded.length);
@@ -118,7 +119,8 @@ public final class MessageProperties {
         return false;
     }
 
-    /// Returns whether any pair lacks its name or value. An edit drops such a pair, whereas `plus` keeps it.
+    /// Returns whether any encoded property lacks its name or its value. `Editor` drops such a property, whereas
+    /// `plus` keeps it.
     public boolean hasIncompletePair() {
         for (int at = 0; at < encoded.length; ) {
             int valueEnd = valueEnd(at);
@@ -219,7 +221,8 @@ public final class MessageProperties {
         return new String(encoded, from, to - from, StandardCharsets.UTF_8);
     }
 
-    /// Collects changes. New values are appended; the order of the others stays.
+    /// A builder for a modified copy of the properties. New and changed properties go to the end; the others keep
+    /// their order.
     public static final class Editor {
         private final MessageProperties original;
         private final ArrayList<String> changed = new ArrayList<>();
@@ -233,9 +236,9 @@ public final class MessageProperties {
             return setFromClient(name, checked(value));
         }
 
-        /// Sets a client-supplied value, such as one copied from another property, without throwing on separator
-        /// characters. The name-value separator (\1) is kept, since only its first occurrence in a pair is
-        /// significant. The pair separator (\2) is replaced.
+        /// Sets a property to a value that came from a client, and so may contain separator characters. Unlike
+        /// `set`, this does not throw for them. It replaces the pair separator (\2) with `?`, and keeps the
+        /// name-value separator (\1), which is harmless inside a value.
         public Editor setFromClient(String name, String value) {
             remove(name);
             added.writeBytes(checked(name).getBytes(StandardCharsets.UTF_8));
@@ -245,12 +248,12 @@ public final class MessageProperties {
             return this;
         }
 
-        /// Sets a property unless the original has it.
+        /// Sets a property unless it existed before this edit.
         public Editor setIfAbsent(String name, String value) {
             return original.contains(name) ? this : set(name, value);
         }
 
-        /// Removes a property of the original. A value set through this editor is not removed.
+        /// Removes a property that existed before this edit. Does not undo an earlier `set` on this editor.
         public Editor remove(String name) {
             if (original.contains(name)) changed.add(name);
             return this;

@@ -25,8 +25,8 @@ public final class PropertyNames {
     /// The light message queues (LMQ) in which RocketMQ also indexes a message.
     public static final String MULTI_DISPATCH = "INNER_MULTI_DISPATCH";
 
-    /// A Trijet extension: the id of the client that sent a half message, which is the first choice for its
-    /// transaction checks.
+    /// A Trijet extension: the id of the client that sent a half message. Transaction checks go to that client if
+    /// possible.
     public static final String SENDER = "TRIJET_SENDER";
 
     public static final String TRACE_CONTEXT = "TRACE_CONTEXT";
@@ -39,7 +39,7 @@ public final class PropertyNames {
     public static final String MAX_RECONSUME_TIMES = "MAX_RECONSUME_TIMES";
     public static final String DEAD_LETTER_ORIGIN_TOPIC = "DLQ_ORIGIN_TOPIC";
     public static final String DEAD_LETTER_ORIGIN_MESSAGE_ID = "DLQ_ORIGIN_MESSAGE_ID";
-    /// A Trijet extension: identifies the dead letter that an operator redrove as this message.
+    /// A Trijet extension, set when an operator resends a dead letter: identifies the original dead letter.
     public static final String SENT_AGAIN_FROM = "SENT_AGAIN_FROM";
 
     public static final String TRANSACTION_PREPARED = "TRAN_MSG";

@@ -14,7 +14,8 @@ public record ReceiptHandle(
         long firstOffset, long poppedMillis, long invisibleMillis, String broker, int queueId, long queueOffset) {
     /// The revive queue id in every handle. RocketMQ records pops in revive queues; Trijet has none.
     public static final int REVIVE_QUEUE = 0;
-    /// The retry mark in every handle, which means that the message is not from a retry topic.
+    /// The value of the handle's retry field, which is the same in all handles. In RocketMQ it means that the
+    /// message is not from a retry topic.
     public static final String RETRY_MARK = "0";
 
     private static final int PARTS = 8;

@@ -17,14 +17,16 @@ public final class ClientVersion {
 
     private ClientVersion() {}
 
-    /// Returns the release for a version number, such as `5.3.1`, or empty if it is not a release from 4.0.0 on.
+    /// Converts a numeric version code to a release name such as `5.3.1`. Returns empty if the code is outside the
+    /// range from 4.0.0 to 9.9.9.
     public static Optional<String> release(int number) {
         int release = FIRST_RELEASE + Math.floorDiv(number - FIRST_NUMBER, 2);
         if (release < FIRST_RELEASE || release > LAST_RELEASE) return Optional.empty();
         return Optional.of(release / 100 + "." + release / 10 % 10 + "." + release % 10);
     }
 
-    /// Returns the version number of a release such as `5.3.1`, or `UNKNOWN` if it has none.
+    /// Converts a release name such as `5.3.1` to its numeric version code. Returns `UNKNOWN` if the release has no
+    /// code.
     public static int number(String release) {
         var digits = RELEASE.matcher(release);
         if (!digits.lookingAt()) return UNKNOWN;

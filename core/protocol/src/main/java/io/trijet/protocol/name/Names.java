@@ -9,7 +9,7 @@ public final class Names {
     public static final String RETRY_PREFIX = "%RETRY%";
     public static final String DEAD_LETTER_PREFIX = "%DLQ%";
     public static final String SYSTEM_PREFIX = "rmq_sys_";
-    /// The template for topics that are created by a send.
+    /// The topic whose configuration is the template for auto-created topics.
     public static final String TEMPLATE_TOPIC = "TBW102";
     public static final String SELF_TEST_TOPIC = "SELF_TEST_TOPIC";
     public static final String BENCHMARK_TOPIC = "BenchmarkTest";
@@ -36,7 +36,7 @@ public final class Names {
     public static final String TOOLS_GROUP = "TOOLS_CONSUMER";
     /// The producer group of dead letters that an operator redrives.
     public static final String OPERATOR_PRODUCER = "TRIJET_OPERATOR";
-    /// Key-value namespace of `orderTopicConf`.
+    /// The key-value namespace that holds the queue lists of ordered topics (RocketMQ: `orderTopicConf`).
     public static final String ORDERED_TOPICS_NAMESPACE = "ORDER_TOPIC_CONFIG";
 
     private static final Set<String> SYSTEM_TOPICS = Set.of(

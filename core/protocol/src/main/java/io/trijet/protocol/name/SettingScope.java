@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /// Written `cluster`, `node:n0`, `user:ann`, `client:10.0.0.1@1`, `topic:orders`, `group:billing`. The name `*` sets
 /// the default for entities without a value of their own. `name` is empty for the cluster only.
 public record SettingScope(Kind kind, String name) {
-    /// Kinds in the order in which they are shown.
+    /// The kinds of scope, in display order.
     public enum Kind {
         CLUSTER,
         NODE,

@@ -9,7 +9,8 @@ import java.util.Optional;
 public final class NearestName {
     private NearestName() {}
 
-    /// Returns the candidate with the smallest edit distance, or empty if none is close for a name of this length.
+    /// Returns the candidate with the smallest edit distance to `name`, or empty if none is close enough. Longer
+    /// names are allowed more edits.
     public static Optional<String> of(String name, Iterable<String> candidates) {
         var wanted = name.toLowerCase(Locale.ROOT);
         int best = Math.max(2, wanted.length() / 3) + 1;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Looks at each cell once, when its row is added, so that a long table costs no more than its text.
 public final class TextTable {
     private static final String GAP = "  ";
-    /// The maximum column width. A longer cell shifts only its own row.
+    /// The maximum column width. A longer cell is not truncated; it pushes the rest of its row to the right.
     private static final int MAX_COLUMN_WIDTH = 64;
 
     private static final Pattern NUMBER = Pattern.compile("-|[-+]?[0-9][0-9.,]*( ?[kMGT]?i?B)?");
@@ -34,7 +34,8 @@ public final class TextTable {
         return this;
     }
 
-    /// Widens the columns for a row without adding it, and returns its cells.
+    /// Widens the columns to fit the given row, and returns the row's cells as text. Does not add the row to the
+    /// table.
     public List<String> fit(@Nullable Object... values) {
         if (values.length != header.size())
             throw new IllegalArgumentException(values.length + " values for " + header.size() + " columns");

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /// The one parser and printer of numbers with units: `2500ms`, `72h`, `64MiB`, `10MB`. Immutable.
 public final class Units {
     private static final Pattern NUMBER_AND_UNIT = Pattern.compile("(\\d{1,15})(?:\\.(\\d{1,3}))?\\s*([A-Za-z]*)");
-    /// Units that mean bits by convention. `mb` and `kb` in lower case are commonly bytes.
+    /// Matches units that conventionally mean bits, such as `Mb` or `kbps`. It excludes lower-case `mb` and `kb`,
+    /// which people commonly write for bytes.
     private static final Pattern BITS = Pattern.compile("[KMGT]b|(?i)[kmgt]i?(bits?|bps)");
 
     public static final Units MILLIS = new Units(
@@ -41,7 +42,8 @@ public final class Units {
 
     public static final Units BYTES = sizes(BINARY, List.of(new Unit("", 1)), DECIMAL);
 
-    /// Reads the same sizes as `BYTES`, and prints them in powers of ten, as traffic is usually counted.
+    /// The units for network traffic. Accepts the same input as `BYTES`, but prefers decimal units such as `MB` for
+    /// output.
     public static final Units TRAFFIC = sizes(DECIMAL, BINARY, List.of(new Unit("B", 1)));
 
     private record Unit(String name, long factor) {}
@@ -63,7 +65,8 @@ public final class Units {
                         .toArray(Unit[]::new));
     }
 
-    /// Parses a duration in which a number without a unit means `bareUnit`. For seconds, `5` equals `5s`.
+    /// Parses a duration, using `bareUnit` if the text has no unit. For example, with seconds as that unit, `5`
+    /// means `5s`.
     public static Duration duration(String text, ChronoUnit bareUnit) {
         return text.strip().matches("[0-9]{1,12}")
                 ? Duration.of(Long.parseLong(text.strip()), bareUnit)

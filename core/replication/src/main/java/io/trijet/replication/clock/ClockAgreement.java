@@ -17,9 +17,12 @@ final class ClockAgreement {
 
     private ClockAgreement() {}
 
-    /// Returns the clock on which a majority agrees, as an offset from the local monotonic clock. This is `own` if
-    /// it is part of the majority, and otherwise the median of the agreeing clocks. Empty unless a majority of
-    /// `members`, and at least two, agree. `members` includes unreachable members.
+    /// Returns the time on which a majority of the members' clocks agree; empty if there is no majority of at least
+    /// two. The result is this node's clock, `own`, if that is in the majority, and otherwise the majority's
+    /// median.
+    ///
+    /// All times are offsets from the local monotonic clock. `members` is the cluster size, including unreachable
+    /// members.
     static OptionalLong of(long own, Collection<Long> others, int members) {
         // Require two clocks, because a cluster's last member may still be connected to nodes that were just
         // removed.
@@ -37,15 +40,15 @@ final class ClockAgreement {
         return agreed;
     }
 
-    /// Returns true if another member's clock disagrees with `own`, and some member has yet to report its clock and
-    /// could resolve the disagreement.
+    /// Returns true if another member's clock disagrees with this node's, and a member that could break the tie has
+    /// not reported its clock yet.
     static boolean isDisputed(long own, Collection<Long> others, int members) {
         return others.size() + 1 < members
                 && others.stream().anyMatch(other -> Math.abs(other - own) > TOLERANCE_MILLIS);
     }
 
-    /// Returns the median of the majority-confirmed times that other members report, for a node that has no such
-    /// time itself. Empty if none was reported, or if they disagree.
+    /// Returns the median of the given times; empty if there are none or they disagree. Each is a time that another
+    /// member has verified against a majority of clocks. A node that cannot do so itself adopts the result.
     static OptionalLong ofKnown(List<Long> origins) {
         var sorted = origins.stream().mapToLong(Long::longValue).sorted().toArray();
         boolean isOne = sorted.length > 0 && sorted[sorted.length - 1] - sorted[0] <= TOLERANCE_MILLIS;

@@ -39,8 +39,9 @@ final class ClockExchange implements Network.Receiver {
     private final Runnable whenAnswered;
     private final Map<NodeId, Peer> connected = new TreeMap<>();
 
-    /// A connected member: the number of outstanding requests, the send time of the oldest one, and the member's
-    /// wall clock and majority-confirmed time, both as offsets from the local monotonic clock.
+    /// The state of the clock exchange with one member. `askedNanos` is when the oldest unanswered request was
+    /// sent. `originMillis` is the member's wall clock, and `knownOrigin` is the time that it has verified against
+    /// a majority of clocks. Both are offsets from the local monotonic clock.
     private record Peer(int unanswered, long askedNanos, Optional<Long> originMillis, Optional<Long> knownOrigin) {
         private static final Peer NEW = new Peer(0, 0, Optional.empty(), Optional.empty());
 
@@ -77,8 +78,8 @@ final class ClockExchange implements Network.Receiver {
                 .toList();
     }
 
-    /// Returns the majority-confirmed times that connected members have reported, as offsets from the local
-    /// monotonic clock.
+    /// Returns the current time according to each connected member that has verified its time against a majority of
+    /// clocks. The values are offsets from the local monotonic clock.
     List<Long> knownOrigins() {
         return connected.values().stream()
                 .flatMap(peer -> peer.knownOrigin.stream())

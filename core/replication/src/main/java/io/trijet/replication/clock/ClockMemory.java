@@ -21,14 +21,15 @@ record ClockMemory(long used, long judged, boolean isKnown, ObservedTime observe
     static final int MAX_BYTES = OBSERVED + ObservedTime.MAX_BYTES;
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
-    /// Returns the saved decision on which time to use, if it is still valid for this process. `own` is the wall
-    /// clock's offset from the monotonic clock.
+    /// Returns the time that the previous process used, so that this process can continue with it. Returns empty if
+    /// that time was never verified, or if the machine was rebooted or its clock was set since. `own` is the
+    /// current wall clock's offset from the monotonic clock.
     Optional<ClockRule.Choice> choice(long own, long nanos) {
         boolean isSame = isKnown && ClockRule.isNear(own, judged);
         return isSame ? Optional.of(ClockRule.Choice.of(used, own, nanos)) : Optional.empty();
     }
 
-    /// Returns true if a restarted process would use the same time with either saved state.
+    /// Returns true if the two clock states differ so little that the newer one need not be saved immediately.
     boolean isLike(ClockMemory other) {
         return isKnown == other.isKnown && ClockRule.isNear(used, other.used) && ClockRule.isNear(judged, other.judged);
     }

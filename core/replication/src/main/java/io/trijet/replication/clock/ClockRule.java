@@ -14,7 +14,8 @@ final class ClockRule {
     /// The delay after which a wall-clock jump is accepted if there are no other clocks to compare with. A jump
     /// that persists this long means that the earlier time was wrong, or that the machine was suspended.
     static final Duration JUMP_ACCEPTED_AFTER = Duration.ofMinutes(10);
-    /// How far a clock may be behind this node's stored time before it is considered wrong.
+    /// How far the wall clock may be behind the last time that this node saved to disk before the clock is
+    /// considered wrong.
     static final long BEHIND_MILLIS = 60_000;
 
     /// The largest change of the agreed time that is ignored as measurement jitter.
@@ -22,18 +23,23 @@ final class ClockRule {
 
     private ClockRule() {}
 
-    /// The clock readings at `nanos`, as offsets from the monotonic clock. `own` is this node's wall clock,
-    /// `agreed` is the majority's time, and `certain` is a lower bound derived from stored state. `isKnown` is true
-    /// if a majority has confirmed the time that this node uses.
+    /// The inputs for deciding which time this node uses. `own` is its wall clock, `agreed` is the time that most
+    /// members' clocks show, and `certain` is a lower bound based on when the node last ran. All three are offsets
+    /// from the monotonic clock, which reads `nanos`. `isKnown` is true if the node's time has already been
+    /// verified.
     record Seen(long own, OptionalLong agreed, boolean isKnown, long certain, long nanos) {
         private boolean isBehind(long wall) {
             return ClockRule.isBehind(wall, certain);
         }
     }
 
-    /// The decision on which time to use, as offsets from the monotonic clock. `used` is the chosen time, and
-    /// `judged` is the wall clock when the decision was made. `jumped` is the wall clock after a jump that was
-    /// first seen at `jumpedAtNanos`.
+    /// The time that this node has decided to use, which differs from its wall clock if that seems wrong. Times are
+    /// offsets from the monotonic clock.
+    ///
+    /// - `used`: the chosen time.
+    /// - `judged`: the wall clock when the decision was made, for detecting later jumps.
+    /// - `jumped`: the wall clock after its latest jump, which is accepted only if it persists.
+    /// - `jumpedAtNanos`: when that jump was first seen.
     record Choice(long used, long judged, long jumped, long jumpedAtNanos) {
         static Choice of(long used, long own, long nanos) {
             return new Choice(used, own, own, nanos);
@@ -44,9 +50,13 @@ final class ClockRule {
         }
     }
 
-    /// Chooses the time at startup, before any other member has responded. Uses the wall clock `own`, unless it is
-    /// well behind the lower bound `certain`; in that case resumes from `stored`, the time at which the node last
-    /// ran. All three are offsets from the monotonic clock.
+    /// Chooses the time to use at startup, before any other member has responded. This is normally the wall clock.
+    /// If that is implausibly early, the node instead continues from the time at which it last ran. Times are
+    /// offsets from the monotonic clock.
+    ///
+    /// - `own`: the wall clock.
+    /// - `stored`: the time at which the node last ran.
+    /// - `certain`: a lower bound for the real time.
     static Choice first(long own, long stored, long certain, long nanos) {
         return Choice.of(isBehind(own, certain) ? stored : own, own, nanos);
     }

@@ -7,8 +7,9 @@ import java.time.temporal.ChronoUnit;
 
 /// A warning about a node's clock for operators, including the remedy. Pure.
 record ClockWarning(Kind kind, String text) {
-    /// The shortest downtime that causes a warning if no other clock confirms its length. Unconfirmed downtime does
-    /// not count toward the age of data, so it delays retention, but only by its own length.
+    /// The shortest downtime that causes a warning. Unless other members verify the clock, downtime does not count
+    /// toward the age of messages, so retention deletes them that much later. A shorter delay is not worth a
+    /// warning.
     static final Duration LONG_GAP = Duration.ofHours(1);
 
     private static final String CONFIRM = "if the clock is correct, run 'trijet node confirm-clock'";
@@ -17,14 +18,17 @@ record ClockWarning(Kind kind, String text) {
         NONE,
         /// The clock differs from the clocks of most members.
         APART,
-        /// The clock was changed while no other member could confirm it, or is behind the stored time.
+        /// The wall clock has jumped, or shows a time before the node last ran, and no majority of members is
+        /// available to verify it.
         DOUBTED,
-        /// The clock is ahead of the stored time, either after an outage or because it is wrong.
+        /// The wall clock implies that the node was down for a long time. No other member has verified this, so
+        /// the clock may simply be ahead.
         UNCONFIRMED
     }
 
     /// Returns the warning for a wall clock that shows `shownMillis` while the node uses `usedMillis`. `gapMillis`
-    /// is the elapsed time that no member observed. `isAgreed` is true if a majority agrees on the time in use.
+    /// is the node's apparent downtime, as far as other members have not verified it. `isAgreed` is true if a
+    /// majority agrees with the time that the node uses.
     static ClockWarning of(long shownMillis, long usedMillis, long gapMillis, boolean isAgreed) {
         long aheadMillis = shownMillis - usedMillis;
         if (!ClockRule.isNear(shownMillis, usedMillis)) {

@@ -44,8 +44,8 @@ public final class NodeClock implements Clock {
     private volatile TimeInUse time;
     private volatile boolean isAgreed;
     private volatile boolean isCompared;
-    /// Whether the time in use is confirmed: a majority has agreed on it, or a member with a confirmed time has
-    /// reported it.
+    /// Whether this node's time has been verified: by a majority of the members' clocks, by another member whose
+    /// time is verified, or by an operator.
     private boolean isKnown;
     private ClockMemory saved;
     private ClockWarning.Kind warned = ClockWarning.Kind.NONE;
@@ -137,8 +137,9 @@ public final class NodeClock implements Clock {
         if (!memory().isLike(saved)) save();
     }
 
-    /// Returns false while this process uses its own wall clock and has not yet compared it with the members'
-    /// clocks, or needs another member's clock to resolve a disagreement. Thread-safe.
+    /// Returns true once the initial comparison of this node's clock with the other members' clocks has finished,
+    /// or if none is needed. If the clocks disagree, the comparison waits for further members to break the tie.
+    /// Thread-safe.
     public boolean isCompared() {
         return isCompared || members.getAsInt() == 1;
     }

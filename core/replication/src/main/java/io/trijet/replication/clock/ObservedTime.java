@@ -36,13 +36,13 @@ record ObservedTime(long untilMillis, List<Gap> gaps) {
         if (gaps.size() > MAX_GAPS) throw new IllegalArgumentException(gaps.size() + " gaps");
     }
 
-    /// Returns a timeline that ends at `untilMillis` and has no downtime gaps.
+    /// Returns the uptime history of a node that has run without downtime until `untilMillis`.
     static ObservedTime whole(long untilMillis) {
         return new ObservedTime(untilMillis, List.of());
     }
 
-    /// Returns the observed time for a process that started at `startMillis`, with a gap for the downtime. If the
-    /// clock was set back, the gaps are clipped at `startMillis`.
+    /// Returns a copy of this uptime history that records a restart at `startMillis`, with a new gap for the
+    /// preceding downtime. If the clock was set back, existing gaps are clipped at the restart time.
     ObservedTime resumedAt(long startMillis) {
         var next = new ArrayList<Gap>();
         for (var gap : gaps)
@@ -53,7 +53,7 @@ record ObservedTime(long untilMillis, List<Gap> gaps) {
         return new ObservedTime(startMillis, next);
     }
 
-    /// Returns this observed time extended to `nowMillis` without a new gap, for a process that kept running.
+    /// Returns a copy of this uptime history in which the node has kept running until `nowMillis`.
     ObservedTime until(long nowMillis) {
         return new ObservedTime(nowMillis, gaps);
     }
@@ -70,8 +70,8 @@ record ObservedTime(long untilMillis, List<Gap> gaps) {
         return gaps.stream().mapToLong(gap -> gap.toMillis - gap.fromMillis).sum();
     }
 
-    /// Returns a lower bound for the real time: `untilMillis` minus all apparent downtime, which may have been
-    /// caused by a clock that was set ahead.
+    /// Returns a lower bound for the real time: the time at which the node last ran, minus all recorded downtime.
+    /// Downtime is subtracted because a clock that was set ahead looks the same.
     long certainMillis() {
         return untilMillis - gapMillis();
     }

@@ -4,12 +4,12 @@ package io.trijet.replication.clock;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// The time that a node uses, expressed relative to its monotonic clock, and how much of it the node has observed.
+/// The time that a node uses, expressed relative to its monotonic clock, together with the node's uptime history.
 ///
-/// `before` is the time observed until `sinceNanos`, which is the start of this process or the last moment at which the
-/// time was fully known. `trustedOrigin` is present if `before` ends at a known time, and is the origin of the time
-/// that followed. The gaps of `before` then need no confirmation; they are retained because they follow timestamps that
-/// were never confirmed.
+/// `before` is the history until `sinceNanos`, which is the start of this process or the last moment at which the time
+/// was verified. `trustedOrigin` is present if the time was verified when that history ended; it is the clock offset
+/// that the node used next. The downtime in `before` then needs no verification. It is still excluded from the age of
+/// data, because the timestamps that precede it were never verified.
 record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, OptionalLong trustedOrigin) {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -17,8 +17,9 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return millis - nanos / NANOS_PER_MILLI;
     }
 
-    /// Returns the clock state at startup. `before` is the saved timeline of earlier runs, and `wasKnown` is true
-    /// if the node's time was confirmed when that timeline ended.
+    /// Returns the clock state at startup. `before` is the saved history of the node's uptime and downtime.
+    /// `wasKnown` is true if the previous process had verified its time, for example against the other members'
+    /// clocks.
     static TimeInUse begin(ObservedTime before, boolean wasKnown, long ownOrigin, long nanos) {
         long stored = originOf(before.untilMillis(), nanos);
         var choice = ClockRule.first(ownOrigin, stored, wasKnown ? stored : stored - before.gapMillis(), nanos);
@@ -29,13 +30,14 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return choice.used() + nanos / NANOS_PER_MILLI;
     }
 
-    /// Returns this node's timeline up to `nanos`, with all recorded downtime gaps. Used to compute the age of
-    /// data.
+    /// Returns the history of this node's uptime and downtime up to `nanos`. Retention uses it to exclude downtime
+    /// from the age of messages.
     ObservedTime observedAt(long nanos) {
         return before.resumedAt(millisAt(sinceNanos)).until(millisAt(nanos));
     }
 
-    /// Returns this node's timeline up to `nanos`, with only the downtime gaps since its clock was last confirmed.
+    /// Returns this node's uptime history up to `nanos`, with only the downtime that may really be a clock error.
+    /// That is the downtime since other members or an operator last verified the clock.
     ObservedTime unconfirmedAt(long nanos) {
         var open = trustedOrigin.isPresent() ? ObservedTime.whole(before.untilMillis()) : before;
         return open.resumedAt(millisAt(sinceNanos)).until(millisAt(nanos));
@@ -50,9 +52,11 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return new TimeInUse(next, before, sinceNanos, trustedOrigin);
     }
 
-    /// Returns the state after the members have agreed on the time `next`. Downtime that began while the clock was
-    /// confirmed now counts as elapsed time. It remains excluded from the age of data if earlier timestamps came
-    /// from a clock that may have been behind. `isKnown` is true if this node's time was already confirmed.
+    /// Returns the clock state after the members have agreed on the current time, `next`. `isKnown` is true if this
+    /// node's time was already verified.
+    ///
+    /// The agreement shows that the node's last downtime was real, so it now counts toward the age of messages. The
+    /// exception is a node whose clock may have been behind: its messages would look too old, and be deleted early.
     TimeInUse agreed(ClockRule.Choice next, boolean isKnown, long nanos) {
         boolean wasRight = isKnown
                 || (trustedOrigin.isPresent()
@@ -60,8 +64,8 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return known(next, (wasRight ? before : with(next).observedAt(nanos)).gaps(), nanos);
     }
 
-    /// Returns a state in which `choice` is the confirmed time. All earlier time counts toward the age of data,
-    /// except for the downtime gaps in `lasting`.
+    /// Returns the clock state for a time that is known to be correct. `lasting` lists the periods of downtime that
+    /// retention must still exclude from the age of messages.
     static TimeInUse known(ClockRule.Choice choice, List<ObservedTime.Gap> lasting, long nanos) {
         long millis = choice.used() + nanos / NANOS_PER_MILLI;
         var observed = new ObservedTime(millis, lasting).resumedAt(millis);

@@ -86,8 +86,8 @@ public final class FailureDetector {
         });
     }
 
-    /// Returns the health of a member; for this node, whether its disk and lanes keep up. A removed or unknown
-    /// member is DOWN, with a silence of zero. Thread-safe.
+    /// Returns the health of a member. This node is ALIVE unless its disk or an event loop is stalled. A removed or
+    /// unknown member is DOWN, with the current time as its last contact. Thread-safe.
     public MemberHealth health(NodeId member) {
         var known = healthByMember.get(member);
         if (known != null) return known;
@@ -137,7 +137,8 @@ public final class FailureDetector {
         ownClaims = leads;
     }
 
-    /// Notifies `listener`, on `target`, whenever a member's state or the reason for it changes. Thread-safe.
+    /// Registers a listener that is called whenever a member's health, or the reason for it, changes. The listener
+    /// runs on the given lane (single-threaded executor). Thread-safe.
     public void onChange(Lane target, Listener listener) {
         lane.post(() -> subscriptions.add(new Subscription(target, listener)));
     }
@@ -157,8 +158,9 @@ public final class FailureDetector {
         return laneLags;
     }
 
-    /// Reports what prevents `source` (a shard, a lane) from keeping up, such as a stalled disk or a lagging lane;
-    /// empty once it has recovered. The other members are notified and suspect this node. Thread-safe.
+    /// Sets or clears a problem of this node, such as a stalled disk. `source` names the reporting component, and
+    /// an empty `trouble` means that it has recovered. While any problem is set, the other members consider this
+    /// node SUSPECT. Thread-safe.
     public void report(String source, Optional<String> trouble) {
         lane.post(() -> {
             if (trouble.isPresent()) troubles.put(source, trouble.get());
@@ -167,9 +169,9 @@ public final class FailureDetector {
         });
     }
 
-    /// Reports why this node is unfit to lead, on behalf of `source` (a shard); empty once it is fit again. While
-    /// any source reports a reason, the node yields all leadership but continues its other work; the other members
-    /// learn of it with the next heartbeat. Thread-safe.
+    /// Sets or clears a reason why this node should not lead, such as a full disk. `source` names the reporting
+    /// component. While any reason is set, the node gives up leadership of all shards but continues its other work.
+    /// The other members learn of this with the next heartbeat. Thread-safe.
     public void yieldWhile(String source, Optional<String> why) {
         lane.post(() -> {
             if (why.isPresent()) unfit.put(source, why.get());
@@ -184,7 +186,8 @@ public final class FailureDetector {
         intend(NodeHeartbeat.Intent.YIELDS);
     }
 
-    /// Cancels `yieldLeads`, because no other node could take over. Thread-safe.
+    /// Withdraws the announcement that this node gives up all leadership (`yieldLeads`). Called if no other node
+    /// could take over. Thread-safe.
     public void cancelYield() {
         intend(NodeHeartbeat.Intent.STAYS);
     }

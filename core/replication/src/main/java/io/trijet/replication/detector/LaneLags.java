@@ -16,7 +16,8 @@ public final class LaneLags {
         this.meter = meter;
     }
 
-    /// Records how late the last timer of `source` ran. The value counts until `source` reports the next one.
+    /// Records how late a component's last timer fired, replacing that component's previous value, and publishes
+    /// the largest lag.
     public void report(String source, long lateNanos) {
         lags.put(source, lateNanos);
         long largest = 0;

@@ -48,9 +48,9 @@ public final class ConfigurationHistory {
     private LoggedConfiguration settled;
     private Optional<LoggedConfiguration> latest = Optional.empty();
 
-    /// Loads the saved configurations, and drops one whose record ends beyond `logEnd` because the process stopped
-    /// before writing it. `isListed` is true if member numbers come from the cluster's node list rather than from
-    /// this node's configuration file.
+    /// Loads the saved voting configurations. Drops the latest one if its record is missing from the log, which
+    /// happens after a crash between saving the configuration and writing the record. `isListed` returns true if
+    /// member numbers come from the cluster's node list rather than from this node's configuration file.
     public ConfigurationHistory(Disk memory, Membership membership, long logEnd, BooleanSupplier isListed)
             throws IOException {
         this.isListed = isListed;
@@ -75,8 +75,9 @@ public final class ConfigurationHistory {
         DuplicatedValue.open(memory, FILE).write(to.written().toArray(ValueLayout.JAVA_BYTE));
     }
 
-    /// Returns the initial configuration, which applies until another is logged. It is marked as unknown for a
-    /// directory that was created after the bootstrap.
+    /// Returns the voting configuration that applies until the log contains one. If this data directory was created
+    /// after the cluster was bootstrapped, it does not know the initial voters, and the result is only a
+    /// placeholder.
     private static LoggedConfiguration initialConfiguration(Membership membership) {
         var formed = membership.initialMembers().keySet();
         boolean isKnown = !formed.isEmpty() && membership.members().containsAll(formed);
@@ -99,7 +100,8 @@ public final class ConfigurationHistory {
         }
     }
 
-    /// Returns false for a directory that replaced a lost one, until it receives the voting configuration.
+    /// Returns true if this member knows the voting configuration. A member whose data directory was replaced does
+    /// not, until another member sends it.
     public boolean isKnown() {
         return latest.isPresent() || settled.isKnown();
     }
@@ -130,8 +132,9 @@ public final class ConfigurationHistory {
         return member.isPresent() && !member.get().name().equals(voter);
     }
 
-    /// Returns the next voter set on the way to removing voters whose member numbers now belong to different nodes;
-    /// empty if there are no such voters.
+    /// Returns the next voter set if a voter must be removed because its member number now belongs to another node,
+    /// which can happen after a forced recovery. A membership change in progress is completed first. Returns empty
+    /// if there is no such voter.
     public Optional<MemberSet> withoutReassigned() {
         var now = voting();
         var remaining = now.voters().filter(number -> !isReassigned(number));

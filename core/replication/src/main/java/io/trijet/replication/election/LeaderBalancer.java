@@ -13,7 +13,7 @@ import java.util.Optional;
 /// preferred leader zones, or is yielding all leadership (`raft`). Called with every heartbeat. Owned by the shard's
 /// lane.
 public final class LeaderBalancer {
-    /// The pause after a leadership change, or an attempted one.
+    /// The minimum time between a leadership change, or an attempted one, and the next balancing transfer.
     private static final long PAUSE_NANOS = 500_000_000L;
 
     private final Membership membership;
@@ -38,9 +38,11 @@ public final class LeaderBalancer {
         this.leaderCounts = leaderCounts;
     }
 
-    /// Returns the leadership transfer that is due, if any. `isStable` means that no leader was recently replaced
-    /// soon after its election; if it is false, leadership moves only off a node that is giving up all leadership.
-    /// `changedNanos` is the time of the last leadership change or attempt; `Long.MIN_VALUE` if there was none.
+    /// Returns the leadership transfer that should start now, if any.
+    ///
+    /// - `isStable`: false if leadership has recently been unstable; only a node that must give up all leadership
+    ///   then transfers it.
+    /// - `changedNanos`: the time of the last leadership change or attempt; `Long.MIN_VALUE` if there was none.
     public Optional<Transfer> due(LeaderRole leading, boolean isStable, long changedNanos, long nowNanos) {
         if (changedNanos != Long.MIN_VALUE && nowNanos - changedNanos < PAUSE_NANOS) return Optional.empty();
         var self = membership.self();

@@ -43,8 +43,8 @@ public final class PendingTransfers {
         pending = pending.map(one -> one.alsoReporting(outcome));
     }
 
-    /// Called when this member becomes the leader. Restarts the pause between automatic transfers, since a caller
-    /// may just have requested this leader, and fails any pending transfer to another member.
+    /// Called when this member becomes the leader. Fails any pending transfer to another member. Also postpones
+    /// automatic transfers, so that they do not immediately undo a requested one.
     public void leads(long nowNanos) {
         lastNanos = nowNanos;
         finish(new TransferOutcome.Rejected(

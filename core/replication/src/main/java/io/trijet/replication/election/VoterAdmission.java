@@ -93,9 +93,9 @@ public final class VoterAdmission {
         dropProposal();
     }
 
-    /// Proposes voting rights for one member's data directory, once it has replicated everything that the member
-    /// may previously have acknowledged. Returns true if a record was appended. Must be called on the leader of
-    /// `term`, after the term's first record is committed.
+    /// Appends a record that lets a member with a new data directory vote, and returns true if it did. The member
+    /// must first have replicated everything that it may have acknowledged with its old directory. Must be called
+    /// on the leader, after the first record of its term is committed.
     public boolean propose(LeaderRole leading, long term) throws IOException {
         assert parts.local().safeEnd() >= leading.openingEnd()
                 : "term " + term + " opens at " + leading.openingEnd() + ", past safe end "

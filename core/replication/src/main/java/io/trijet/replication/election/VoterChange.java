@@ -30,7 +30,7 @@ public final class VoterChange {
         this.wanted = wanted;
     }
 
-    /// Returns the voter set to change to; the voters of `now` if no change is due.
+    /// Returns the voter set that the leader should change to, or the current voters if no change is due.
     public MemberSet target(LeaderRole leading, VotingConfiguration now) {
         var target = numbers(wanted.wanted());
         if (now.isJoint()) return target.equals(now.voters()) ? now.voters() : now.next();

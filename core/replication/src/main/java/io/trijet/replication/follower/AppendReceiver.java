@@ -118,8 +118,9 @@ public final class AppendReceiver {
         learnSafeEnd(align.safeEnd());
     }
 
-    /// Returns true if the disk lacks the space to save a truncated tail in `diverged/` and to rewrite derived
-    /// data. The leader then gets no response, and retries later.
+    /// Returns true if a truncation or snapshot must be postponed for lack of disk space. Even a truncation needs
+    /// space, to save the removed records in `diverged/` and to rewrite indexes. The leader gets no response, and
+    /// retries later.
     private boolean mustWaitForRoom(long bytes) throws IOException {
         if (parts.local().log().hasSpare(bytes)) return false;
         parts.meter().add(ReplicationMetric.CUTS_PUT_OFF, 1);
@@ -146,8 +147,9 @@ public final class AppendReceiver {
                         && position < corruptRange.after().position());
     }
 
-    /// Stops the node so that it refetches its log from before a corrupt range. The range ends in records that only
-    /// this member had, so no other member can repair it.
+    /// Stops the node because its log diverges from the leader's inside a corrupt range. No other member has the
+    /// divergent records, so the range cannot be repaired. After a restart, the node refetches its log from before
+    /// the corruption.
     private void stopForRefetch(LogPoint common) throws IOException {
         parts.local().log().abandonRepair(common.position());
         context.fail(new IOException("the log is damaged around " + common + ", where it diverges from the log of "
@@ -297,9 +299,12 @@ public final class AppendReceiver {
         checkCaughtUp();
     }
 
-    /// Returns true if this log has every record that this member helped to commit before it restarted. It suffices
-    /// to have persisted the log up to a high watermark in the leader's own term. That covers all earlier terms,
-    /// and the leader stopped counting this member's old acknowledgements before it resumed replication.
+    /// Returns true if this member, which lost the end of its log to corruption, has refetched every committed
+    /// record that it had acknowledged.
+    ///
+    /// That is the case once it has fsynced the log up to a high watermark in the leader's current term, which
+    /// covers all earlier terms. Later commits cannot depend on the lost records, because the leader discarded this
+    /// member's old acknowledgements before it resumed replication.
     private boolean hasAllAcknowledged() {
         return isAligned && parts.local().log().persistedEnd() >= leaderSafeEnd && termBefore(leaderSafeEnd) == term;
     }
@@ -374,9 +379,8 @@ public final class AppendReceiver {
         context.deleteReplica();
     }
 
-    /// Returns true if a snapshot that starts at `at` is obsolete because the committed part of this log already
-    /// contains that point. This happens if in-flight records arrive after this member has reported its log to the
-    /// leader.
+    /// Returns true if a received snapshot is obsolete, because this log has already committed past the snapshot's
+    /// starting point. This happens if delayed records arrive after the leader has decided to send the snapshot.
     private boolean isOvertaken(LogPoint at) throws IOException {
         var log = parts.local().log();
         boolean isHeld = at.position() >= log.startPosition()

@@ -42,8 +42,8 @@ public final class FollowerRole implements ReplicaRole {
     private @Nullable FollowerReplicator donation;
     private long donatedLink;
 
-    /// Creates the follower role for `term`. `opener` is the only member that may open that term; empty if it is
-    /// unknown or this member, or if the term is 0.
+    /// Creates the follower role for `term`. `opener` is the term's leader, or the member that is being promoted in
+    /// it; empty if no other member is known to have that role.
     public FollowerRole(
             long term, Optional<NodeId> opener, ReplicationMode mode, MemberParts parts, ReplicaContext context) {
         this.term = term;

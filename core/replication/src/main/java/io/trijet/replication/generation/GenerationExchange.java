@@ -35,8 +35,8 @@ public final class GenerationExchange {
     private long reportedNanos;
     private final SortedMap<NodeId, Conflict> conflicts = new TreeMap<>();
 
-    /// Another member's generation (the log history started by a forced recovery) that this member cannot adopt,
-    /// because it conflicts with the local one or because the disk is full.
+    /// A forced recovery that another member has reported, but that this member cannot join. Either this member
+    /// took part in a conflicting recovery (`isRival`), or its disk is full.
     private record Conflict(Generation generation, boolean isRival, long lastContactNanos) {}
 
     public GenerationExchange(Membership membership, MemberParts parts, GenerationStore store) {
@@ -79,7 +79,8 @@ public final class GenerationExchange {
         parts.channel().send(member, new MemberMessage.GenerationReport(term, store.state()));
     }
 
-    /// Returns why this member must not participate, and the remedy; an empty string if there is no conflict.
+    /// Returns an error message, with the remedy, if this member cannot join another member's forced recovery and
+    /// therefore must not vote or serve requests. Returns an empty string otherwise.
     public String conflict() {
         if (conflicts.isEmpty()) return "";
         var rivals = rivals().keySet();
@@ -90,7 +91,8 @@ public final class GenerationExchange {
                         + " choose which to keep with 'trijet recover --keep NODE'";
     }
 
-    /// Returns the members that recently reported a generation (log history) from a conflicting forced recovery.
+    /// Returns the members that recently reported a forced recovery that conflicts with this member's, each with
+    /// its generation (log history).
     public SortedMap<NodeId, Generation> rivals() {
         var rivals = new TreeMap<NodeId, Generation>();
         conflicts.forEach((member, conflict) -> {

@@ -23,13 +23,14 @@ import java.util.OptionalLong;
 ///  generation file:  version 1, founded here 1, `GenerationState`
 /// ```
 public final class GenerationStore {
-    /// How long consumers are still checked for offsets that a forced recovery invalidated, counted from when all
-    /// voters are back in the shard. Clients that were partitioned together with a voter have reconnected by then.
+    /// How long the broker keeps checking consumer offsets after a forced recovery, which may have discarded
+    /// messages that consumers had read. The period starts once all voters have rejoined. It gives clients that
+    /// were partitioned together with a voter time to reconnect.
     public static final long CHECK_NANOS = Duration.ofMinutes(15).toNanos();
 
-    /// The margin for comparing the remaining time of the consumer offset checks after a forced recovery. Another
-    /// member's value extends the local one only if it is larger by this margin; smaller differences are network
-    /// delay.
+    /// The tolerance for network delay when members compare timers. After a forced recovery, each member checks
+    /// consumer offsets for a limited time, and reports how much of it is left. A member extends its own timer only
+    /// if a reported one is longer by more than this.
     private static final long SLACK_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final String FILE = "generation";
@@ -77,8 +78,8 @@ public final class GenerationStore {
         return stored.isRestored();
     }
 
-    /// Returns the log position from which consumers may have read messages that a forced recovery discarded; empty
-    /// unless consumer offsets are currently being checked for that.
+    /// Returns the log position from which a forced recovery may have discarded messages that consumers had already
+    /// read. Present only during the period after a recovery in which the broker checks consumer offsets.
     public OptionalLong checkedFrom() {
         return stored.checkNanos() > 0 ? OptionalLong.of(stored.checkFrom()) : OptionalLong.empty();
     }
@@ -97,9 +98,11 @@ public final class GenerationStore {
         return (file.value().isPresent() && disk.writesInPlace()) || disk.usableBytes() >= ROOM_BYTES;
     }
 
-    /// Stores a newer generation (the log history started by a forced recovery). If `checkFrom` is present, starts
-    /// a period in which consumers are checked for stale offsets from that log position on; otherwise leaves the
-    /// checks unchanged. Durable on return.
+    /// Stores the generation (log history) that a new forced recovery has started. Durable on return.
+    ///
+    /// - `foundsIt`: true if this member performed the recovery.
+    /// - `checkFrom`: the log position from which consumers may have read discarded messages; if present, the
+    ///   period of consumer offset checks restarts.
     public void enter(Generation newer, boolean foundsIt, OptionalLong checkFrom) throws IOException {
         isFounder = foundsIt;
         var next = new GenerationState(newer, false, stored.checkFrom(), stored.checkNanos());

@@ -24,8 +24,8 @@ public sealed interface CommitRule {
             return local;
         }
 
-        /// Returns the number of all followers: none should lag, because records that they lack would be lost if
-        /// the leader failed.
+        /// Returns the full follower count, so that no follower's replication is delayed. Commits do not wait
+        /// for followers in this mode, so any record that they lack would be lost with the leader.
         @Override
         public int needed(int followers) {
             return followers;

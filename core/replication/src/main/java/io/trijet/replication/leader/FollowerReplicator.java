@@ -83,8 +83,8 @@ public final class FollowerReplicator {
         }
     }
 
-    /// Creates a replicator. `givenLink` is the link (session id) that the receiver requested; if it is empty, each
-    /// session gets a new one.
+    /// Creates a replicator. `givenLink` is the session id to use if the receiver has requested one; otherwise each
+    /// session gets a new id.
     public FollowerReplicator(NodeId to, long term, MemberParts parts, ReplicaContext context, OptionalLong givenLink) {
         this.to = to;
         this.term = term;
@@ -329,8 +329,8 @@ public final class FollowerReplicator {
         ship(now);
     }
 
-    /// Returns true if the follower's position counts toward the safe end (high watermark): it is reachable and
-    /// aligned, and reports that it has lost no data.
+    /// Returns true if the follower counts toward the high watermark: it is reachable, is receiving this leader's
+    /// log, and reports that it has lost no data.
     boolean counts() {
         return progress instanceof Streaming(var stream) && stream.confirms() && context.isReachable(to);
     }
@@ -361,9 +361,9 @@ public final class FollowerReplicator {
         return progress instanceof Streaming(var stream) && stream.confirms();
     }
 
-    /// Returns true if a follower with a replaced data directory has persisted everything that its old directory
-    /// may have acknowledged. That is the log as of the start of this replication session, when the old directory
-    /// was already gone. Later records are not required, because writes may never pause.
+    /// Returns true if a follower whose disk was replaced has recovered every record that it may have acknowledged
+    /// before. It needs the log only as of the start of this replication session, because the old disk was gone by
+    /// then. Requiring the current log end could take forever under continuous writes.
     public boolean hasAllOwed() {
         return progress instanceof Streaming(var stream)
                 && stream.onDisk() >= logEndAtStreamStart

@@ -117,9 +117,9 @@ public final class LeaderRole implements ReplicaRole {
         return rule instanceof CommitRule.Copied;
     }
 
-    /// Schedules sending the high watermark to the followers, once at the end of the event loop iteration, when all
-    /// of the iteration's appends are known. A follower that outlives this leader can then serve the acknowledged
-    /// messages.
+    /// Schedules sending the new high watermark to the followers, so that they can serve the acknowledged messages
+    /// even if this leader fails. The send is deferred to the end of the event loop iteration, because a new append
+    /// may carry the value anyway.
     private void reportSoon() {
         if (isReportingDue) return;
         isReportingDue = true;
@@ -224,7 +224,8 @@ public final class LeaderRole implements ReplicaRole {
         awaited.releaseAll();
     }
 
-    /// Runs `then` once every live member serves up to `position`, at the latest after the configured wait.
+    /// Runs the callback once the log up to `position` is readable on every live member, or after the configured
+    /// timeout.
     public void whenServed(long position, Runnable then) {
         long deadline = parts.clock().nanos() + parts.config().pace().served().toNanos();
         awaited.add(position, deadline, then);
@@ -245,7 +246,8 @@ public final class LeaderRole implements ReplicaRole {
         awaited.release(served, parts.clock().nanos());
     }
 
-    /// Returns the lowest position that a replica needs, limited by `retainedBytes`.
+    /// Returns the lowest log position that a follower still needs. At most `retainedBytes` of the log are kept for
+    /// a lagging follower.
     public long lowestNeeded() {
         long end = parts.local().log().end();
         long lowest = parts.local().safeEnd();

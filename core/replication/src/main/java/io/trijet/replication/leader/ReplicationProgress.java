@@ -20,8 +20,8 @@ import java.util.Optional;
 /// chunk.
 final class ReplicationProgress {
     private static final MemorySegment NOTHING = MemorySegment.ofArray(new byte[0]);
-    /// The divisor for the load threshold: replication is under load if a batch is at least the chunk size divided
-    /// by this value.
+    /// Sets the threshold for high load, which is reached when a batch has at least `chunkBytes / PARTS_OF_A_CHUNK`
+    /// bytes.
     private static final int PARTS_OF_A_CHUNK = 64;
 
     private final NodeId to;
@@ -120,8 +120,8 @@ final class ReplicationProgress {
     }
 
     /// Returns true if unsent records should wait to form a larger batch, which lowers the cost per message at both
-    /// ends. They wait for the leader's next fsync, and while two batches are in flight: the follower fsyncs one
-    /// while the next is queued. A full chunk is always sent.
+    /// ends. Records wait while the leader defers its own fsync, while two batches are in flight (one being
+    /// fsynced, one queued), or while the follower is allowed to lag. A full chunk never waits.
     private boolean isBatching(long nowNanos) {
         boolean isBusy =
                 onDisk < shipmentBeforeEnd || parts.local().isGathered(next.position()) || isHeldBack(nowNanos);
@@ -138,9 +138,9 @@ final class ReplicationProgress {
         trails = newTrails;
     }
 
-    /// Returns true if unsent records are deliberately delayed until `heldUntil`, because the follower is throttled
-    /// or no commit waits for it. The latter applies only under load, so that otherwise a change of topics or users
-    /// reaches all members immediately.
+    /// Returns true if sending to this follower is deliberately delayed until `heldUntil`. This happens if its
+    /// catch-up is throttled, or if load is high and commits do not need this follower. Under low load there is no
+    /// such delay, so that metadata changes reach all members immediately.
     boolean isHeldBack(long nowNanos) {
         if (nowNanos < throttle.pausedUntil()) return unsent() > 0;
         boolean isUnderLoad = shippedBytes >= shipping.chunkBytes() / PARTS_OF_A_CHUNK;

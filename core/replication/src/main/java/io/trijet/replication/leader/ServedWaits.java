@@ -31,8 +31,8 @@ final class ServedWaits {
         return waits.isEmpty();
     }
 
-    /// Completes the waits that have timed out or are covered by `served`, the position that every live member
-    /// serves.
+    /// Completes the waits that have timed out, or whose data is now readable on every live member. `served` is the
+    /// lowest high watermark among those members.
     void release(long served, long nowNanos) {
         for (var oldest = waits.peek(); oldest != null; oldest = waits.peek()) {
             boolean isOver = oldest.position <= served || oldest.deadlineNanos - nowNanos <= 0;

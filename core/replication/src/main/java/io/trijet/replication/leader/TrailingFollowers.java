@@ -11,8 +11,7 @@ import java.util.Comparator;
 ///
 /// Owned by the shard's lane.
 final class TrailingFollowers {
-    /// The maximum time after an append for which new records are withheld from a follower that no commit waits
-    /// for.
+    /// The maximum interval between batches sent to a follower that is not needed for commits.
     static final long INTERVAL_NANOS = Duration.ofMillis(20).toNanos();
     /// How long all followers receive records without delay after a commit was late.
     private static final long SUSPENSION_NANOS = Duration.ofSeconds(1).toNanos();
@@ -24,8 +23,8 @@ final class TrailingFollowers {
     private long suspendedUntil;
     private boolean isChosen;
 
-    /// Creates an instance over a live view of the `followers`. `rule` determines how many of them an
-    /// acknowledgement waits for; in a tie, the first ones are chosen.
+    /// Creates an instance over a live view of the followers. `rule` determines how many followers a commit needs.
+    /// Among equally advanced followers, the last ones in the collection are allowed to lag.
     TrailingFollowers(Collection<FollowerReplicator> followers, CommitRule rule) {
         this.followers = followers;
         this.rule = rule;

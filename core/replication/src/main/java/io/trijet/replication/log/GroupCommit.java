@@ -44,8 +44,8 @@ final class GroupCommit {
     /// The timer of the deferred fsync; null if none is deferred.
     private @Nullable Timer timer;
 
-    /// Creates a group commit that calls `whenGathered` whenever a delay has elapsed and the deferred fsync has
-    /// started.
+    /// Creates a group commit. `whenGathered` is called each time a deferred fsync starts because its delay has
+    /// elapsed.
     GroupCommit(
             Log log,
             Lane lane,

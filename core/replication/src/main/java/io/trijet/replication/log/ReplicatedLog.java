@@ -169,8 +169,8 @@ public final class ReplicatedLog {
         return isSuperseded() ? 0 : safeEnd;
     }
 
-    /// Returns true after a forced recovery by another member, until this log is known to be a prefix of a
-    /// leader's.
+    /// Returns true if this log may contain records that another member's forced recovery has discarded. This lasts
+    /// until the log has been reconciled with a leader's.
     public boolean isSuperseded() {
         return sharedEnd.isPresent();
     }
@@ -194,8 +194,9 @@ public final class ReplicatedLog {
         sharedEnd = OptionalLong.empty();
     }
 
-    /// Saves the records that a forced recovery may have dropped to `diverged/`, before the whole log is discarded.
-    /// Returns false if this must wait for readers (`mustWaitForReaders`) or for disk space.
+    /// Called before the whole log is discarded. If it has records that a forced recovery may have dropped from the
+    /// cluster, saves them in `diverged/`. Returns false if the caller must retry, because the disk is full or
+    /// those records are still being sent to clients.
     public boolean keepUnshared() throws IOException {
         long from = Math.max(sharedEnd.orElse(Long.MAX_VALUE), log.startPosition());
         if (from >= log.end()) return true;
@@ -209,9 +210,9 @@ public final class ReplicatedLog {
         return true;
     }
 
-    /// Returns true while a truncation at `position` would overwrite a response that is still being sent to a
-    /// client; the leader retries. Responses hold only committed records, so a truncation at or above the safe end
-    /// never waits.
+    /// Returns true if a truncation at `position` must be postponed, because records above it are still being sent
+    /// to a client directly from the log. The leader then retries. Clients read only committed records, so a
+    /// truncation at or above the high watermark never waits.
     public boolean mustWaitForReaders(long position) {
         boolean mustWait = !log.recallViews(position);
         if (mustWait) meter.add(ReplicationMetric.CUTS_PUT_OFF, 1);
@@ -303,7 +304,7 @@ public final class ReplicatedLog {
         listener().safe(end);
     }
 
-    /// Adds a vote that has been persisted to the leadership history.
+    /// Adds a vote to the leadership history. Called after the vote has been persisted.
     public void voted(long term, NodeId candidate) {
         history.voted(term, candidate);
     }
@@ -312,7 +313,8 @@ public final class ReplicatedLog {
         history.handedOver(term, to, why);
     }
 
-    /// Returns true if this member has caught up with a leader, or has been the leader, since it started.
+    /// Returns true if this member has caught up with a leader, or has been the leader, since startup. Another
+    /// member's forced recovery resets this flag.
     public boolean hasCaughtUp() {
         return hasCaughtUp;
     }

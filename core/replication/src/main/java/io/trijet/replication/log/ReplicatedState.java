@@ -47,8 +47,8 @@ public final class ReplicatedState {
         installing.applyIfReady();
     }
 
-    /// Called whenever the safe end (high watermark) is saved periodically. Deletes the stored snapshot if it is no
-    /// longer needed.
+    /// Deletes the stored snapshot if it is no longer needed. Called after each periodic save of the high
+    /// watermark.
     void marked() throws IOException {
         installing.deleteIfObsolete();
     }
@@ -85,8 +85,8 @@ public final class ReplicatedState {
                 && latest.get().position() <= position;
     }
 
-    /// Returns false while this member still has to receive the broker state from a leader, or kept messages (those
-    /// retained beyond the commit log) from any member.
+    /// Returns true if the broker's state is complete. It is incomplete while this member waits for a snapshot, or
+    /// is still fetching older messages that are retained outside the commit log.
     public boolean isAvailable() {
         return isAvailable && !kept.isIncomplete();
     }
@@ -112,10 +112,13 @@ public final class ReplicatedState {
         owner.listener().emptied(log.startPosition());
     }
 
-    /// Deletes the unreadable log below `first`, where another member's log starts. `KeptFetch` then fetches the
-    /// messages of that range that have a longer retention, which needs no leader. If the broker cannot retain its
-    /// state, a leader must send a snapshot. Returns false if nothing was deleted, for example because a snapshot
-    /// is being installed or `first` is above the high watermark.
+    /// Deletes the log below the given point, to get rid of a corrupt range that retention has already deleted on
+    /// other members. Returns false if nothing was deleted, for example because a snapshot is being installed or
+    /// the point is above the high watermark.
+    ///
+    /// If the deleted part held messages with a longer retention, `KeptFetch` refetches them, even without a
+    /// leader. If the broker's state depended on that part, the state is discarded and a leader must send a
+    /// snapshot.
     public boolean deleteBelow(LogPoint first) throws IOException {
         if (first.position() > owner.safeEnd() || installing.isInProgress()) return false;
         // Delete the stored snapshot first: resuming its install after a restart would reset the log.

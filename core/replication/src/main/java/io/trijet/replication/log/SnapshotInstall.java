@@ -37,12 +37,12 @@ public final class SnapshotInstall {
 
     /// Receives the steps of a snapshot install.
     public interface Listener {
-        /// Called before the log is reset to `position`. All metadata on disk must then be valid for both the
-        /// old and the new log.
+        /// Called before the log is reset to `position`. The listener must make its metadata on disk valid for
+        /// both the old and the new log, because a crash can leave either.
         void beforeReset(long position) throws IOException;
 
-        /// Called when the broker state becomes unavailable. If `isKept`, the log is unchanged; otherwise it is
-        /// empty and starts at `begin`.
+        /// Called when the broker state becomes unavailable until the snapshot is applied. The log starts at
+        /// `begin`. `isKept` is true if the log was left unchanged rather than reset.
         void awaitsState(LogPoint begin, boolean isKept);
 
         /// Continues decoding the state, and returns true when done. See `Replication.Listener.load`.
@@ -73,8 +73,8 @@ public final class SnapshotInstall {
         return loading.isPresent();
     }
 
-    /// Starts installing a snapshot. Keeps the log if it ends where the leader continues; otherwise resets it to
-    /// that point.
+    /// Starts installing a snapshot. Keeps the local log if it ends exactly where replication will resume;
+    /// otherwise replaces it with an empty log that starts there.
     public void adopt(HardStateStore.Snapshot snapshot) throws IOException {
         boolean isKept = log.lastPoint().equals(snapshot.at());
         logger.warn(

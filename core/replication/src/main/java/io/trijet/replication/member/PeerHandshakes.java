@@ -81,8 +81,8 @@ public final class PeerHandshakes {
                 .max(Comparator.comparingLong(LogPoint::position));
     }
 
-    /// Returns the highest log start among the other members (`raft`). The records below it are no longer needed: a
-    /// leader committed that decision before any member deleted them.
+    /// Returns the highest log start among the other members (`raft`). This member may delete the records below it
+    /// too, because a member deletes records only after a leader has committed their deletion.
     public Optional<LogPoint> furthestStart() {
         return received.values().stream()
                 .filter(hello -> hello.identity().mode() == ReplicationMode.RAFT)
@@ -127,8 +127,8 @@ public final class PeerHandshakes {
         return new Hello(remembered.term(), nonce, isAnswer, channel.identity(), state);
     }
 
-    /// Records a member's handshake. A member that lost its disk recovers its term this way: once it has adopted
-    /// the terms of all other members since startup, it knows every term that it may have accepted before the loss.
+    /// Records a member's handshake, and notes whether it responds to a request from this process. A member that
+    /// lost its disk needs such a response from all others, because only they know the terms that it had accepted.
     public void received(NodeId from, Hello hello) throws IOException {
         received.put(from, hello);
         boolean isOurs = hello.isResponse() && hello.link() > firstNonce && hello.link() <= lastNonce;
@@ -138,8 +138,9 @@ public final class PeerHandshakes {
             store.save(remembered.withLossy(hello.state().lossy()));
     }
 
-    /// Lets a member that lost data count toward a quorum again, once all others have responded and it has
-    /// refetched the committed records. Any earlier, a leader promotion might rely on this incomplete replica.
+    /// Lets this member count toward a quorum again after it lost data, once all other members have responded and
+    /// it has refetched the committed records. If it counted earlier, a new leader might rely on its incomplete log
+    /// and lose messages.
     public void confirmIfAllResponded() throws IOException {
         if (store.remembered().isConfirmed() || !unanswered().isEmpty()) return;
         if (local.progress() >= furthestSafeEnd()) store.save(store.remembered().confirmed());
@@ -153,8 +154,8 @@ public final class PeerHandshakes {
                 .orElse(0);
     }
 
-    /// Returns the members that must still respond before this member counts toward a quorum; empty if it already
-    /// does.
+    /// Returns the members to send handshakes to while this member is recovering from data loss: those that have
+    /// not responded or, once all have, all of them. Returns an empty list if this member is not recovering.
     public List<NodeId> missing() {
         if (store.remembered().isConfirmed()) return List.of();
         var unanswered = unanswered();

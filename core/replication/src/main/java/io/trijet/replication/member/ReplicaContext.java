@@ -36,7 +36,8 @@ public interface ReplicaContext {
     /// Returns false if the failure detector considers the member DOWN.
     boolean isReachable(NodeId member);
 
-    /// Returns true if this member counts toward a quorum: it has lost no hard state, and its log is intact.
+    /// Returns true if this member counts toward a quorum: it has lost no hard state, and its log and broker state
+    /// are intact.
     boolean confirms();
 
     /// Called when this member's role or its known leader may have changed.

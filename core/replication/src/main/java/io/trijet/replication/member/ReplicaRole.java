@@ -30,7 +30,7 @@ public interface ReplicaRole extends ReplicatedLog.Pass {
     /// Called when the failure detector reports a change of the member's health.
     void healthChanged(NodeId member) throws IOException;
 
-    /// Called when members are added or removed, with all members except this one.
+    /// Called when members are added or removed. `others` is the new member list without this member.
     default void membersChanged(List<NodeId> others) throws IOException {}
 
     /// Called when another role replaces this one.

@@ -42,7 +42,8 @@ final class CurrentRole {
         return role;
     }
 
-    /// Appends the record that opens `term`. The member leads once `lead` is called.
+    /// Appends the first record of `term`, and switches to the leader role. Replication and client writes start
+    /// only when `lead` is called.
     LeaderRole openTerm(long term, CommitRule rule, String why) throws IOException {
         assert term == parts.store().remembered().term()
                 : "opens term " + term + " with " + parts.store().remembered();

@@ -191,8 +191,8 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         else otherwise.run();
     }
 
-    /// Logs an error if corrupt records exist only on this leader. An operator must choose a new leader, because no
-    /// other member can know whether those records may be discarded.
+    /// Logs an error if this leader's log has corrupt records that no follower has received. An operator must then
+    /// promote another member, because the followers cannot know whether those records may be discarded.
     private void reportDamage() {
         boolean isDamaged = isOnlyCopyDamaged();
         if (isDamaged && !hasReportedDamage)

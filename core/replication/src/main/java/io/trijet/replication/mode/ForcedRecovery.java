@@ -98,8 +98,8 @@ final class ForcedRecovery {
                 exchange.conflict());
     }
 
-    /// Returns the points at which forced recoveries began a new log history, as long as consumers are still
-    /// checked for offsets that they invalidated.
+    /// Returns the points at which recent forced recoveries may have discarded records. A recovery is included only
+    /// while the broker still checks consumer offsets for its effects.
     List<Fork> forks() {
         long from = store.checkedFrom().orElse(Long.MAX_VALUE);
         return store.generation().foundings().stream()
@@ -155,9 +155,9 @@ final class ForcedRecovery {
         }
     }
 
-    /// Adopts another member's newer forced recovery. If the local high watermark is beyond the point where the
-    /// logs diverge, starts checking consumers for stale offsets. They may have received the discarded records,
-    /// even if the recovering member assumed that nothing was lost.
+    /// Joins a forced recovery that another member has performed. If the recovery discards local records that may
+    /// have been committed, consumers may already have read them, so this starts checking consumer offsets. It does
+    /// so even if the other member assumed that nothing was lost.
     private void join(NodeId from, GenerationState reported) throws IOException {
         var newer = reported.generation();
         long fork = newer.forkAfter(local.log().lastPoint().term());

@@ -49,8 +49,8 @@ final class LaneHeartbeat {
         parts.lane().at(next, () -> beat(next));
     }
 
-    /// Reports the lane as lagging after two consecutive late heartbeats. A single one usually means that the whole
-    /// process was paused and has resumed.
+    /// Reports the lane (single-threaded executor) as lagging after two consecutive late heartbeats. A single late
+    /// heartbeat usually means only that the whole process was paused.
     private void watchLane(long lateNanos) {
         detector.laneLags().report(source, lateNanos);
         boolean isLate = lateNanos >= parts.config().pace().stall().toNanos();

@@ -26,8 +26,8 @@ final class LeadershipHandover {
     /// The interval between transfer attempts by a leader that is no longer a voter.
     private static final long LEAVE_PAUSE_NANOS = 1_000_000_000L;
 
-    /// The reasons for an automatic transfer, most urgent first. `successor` names a target if this member is no
-    /// longer a voter.
+    /// The policies that can trigger an automatic leadership transfer, most urgent first. `successor` chooses the
+    /// next leader if this member is no longer a voter.
     record Policies(
             Function<LeaderRole, Optional<NodeId>> successor,
             PreferredLeaderPolicy preferred,

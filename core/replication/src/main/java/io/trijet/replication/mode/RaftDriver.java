@@ -108,14 +108,15 @@ final class RaftDriver {
         return core.role() instanceof RaftRole.Leader;
     }
 
-    /// Returns the recently active leader, as of the current time. See `Consensus.workingLeader`.
+    /// Returns the leader's member number if there is recent proof that it is alive; otherwise empty. See
+    /// `Consensus.workingLeader`.
     OptionalInt workingLeader() throws IOException {
         step(new Event.Persisted(local.progress()));
         return core.workingLeader();
     }
 
-    /// Returns true if leadership is stable: recently no leader was replaced early, and no member was silent for
-    /// long.
+    /// Returns true if leadership has recently been stable: no leader was replaced soon after its election, and no
+    /// member was unresponsive for long.
     boolean isStable() {
         return core.isStable(clock.nanos());
     }
@@ -173,8 +174,8 @@ final class RaftDriver {
         step(new Event.Configured(configurations.voting()));
     }
 
-    /// Appends the leader's next configuration in a change to `wanted`, if one is due. Returns true if it appended
-    /// one.
+    /// Appends the next configuration record of a membership change toward the given voters, if one is due. Returns
+    /// true if it appended one.
     boolean changeVoters(MemberSet wanted) throws IOException {
         var next = core.nextConfiguration(wanted);
         if (next.isEmpty()) return false;

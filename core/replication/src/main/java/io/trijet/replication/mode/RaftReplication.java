@@ -119,7 +119,7 @@ final class RaftReplication extends ReplicatedMember {
     // ---- Periodic work
 
     /// Updates whether this member is eligible to vote and lead. It is ineligible if it may have lost state, has a
-    /// corrupt log, is stalled or is draining.
+    /// corrupt log, is stalled or shutting down, cannot save a vote, or cannot join a forced recovery.
     private void updateEligibility() throws IOException {
         var status = recovery.status();
         raft.zones(status.waivesZones() ? List.of() : sites.acknowledgingZones());

@@ -143,8 +143,8 @@ abstract class ReplicatedMember
     /// Handles an election, promotion or replication message.
     abstract void onMessage(NodeId from, MemberMessage message) throws IOException;
 
-    /// Called when this data directory is found to be rolled back, so that it has lost its later votes and
-    /// acknowledged records.
+    /// Called when this data directory gets a new id and stops counting toward a quorum, for example because it was
+    /// found to be restored from an older copy.
     void onRollback() throws IOException {}
 
     /// Handles the committed voting configuration that another member has reported.
@@ -198,7 +198,7 @@ abstract class ReplicatedMember
         return drain.isPresent();
     }
 
-    /// Returns false while this member's disk is stalled or its lane is lagging.
+    /// Returns false while this member's disk is stalled or its lane (single-threaded executor) is lagging.
     boolean keepsUp() {
         return local.trouble().isEmpty() && !heartbeat.isLagging();
     }

@@ -19,8 +19,8 @@ import java.util.List;
 public final class ReplicationFactory {
     private ReplicationFactory() {}
 
-    /// Loads the member's hard state, records a new process run, and returns the replication for `mode`. Nothing is
-    /// sent before `start`, which the shard's lane calls.
+    /// Loads the member's hard state, records this startup on disk, and creates the replication for `mode`. Nothing
+    /// is sent until `Replication.start` is called on the shard's lane.
     public static Replication open(ReplicationMode mode, ReplicationParts parts) throws IOException {
         int members = parts.membership().members().size();
         check(mode, members);
@@ -32,8 +32,9 @@ public final class ReplicationFactory {
         };
     }
 
-    /// Returns the current id of a member's data directory, which differs from `formatted` after a rollback was
-    /// detected. `memory` is the directory of the hard state.
+    /// Returns the current id of a member's data directory. This is the original id, `formatted`, unless a new one
+    /// was assigned, for example after a rollback or a forced recovery. `memory` is the directory of the hard
+    /// state.
     public static String directoryId(Disk memory, String formatted) throws IOException {
         return RunHistory.directoryIdIn(memory).orElse(formatted);
     }
@@ -56,7 +57,8 @@ public final class ReplicationFactory {
         ForkStore.write(memory, new Fork(Fork.Cause.RESTORE, term + 1, end));
     }
 
-    /// Records, for a new member, that its empty cluster replaces a lost one. Durable on return.
+    /// Records in a new member's directory that its cluster is an empty replacement for a lost cluster. Durable on
+    /// return.
     public static void beginRebuilt(Disk memory) throws IOException {
         ForkStore.write(memory, new Fork(Fork.Cause.REBUILD, 1, 0));
     }

@@ -8,9 +8,10 @@ public final class PromiseRule {
     private PromiseRule() {}
 
     /// Returns true if this member should accept the requested term, and thereby promise to reject older ones.
-    /// `known` is the highest term known locally. A restarted leader's request is granted only if `known` does not
-    /// exceed the highest term that the leader knew (`from`). An operator's promotion is granted for any higher
-    /// term.
+    /// `known` is the highest term known locally.
+    ///
+    /// An operator's promotion is accepted for any higher term. A restarted leader is accepted only if it has not
+    /// missed a term that this member knows. A repeated request is always accepted.
     public static boolean grants(long known, MemberMessage.OpenTerm request) {
         boolean isRepeated = request.term() == known;
         if (isRepeated) return true;

@@ -23,10 +23,12 @@ public final class PromotionRule {
         OPERATOR_ACCEPTING_LOSS
     }
 
-    /// The inputs of a promotion decision. `missing` are the members that did not respond or may have lost data, in
-    /// configured order. `isLeaderHere` is true if the leader of the highest known term is this member or has
-    /// responded. `isOver` is true once every member has responded or is DOWN, or the timeout has expired. `others`
-    /// is the number of other members.
+    /// The inputs of a promotion decision.
+    ///
+    /// - `others`: the number of other members.
+    /// - `missing`: the members that did not respond or may have lost data, in configured order.
+    /// - `isLeaderHere`: true if the leader of the highest known term is this member or has responded.
+    /// - `isOver`: true once every member has responded or is DOWN, or the timeout has expired.
     public record Facts(
             ReplicationMode mode, Cause cause, int others, List<NodeId> missing, boolean isLeaderHere, boolean isOver) {
         public Facts {

@@ -78,7 +78,8 @@ public final class TermTakeover implements ReplicaRole {
     /// The promotion has succeeded or was rejected.
     private record Done() implements Phase {}
 
-    /// The last progress in fetching the tail: the log's new end, and when it was reached.
+    /// The end of the local log and the time at which it last grew, used to detect a stalled fetch of missing
+    /// records.
     private static final class Moved {
         long end;
         long nanos;
@@ -126,8 +127,8 @@ public final class TermTakeover implements ReplicaRole {
         evaluateSurvey();
     }
 
-    /// Called after the higher term `known` was received and saved. Returns true if the promotion continues with a
-    /// term above it.
+    /// Called after this member has learned of a higher term and saved it. Returns true if the promotion continues
+    /// with an even higher term.
     public boolean onHigherTerm(long known) throws IOException {
         if (cause == Cause.RESTART) return false;
         if (!(phase instanceof Surveying)) requestPromises(known);
@@ -298,8 +299,8 @@ public final class TermTakeover implements ReplicaRole {
         outcome.accept(new PromoteOutcome.Promoted(term, lost, lost));
     }
 
-    /// Returns true if the leader of the log's last term is this member or has responded; false if it responded
-    /// with a new disk.
+    /// Returns true if the leader that wrote the log's last record takes part in this promotion: it is this member,
+    /// or it has responded and has not lost its disk.
     private boolean isLastWriterHere() {
         long last = parts.local().log().lastPoint().term();
         return parts.store().remembered().opened() >= last

@@ -38,8 +38,8 @@ public final class KeptFetch {
     private static final int PAUSE_HEARTBEATS = 10;
     /// The minimum backoff, in heartbeats, before a corrupt file that no member could provide is requested again.
     private static final int BACKOFF_HEARTBEATS = 20;
-    /// The number of heartbeats after which files fetched for a repair are deleted if the corrupt file could not be
-    /// rewritten, for example on a full disk.
+    /// The timeout, in heartbeats, for rewriting a corrupt file from fetched copies. If the rewrite stays blocked,
+    /// for example by a full disk, the repair moves on so that the copies are eventually deleted.
     private static final int REWRITE_HEARTBEATS = 6000;
 
     private static final NodeId NOBODY = new NodeId("none");
@@ -55,12 +55,12 @@ public final class KeptFetch {
 
     /// Why files are fetched.
     private enum Goal {
-        /// This replica is new, and fetches all files.
+        /// All files are fetched, because this replica is new or has skipped part of the log.
         ALL,
-        /// The log has lost a record that must be retained beyond the log. Another member's files of retained
-        /// messages are fetched, up to the file that contains the record.
+        /// A record became unreadable in the commit log before it was copied to the long-retention files.
+        /// Another member's files are fetched instead, up to the one that contains the record.
         RECORD,
-        /// A file is damaged: the files that overlap it are fetched as copies to repair it from.
+        /// A local file is corrupt. Another member's files for the same log range are fetched to repair it.
         FILE
     }
 
@@ -81,13 +81,15 @@ public final class KeptFetch {
         boolean isFullReported;
         /// The end position of the files that a repair has received from the current member.
         long takenTo;
-        /// Whether requests use the log's first record to prove that both members share a history. Set if the
-        /// queried member could not verify the usual proof, the last record retained beyond the log.
+        /// Whether requests carry the checksum of the commit log's first record, instead of the last record in
+        /// the long-retention files. The other member compares this checksum to verify that both have the same
+        /// log. Set as a fallback after an empty response.
         boolean isProvenByLog;
-        /// Whether the copies have arrived, and the corrupt file is being rewritten.
+        /// Whether the corrupt file is being rewritten from the data that another member has sent.
         boolean isRewriting;
         boolean hasTransferred;
-        /// The position from which the local files may belong to a diverged history. Used only for `ALL`.
+        /// The log position from which the local files must be refetched, because they may have diverged from
+        /// the other members' files. Used only when fetching all files.
         long provenTo = Long.MAX_VALUE;
 
         Fetch(Goal goal, Damaged range) {
@@ -137,8 +139,8 @@ public final class KeptFetch {
         return fetch.isRewriting ? kept.needsCopies(fetch.range) : !context.isReachable(fetch.source);
     }
 
-    /// Returns the most urgent fetch, or null. A lost record takes priority over corrupt files, because it blocks
-    /// the deletion of the log.
+    /// Returns the most urgent fetch, or null if none is needed. An unreadable commit log record takes priority
+    /// over corrupt files, because retention cannot delete old log segments until that record is recovered.
     private @Nullable Fetch next(long nowNanos) {
         if (kept.isIncomplete()) return all();
         if (!parts.local().state().isAvailable()) return null;
@@ -155,9 +157,9 @@ public final class KeptFetch {
                 .orElse(null);
     }
 
-    /// Creates the fetch of all messages retained beyond the commit log. The last such record held locally proves
-    /// that the members share a history only up to that record. If a failover may have lost data, the histories may
-    /// diverge later within the last file's range, so that range is fetched too.
+    /// Creates a fetch of all missing files of long-retention messages. If a failover may have lost data, the last
+    /// local file is fetched again too. Checksums verify that file only up to its last record, and the logs may
+    /// have diverged after that record.
     private Fetch all() {
         var all = new Fetch(Goal.ALL, new Damaged(0, parts.local().log().startPosition()));
         boolean mayHaveDiverged = parts.channel().identity().mode() == ReplicationMode.ASYNC
@@ -177,8 +179,8 @@ public final class KeptFetch {
         return count * parts.config().pace().heartbeat().toNanos();
     }
 
-    /// Finishes with the current member: rewrites the corrupt file if new copies have arrived, and otherwise tries
-    /// the next member.
+    /// Stops fetching from the current member. If it has sent new data for a corrupt file, starts rewriting that
+    /// file; otherwise tries the next member.
     private void finishMember(Fetch fetch, long nowNanos) throws IOException {
         kept.abortTransfer();
         if (fetch.hasNewCopies()) {
@@ -240,9 +242,9 @@ public final class KeptFetch {
         return version > 0 && version < MemberCodec.WITH_KEPT;
     }
 
-    /// Returns the point from which to request files. Once a new replica's files reach the start of its commit log,
-    /// it requests only a confirmation that they are complete. Later records are in the log anyway, and under load
-    /// new files could appear faster than they are fetched.
+    /// Returns the point from which to request files. A new replica needs files only up to the start of its own
+    /// commit log. Once it has those, it requests no more data, only a confirmation that nothing is missing.
+    /// Otherwise it might never finish, because under load new files can appear faster than they are fetched.
     private KeptPoint requestedPoint(Fetch fetch) {
         var point = point(fetch);
         boolean needsFiles = fetch.isRepair() || point.end() < fetch.range.to();
@@ -280,8 +282,9 @@ public final class KeptFetch {
         }
     }
 
-    /// Handles an empty response to a repair request. Retries once with a different record as proof of a common
-    /// log, because the member's copy of the first may be corrupt; then tries the next member.
+    /// Handles an empty response to a repair request. Each request carries one record's checksum, which the other
+    /// member cannot verify if its own copy of that record is corrupt. So this retries once with a different
+    /// record, and then moves on.
     private void onEmptyResponse(Fetch fetch, long nowNanos) throws IOException {
         if (fetch.isProvenByLog) {
             finishMember(fetch, nowNanos);
@@ -291,9 +294,11 @@ public final class KeptFetch {
         }
     }
 
-    /// Completes the fetch if the member's files, which end at `end`, reach the start of the local log; otherwise
-    /// retries later. They may fall short if the member's log starts earlier, if it is a new replica itself, or if
-    /// the local log was reset to a later position since the request.
+    /// Called when the other member has no more files to send. Completes the fetch if its files reach the start of
+    /// the local commit log, and otherwise retries later.
+    ///
+    /// A gap can remain if that member still has those messages only in its commit log, if it is a new replica
+    /// itself, or if the local log start has advanced since the request.
     private void onEndOfFiles(Fetch fetch, long end, long nowNanos) throws IOException {
         if (end >= parts.local().log().startPosition()) {
             logger.info("broker={} kept messages fetched up to={}", parts.shard(), end);

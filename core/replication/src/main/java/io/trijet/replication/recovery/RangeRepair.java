@@ -32,8 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class RangeRepair {
     private static final Logger logger = LoggerFactory.getLogger(RangeRepair.class);
     private static final int ATTEMPTS_PER_MEMBER = 3;
-    /// The backoff, in heartbeats, before a range that no member could provide is requested again, or a repair is
-    /// repeated.
+    /// The backoff, in heartbeats, before a failed repair of a corrupt range is retried.
     private static final int BACKOFF_HEARTBEATS = 20;
     private static final MemorySegment NOTHING = MemorySegment.ofArray(new byte[0]);
 
@@ -166,9 +165,9 @@ public final class RangeRepair {
         membership.others().forEach(context::sendHello);
     }
 
-    /// Abandons a repair by deleting the log below `kept`, as retention did on the leader. This member cannot apply
-    /// the retention record itself, because it lies after the corruption. Any remainder of the range is detected
-    /// again, and fetched.
+    /// Abandons the repair of a range that retention has deleted on other members, and deletes the local log below
+    /// their log start, `kept`. Normal retention cannot do so here, because the record that orders the deletion
+    /// lies beyond the corruption. Any corruption that remains is detected again and repaired.
     private void giveUp(CorruptRange corruptRange, LogPoint kept) throws IOException {
         if (!parts.local().state().deleteBelow(kept)) return;
         logger.warn(

@@ -45,7 +45,7 @@ public final class RollbackDetector {
     private final TreeSet<NodeId> compared = new TreeSet<>();
     private long reportedNanos;
 
-    /// Notified that this directory has lost state and now has a new directory id.
+    /// A listener that is notified when this data directory has lost state and has been given a new id.
     public interface RollbackListener {
         /// Returns true if this member has lost no vote or acknowledged record, so that it counts toward a
         /// quorum.
@@ -67,9 +67,9 @@ public final class RollbackDetector {
         reportedNanos = parts.clock().nanos();
     }
 
-    /// Returns true if, since startup, the local data directory has been compared with the state that `other`
-    /// remembers of it, so that a lost vote or acknowledgement would have been noticed. Also true if `other` does
-    /// not support this comparison.
+    /// Returns true if this member has completed its rollback check with the given member since startup. The check
+    /// compares the local data directory with that member's last record of it, to reveal lost votes or
+    /// acknowledgements. Also returns true if that member's version has no such check.
     public boolean isCompared(NodeId other) {
         return compared.contains(other) || !supportsReports(other);
     }
@@ -86,8 +86,8 @@ public final class RollbackDetector {
                 + " If the other nodes are permanently lost, stop this node and see 'trijet log accept --help'");
     }
 
-    /// Sends `from` the last known state of that member's data directory, so that it can detect a rollback. Called
-    /// before its handshake is processed further.
+    /// Called when a member's handshake arrives, before it is processed further. Sends the member the state that it
+    /// last reported, so that it can detect whether its data directory has been rolled back since.
     public void onHello(NodeId from) {
         if (supportsReports(from)) report(from);
     }
@@ -181,8 +181,8 @@ public final class RollbackDetector {
         return runs.hasSeen(remembered.run(), remembered.runId()) && hasTerm && hasLog;
     }
 
-    /// Returns true if only a rollback can explain missing committed records: this configuration never loses or
-    /// truncates them, and the log is not damaged.
+    /// Returns true if missing committed records would prove that the data directory was rolled back. That requires
+    /// an undamaged log, and replication and flush modes that never lose committed records.
     private boolean keepsLog() {
         boolean neverLoses = mode == ReplicationMode.RAFT
                 || (mode == ReplicationMode.SYNC && parts.store().remembered().lossy() == 0);

@@ -42,7 +42,8 @@ public final class NodeSite implements Sites {
     private static final int HEARTBEATS_IN_A_ROUND = 5;
     private static final int FRESH_ROUNDS = 4;
 
-    /// The sources of this node's settings and of the racks in the node list. Both are queried on each use.
+    /// The inputs of a `NodeSite`. `settings` supplies this node's settings, and `racks` returns a node's rack from
+    /// the cluster's node list. Both are queried on each use.
     public record Sources(
             NodeId self, Supplier<SiteSettings> settings, Function<NodeId, String> racks, Duration heartbeat) {}
 
@@ -123,8 +124,9 @@ public final class NodeSite implements Sites {
         return detector.all().keySet().stream().anyMatch(reports::isRelaxed);
     }
 
-    /// Allows or disallows this node to acknowledge without a second zone. The change is durable once `failure` is
-    /// called, on the lane, with no error.
+    /// Suspends or restores this node's requirement to store messages in two zones before acknowledging them. The
+    /// callback runs on the `node` lane. It receives an error message, or an empty value once the change is
+    /// durable.
     public void relax(boolean wanted, Consumer<Optional<String>> failure) {
         lane.post(() -> {
             try {

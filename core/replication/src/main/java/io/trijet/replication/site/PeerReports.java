@@ -30,8 +30,8 @@ final class PeerReports implements Network.Receiver {
     private final Supplier<PeerReport.Standing> own;
     private final BooleanSupplier reportsRelaxed;
     private final Map<NodeId, Peer> connected = new TreeMap<>();
-    /// The zone of each member. Retained after a disconnect, like the maps below, because it matters most during a
-    /// zone outage.
+    /// The zone of each member. Entries in this map and the next two survive a disconnect, because they are needed
+    /// most when a zone is unreachable.
     private final Map<NodeId, String> zones = new ConcurrentHashMap<>();
     private final Map<NodeId, Boolean> relaxed = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> shortestTrips = new HashMap<>();

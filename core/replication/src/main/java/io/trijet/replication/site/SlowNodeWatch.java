@@ -43,7 +43,7 @@ final class SlowNodeWatch {
         fsyncedCount.incrementAndGet();
     }
 
-    /// Records that a timer of the lane fired `nanos` late.
+    /// Records the delay with which an event loop timer fired.
     void lagged(long nanos) {
         longestLagNanos = Math.max(longestLagNanos, nanos);
     }

@@ -10,8 +10,9 @@ import java.util.stream.LongStream;
 /// A node's *cost* is the time that a commit would take if it were the leader. It is compared with the cost that a
 /// majority stays within, so at most a minority is slow, and if all nodes are equally slow none is flagged.
 final class SlowRule {
-    /// A node is slow if its commit time is at least this multiple of the usual one, and also exceeds it by
-    /// `MIN_EXCESS_NANOS`. The node is fast again below half of either threshold.
+    /// The factor by which a node's commit time must exceed the cluster's typical one for the node to count as
+    /// slow. The difference must also be at least `MIN_EXCESS_NANOS`. The node counts as fast again below half of
+    /// either threshold.
     private static final int FACTOR = 4;
     private static final long MIN_EXCESS_NANOS = 40_000_000L;
 
@@ -22,8 +23,8 @@ final class SlowRule {
     /// This node's own measurements, those of the members that report, and the number of all members.
     record Facts(long diskNanos, long loopNanos, List<Peer> peers, int members) {}
 
-    /// The result of one comparison. `cause` is present if the node is slow. A node that is neither slow nor
-    /// `isFast` keeps its previous state.
+    /// The result of comparing this node's commit time with the other nodes'. `cause` is present if the node is
+    /// slow, and `isFast` is true if it clearly is not. In between, the node keeps its previous state.
     record Reading(long costNanos, long usualNanos, Optional<SlowCause> cause, boolean isFast) {
         /// Returns true if the node is short of CPU time while most others are also slow, as on an overloaded
         /// shared machine.
@@ -63,8 +64,8 @@ final class SlowRule {
                         : peer.costNanos);
     }
 
-    /// Returns the dominant cause. Event loop lag takes precedence, because it also inflates the other two
-    /// measurements.
+    /// Returns the main cause of this node's slowness. Event loop lag takes precedence, because it also inflates
+    /// the measured disk and network latencies.
     private static SlowCause cause(long disk, long others, long loop) {
         if (2 * loop >= Math.max(disk, others)) return SlowCause.PROCESSOR;
         return disk >= others ? SlowCause.DISK : SlowCause.NETWORK;

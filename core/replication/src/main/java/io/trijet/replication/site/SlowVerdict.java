@@ -9,14 +9,15 @@ import java.time.Duration;
 /// which doubles with each relapse, and only then may lead again.
 final class SlowVerdict {
     static final int READINGS_IN_A_ROW = 6;
-    /// The number of latency readings that count as a single one under CPU contention. Nodes that compete for a CPU
-    /// take turns falling behind for a few seconds, so more evidence is needed.
+    /// The factor by which more slow readings are required to declare a node slow under CPU contention. Nodes that
+    /// compete for a CPU take turns falling behind for a few seconds, which should not move leadership.
     private static final int CONTENDED_PER_READING = 10;
 
     static final long FIRST_COOL_DOWN_NANOS = Duration.ofSeconds(30).toNanos();
     private static final int MAX_DOUBLINGS = 6;
 
-    /// The healthy period after which the cool-down is reset to its initial length.
+    /// How long a node must stay healthy before its cool-down is reset to the initial length. The cool-down is the
+    /// wait before a formerly slow node may lead again, and doubles with each relapse.
     private static final long RESET_AFTER_NANOS = Duration.ofHours(1).toNanos();
 
     enum State {

@@ -10,9 +10,9 @@ import java.util.OptionalLong;
 public final class SnapshotRule {
     private SnapshotRule() {}
 
-    /// Returns true if the member's log diverges from the sender's exactly at the sender's log `start`, so that no
-    /// snapshot is needed. Comparing term lists misses this case, because the sender has deleted all records of the
-    /// last common term.
+    /// Returns true if the member's log matches the sender's exactly up to the sender's log start. The member can
+    /// then truncate there, and needs no snapshot. The usual comparison of terms misses this case, because the
+    /// sender has deleted all records of the last common term.
     public static boolean divergesAt(LogPoint start, State member) {
         long position = start.position();
         boolean isHeld = member.start().position() <= position
@@ -20,13 +20,13 @@ public final class SnapshotRule {
         return isHeld && member.termBefore(position).equals(OptionalLong.of(start.term()));
     }
 
-    /// Returns true if the member will agree to replace its log with one that starts at `start`.
+    /// Returns true if the member will accept a snapshot that resets its log to the position `start`. It always
+    /// will if it has committed nothing beyond that position.
     ///
-    /// If the member has committed records beyond `start`, two conditions apply. First, losing them must be
-    /// allowed, or `AppendReceiver` stops the node. This uses the check of release 0.1.0, which is the strictest:
-    /// `lossy`, the last term with accepted data loss, must exceed the member's last term. Second, the member's
-    /// reported terms must show that its log differs at `start`, because it rejects a snapshot whose starting point
-    /// it has already committed.
+    /// Otherwise the reset discards committed records. That requires `async` mode, or that an operator accepted
+    /// data loss in a term (`lossy`) after the member's last one. This is the rule of release 0.1.0, the strictest,
+    /// and violating it stops the member. The two logs must also be known to differ at `start`, or the member would
+    /// reject the snapshot as obsolete.
     static boolean mayBeginAt(long start, State member, ReplicationMode mode, long lossy) {
         if (member.safeEnd() <= start) return true;
         boolean mayLose = mode == ReplicationMode.ASYNC || lossy > member.last().term();

@@ -50,9 +50,9 @@ public final class SnapshotSender {
         this.snapshot = snapshot;
     }
 
-    /// Returns a snapshot for a member that shares no point with this log. Replication resumes at the start of this
-    /// log, or at the checkpoint if the member might reject that. Empty if there is no checkpoint and the log does
-    /// not start at 0.
+    /// Returns a snapshot for a member whose log has nothing in common with this one. Replication resumes at the
+    /// start of this log or, if the member might reject that position, at the latest checkpoint. Returns empty if
+    /// there is no checkpoint and the log does not start at 0.
     public static Optional<HardStateStore.Snapshot> ofWholeLog(MemberParts parts, State member) throws IOException {
         var log = parts.local().log();
         long start = log.startPosition();
@@ -67,8 +67,9 @@ public final class SnapshotSender {
                 new HardStateStore.Snapshot(at, stateAt, isUsable ? latest.get().state() : NO_STATE));
     }
 
-    /// Returns a snapshot for a member that lacks the state, but whose log starts at `start` and matches this one
-    /// up to `at`. Empty while there is no checkpoint at or after the start of both logs.
+    /// Returns a snapshot for a member that has a usable log but has lost its broker state. `start` is the start of
+    /// the member's log, and `at` is the last point that both logs share. Returns empty while there is no
+    /// checkpoint at or after the start of both logs.
     public static Optional<HardStateStore.Snapshot> ofState(MemberParts parts, long start, LogPoint at)
             throws IOException {
         var latest = parts.checkpoints().latest();

@@ -43,9 +43,9 @@ public final class ForkStore {
                 .toList();
     }
 
-    /// Returns the point at which a rolled-back data directory began a new log history: the start of this leader's
-    /// term. Empty unless this is the first term since the rollback, because only then does the rollback change the
-    /// history.
+    /// Returns the point at which the log forks because its new leader runs on an older copy of its data directory.
+    /// That point is the start of the leader's term. Returns empty unless this is the first term since the
+    /// rollback: with an earlier term in between, the current one discards nothing.
     private static Optional<Fork> placed(Fork rollback, List<TermStart> terms) {
         var since =
                 terms.stream().filter(start -> start.term() >= rollback.term()).toList();
@@ -54,8 +54,8 @@ public final class ForkStore {
                 new Fork(rollback.cause(), rollback.term(), since.getFirst().position()));
     }
 
-    /// Records a point at which a new log history begins. Durable on return, except that a full disk skips the
-    /// write so that a leader promotion does not fail.
+    /// Records a point at which a new log history begins. Durable on return, unless the disk is full: the write is
+    /// then skipped, so that a leader promotion does not fail.
     public void add(Fork fork) throws IOException {
         forks.put(fork.cause(), fork);
         if (disk.usableBytes() >= ROOM_BYTES) write(disk, fork);

@@ -33,8 +33,8 @@ public final class HardStateStore {
     private static final int VERSION = 2;
     private static final int SNAPSHOT_HEADER_BYTES = 40;
     private static final String VOTERS = "voters";
-    /// The file with the last term of a log that was restored when the directory was formatted. No older term may
-    /// be promised.
+    /// The name of the file that holds the last term of a log restored from a backup. The member starts in that
+    /// term, so it never accepts an older one.
     private static final String FIRST_TERM = "first-term";
 
     private static final long ROOM_BYTES = 1 << 16;
@@ -149,7 +149,7 @@ public final class HardStateStore {
         remembered = changed;
     }
 
-    /// Returns the voters last reported to this member; empty if none ever were.
+    /// Returns the saved list of the data directories that may vote; empty if none was ever saved.
     public Optional<Voters> voters() throws IOException {
         return voters(votersFile);
     }
@@ -194,7 +194,7 @@ public final class HardStateStore {
         return snapshotStateAt;
     }
 
-    /// Creates a spool for a snapshot that is being received.
+    /// Creates a buffer for an incoming snapshot, which spills to disk if the snapshot is large.
     public Spool newSpool(Tuning tuning) {
         return new Spool(disk, tuning);
     }

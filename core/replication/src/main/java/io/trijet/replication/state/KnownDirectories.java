@@ -40,7 +40,7 @@ public final class KnownDirectories {
     private final SequencedMap<NodeId, DirectoryState> known = new TreeMap<>();
     private final SequencedMap<Integer, Part> parts = new TreeMap<>();
 
-    /// Members whose states share a file.
+    /// One state file, which covers up to nine members, and whether it has unsaved changes.
     private static final class Part {
         final TwoSlotFile file;
         boolean isChanged;

@@ -74,10 +74,10 @@ public final class RunHistory {
         return runs;
     }
 
-    /// Accepts the data loss in a stopped member's rolled-back directory. Restores the directory id from before the
-    /// rollback was detected, and lets the member count toward a quorum at its next start, whatever the others
-    /// remember of it. Returns false if the member never ran this software version, so that there is nothing to
-    /// accept.
+    /// Records an operator's decision to use a stopped member's data directory although it was rolled back and has
+    /// lost data. The member counts toward a quorum again at its next start. It gets back its previous directory
+    /// id, unless its new id may already vote. Returns false, and does nothing, if the directory has no run
+    /// history.
     public static boolean acceptLoss(Disk disk) throws IOException {
         if (!disk.exists(NAME)) return false;
         var runs = new RunHistory(disk, "");
@@ -88,7 +88,7 @@ public final class RunHistory {
         return true;
     }
 
-    /// Returns true if `directoryId`, which was assigned after a rollback, has since been admitted as a voter.
+    /// Returns true if the saved voter list contains `directoryId`.
     private static boolean isVoter(Disk disk, String directoryId) throws IOException {
         var voters = HardStateStore.votersIn(disk);
         return voters.isPresent() && voters.get().directoryIds().contains(directoryId);
@@ -145,13 +145,14 @@ public final class RunHistory {
         save(new Stored(false, directoryId, former, 1, List.of(randomness.nextLong())));
     }
 
-    /// Assigns a new directory id and clears the history when the contents are discarded deliberately. Keeps no
-    /// former id, since there is no loss for an operator to accept.
+    /// Assigns a new directory id and clears the run history, because the replica's data is discarded deliberately.
+    /// Unlike after a rollback, the old id is not saved, since an operator never needs to restore it.
     public void reset(String directoryId, RandomGenerator randomness) throws IOException {
         save(new Stored(false, directoryId, "", 1, List.of(randomness.nextLong())));
     }
 
-    /// Resumes normal rollback checks after an accepted loss. Called once every other member has responded.
+    /// Re-enables rollback detection, which was suspended when an operator accepted this directory's data loss.
+    /// Called once every other member has responded.
     public void endAcceptance() throws IOException {
         if (acceptsLoss()) save(stored.accepting(false));
     }

@@ -61,7 +61,7 @@ public final class BigEndianWriter {
         return putLong(point.term()).putLong(point.position()).putInt(point.chain());
     }
 
-    /// Returns the bytes written since `start`, which stay valid until its next call.
+    /// Returns a view of the bytes written so far, which is valid until the next call to `start`.
     public MemorySegment written() {
         return bytes.asSlice(0, next);
     }

@@ -47,7 +47,7 @@ public final class MemberChannel {
     private final Map<NodeId, Integer> versions = new TreeMap<>();
     private final Map<NodeId, String> rejected = new TreeMap<>();
 
-    /// Callbacks for received messages, on the lane.
+    /// Callbacks for received messages. They run on the shard's lane (single-threaded executor).
     public interface Receiver {
         /// Handles a message from a member whose handshake was accepted. Its bytes are valid only during the
         /// call.
@@ -190,9 +190,9 @@ public final class MemberChannel {
         }
     }
 
-    /// Returns true if the sender appears to have a different generation (the log history started by a forced
-    /// recovery). A member that has never seen a recovery cannot distinguish such a sender from another cluster,
-    /// and relies on the recovered members to notify it.
+    /// Returns true if the sender appears to be on the other side of a forced recovery. Always returns false on a
+    /// member that has never seen a recovery: to that member, the sender looks like a node of another cluster until
+    /// the recovery is announced to it.
     private boolean isOfOtherGeneration(MemberCodec.Header header) {
         return generationMark != 0 && header.fingerprint() != fingerprintOf(header);
     }
@@ -259,7 +259,8 @@ public final class MemberChannel {
                 membership.self());
     }
 
-    /// Counts a rejected message, and logs each reason once per connection. Always returns false.
+    /// Counts a rejected message, and logs the reason unless it repeats the previous one for this connection.
+    /// Always returns false.
     private boolean reject(NodeId from, ReplicationMetric metric, String why) {
         meter.add(metric, 1);
         boolean isKnown = membership.numberOf(from) >= 0;

@@ -83,7 +83,8 @@ import java.util.Optional;
 public final class MemberCodec {
     /// The format version in the header of each message.
     static final int VERSION = 1;
-    /// The first protocol version that supports directory reports.
+    /// The first protocol version that supports `DirectoryReport`, with which members detect a rolled-back data
+    /// directory.
     public static final int WITH_REPORTS = 2;
     /// The first protocol version that supports changes of the voter set.
     public static final int WITH_CONFIGURATIONS = 3;
@@ -96,7 +97,7 @@ public final class MemberCodec {
     /// fall behind.
     static final int MAX_TERMS = 512;
 
-    /// The maximum size of a message without its body. The largest is a hello.
+    /// The maximum size of a message without its body. The largest message is the handshake.
     public static final int MAX_HEAD_BYTES =
             256 + (4 + Voters.MAX_COUNT) * (2 + Membership.MAX_NAME_BYTES) + MAX_TERMS * 16;
 

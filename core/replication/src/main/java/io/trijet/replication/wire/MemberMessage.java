@@ -27,17 +27,18 @@ public sealed interface MemberMessage {
         return 0;
     }
 
-    /// Messages from a leader, or a member that is opening a term, to a member that replicates its log.
+    /// Messages from the sender of a log to its receiver. The sender is normally the leader; during a promotion, it
+    /// is the member from which the future leader fetches missing records.
     sealed interface ToFollower extends MemberMessage {}
 
     /// Responses from a member that replicates another member's log.
     sealed interface ToLeader extends MemberMessage {}
 
-    /// Messages before a promoted member opens its term (`async`, `sync`).
+    /// Messages that are exchanged during a promotion, before the new leader starts its term (`async`, `sync`).
     sealed interface Takeover extends MemberMessage {}
 
-    /// Messages between any two members, in any role and term, about damaged ranges, older copies of data
-    /// directories, and the voters.
+    /// Maintenance messages, which any two members may exchange regardless of role and term. They repair corrupt
+    /// data, detect rolled-back data directories, and distribute the voting configuration.
     sealed interface Upkeep extends MemberMessage {}
 
     /// Messages about forced recovery (`raft`). Only from feature level 4 on.
@@ -47,15 +48,15 @@ public sealed interface MemberMessage {
     /// that members of different generations accept from each other.
     record GenerationReport(long term, GenerationState state) implements Recovery {}
 
-    /// Requests a member's state because an operator has asked for a forced recovery. The link is the requester's
-    /// number for the request.
+    /// Requests a member's state because an operator has asked for a forced recovery. `link` is the request id,
+    /// which the response echoes.
     record SurveyRequest(long term, long link) implements Recovery {}
 
     /// The response to `SurveyRequest`.
     record SurveyResponse(long term, long link, RecoveryRule.Survivor survivor) implements Recovery {}
 
-    /// A handshake with the sender's identity and the state of its log. A request carries a nonce as its link,
-    /// which the response echoes.
+    /// A handshake with the sender's identity and the state of its log. In a request, `link` is a nonce, which the
+    /// response echoes.
     record Hello(long term, long link, boolean isResponse, Identity identity, State state) implements MemberMessage {}
 
     /// The identity of a member, which must be validated before its other messages are accepted.
@@ -69,10 +70,12 @@ public sealed interface MemberMessage {
             ReplicationMode mode,
             FlushMode flush) {}
 
-    /// The state of a member. `confirms` is false while it may have lost its hard state (a wiped disk) or records
-    /// (a corrupt log); it then does not count toward a quorum. `opened` is the last term that it opened itself,
-    /// and `lossy` the highest term known to have been opened with data loss accepted. `voters` are the committed
-    /// voters that it knows (`raft`).
+    /// The state that a member reports in a handshake.
+    ///
+    /// - `confirms`: whether the member counts toward a quorum; false while it may have lost hard state or records.
+    /// - `opened`: the last term in which the member was the leader (`async`, `sync`).
+    /// - `lossy`: the highest known term that began with an operator accepting data loss.
+    /// - `voters`: the committed voters that the member knows (`raft`).
     record State(
             boolean leads,
             boolean confirms,
@@ -99,21 +102,24 @@ public sealed interface MemberMessage {
         }
     }
 
-    /// Exchanges data directory states to detect rollbacks. `yours` is the state that the receiver last reported.
-    /// `own` is the sender's state; it is absent until the sender has learned what the receiver remembers of it.
-    /// Sent only to members that support protocol version 2.
+    /// A report with which members detect a rolled-back data directory. Sent only to members that support protocol
+    /// version 2.
+    ///
+    /// - `own`: the state of the sender's directory; absent until the sender has checked itself against the
+    ///   receiver's report.
+    /// - `yours`: the state of the receiver's directory, as the sender remembers it.
     record DirectoryReport(long term, Optional<DirectoryState> own, Optional<DirectoryState> yours) implements Upkeep {}
 
     /// The latest voting configuration that the sender knows to be committed (`raft`). Sent only to members that
     /// support version 3.
     record ConfigurationReport(long term, LoggedConfiguration configuration) implements Upkeep {}
 
-    /// Requests a promise to acknowledge nothing older than `term`, which the sender is about to open. `from` is
-    /// the highest term that the sender knew.
+    /// Asks the receiver to promise that it will acknowledge no more records from terms below `term`, in which the
+    /// sender is about to become the leader. `from` is the highest term that the sender knew before.
     record OpenTerm(long term, boolean byOperator, long from) implements Takeover {}
 
-    /// The response to `OpenTerm`. A granted promise is on disk before it is sent. `known` is the highest term that
-    /// the responder knows.
+    /// The response to `OpenTerm`. If the responder accepts the new term, it saves that term to disk before
+    /// responding. `known` is the highest term that the responder knows.
     record OpenTermResponse(long term, boolean isGranted, boolean confirms, long known, LogPoint last)
             implements Takeover {}
 
@@ -134,11 +140,12 @@ public sealed interface MemberMessage {
     record Align(long term, long link, LogPoint common, LogPoint last, long safeEnd, long lossy)
             implements ToFollower {}
 
-    /// The response to `Align`, or to any message whose link (replication session id) the receiver does not know.
+    /// A follower's response to `Align` or to a complete snapshot, which says whether replication can start. Also
+    /// rejects an append from a replication session that the follower does not know.
     record Aligned(long term, long link, Outcome outcome, long progress, long cutBytes, long cutMessages)
             implements ToLeader {}
 
-    /// Result of an alignment.
+    /// The result of reconciling a follower's log with the leader's.
     enum Outcome {
         /// The session is established, and records above the common point were truncated.
         DONE,
@@ -149,14 +156,18 @@ public sealed interface MemberMessage {
         SEED
     }
 
-    /// Complete records that follow `previous`; an append without records is a heartbeat. `Appended` echoes
-    /// `sentNanos`.
+    /// A batch of whole records that follow the log point `previous` (Raft: AppendEntries). An empty batch is a
+    /// heartbeat. The response echoes `sentNanos`.
     record Append(long term, long link, LogPoint previous, long safeEnd, long sentNanos, MemorySegment records)
             implements ToFollower {}
 
-    /// The follower's progress in this session. `written` is its written end, `progress` its fsynced end (with
-    /// `flush=async`: written), and `served` its safe end (high watermark). `isGap` is true if records before the
-    /// last append are missing. For `confirms`, see `State`.
+    /// A follower's response to appends, which reports its progress in this session.
+    ///
+    /// - `written`: the end of the records that it has written.
+    /// - `isGap`: true if it lacks records that precede the last append.
+    /// - `confirms`: true if it has lost no data, and so counts toward a quorum.
+    /// - `served`: its high watermark.
+    /// - `progress`: the end of the records that it has fsynced (with `flush=async`: written).
     record Appended(
             long term,
             long link,
@@ -168,8 +179,9 @@ public sealed interface MemberMessage {
             long progress)
             implements ToLeader {}
 
-    /// A chunk of a checkpoint of `total` bytes. The receiver's log continues at `at`, or is reset to it, and the
-    /// checkpoint is applied once the log reaches `stateAt`.
+    /// One chunk of a snapshot whose full size is `total` bytes. `at` is the point where replication resumes; the
+    /// receiver resets its log unless it ends there. The receiver applies the snapshot once its log reaches
+    /// `stateAt`.
     record InstallSnapshot(
             long term, long link, LogPoint at, LogPoint stateAt, long lossy, int total, int offset, MemorySegment bytes)
             implements ToFollower {}
@@ -182,18 +194,20 @@ public sealed interface MemberMessage {
     record SnapshotReceived(long term, long link, int offset) implements ToLeader {}
 
     /// Requests the records between two points, starting at byte `offset`, to repair a corrupt range. Any member
-    /// may send it to any other, in any term; the link is the requester's id for the fetch.
+    /// may send it to any other, in any term. `link` is the request id.
     record FetchRange(long term, long link, LogPoint from, LogPoint until, int offset) implements Upkeep {}
 
     /// A chunk of a requested range; empty if the responder lacks the range, or its own records are corrupt.
     record Range(long term, long link, int offset, MemorySegment records) implements Upkeep {}
 
-    /// Requests kept messages, which are stored outside the log. Sent only to members that support version 3.
+    /// Requests messages that are stored outside the commit log because they have a longer retention. Sent only to
+    /// members that support protocol version 3.
     record FetchKept(long term, long link, KeptFetchRequest ask) implements Upkeep {}
 
     /// The response to `FetchKept`.
     record Kept(long term, long link, KeptFetchResponse answer) implements Upkeep {}
 
-    /// Notifies the sender of a log that its record at `position` is corrupt.
+    /// Notifies the leader, or another member that is sending its log, that the record it sent for `position` is
+    /// corrupt.
     record CorruptionReport(long term, long link, long position) implements Upkeep {}
 }

@@ -20,7 +20,7 @@ public record Voters(long position, List<String> directoryIds) {
     /// The maximum number of entries, one per member number.
     public static final int MAX_COUNT = VotingConfiguration.MAX_NUMBERS;
 
-    /// The value for a directory that has never belonged to the shard.
+    /// The placeholder that a member uses until it learns the shard's voters.
     public static final Voters UNKNOWN = new Voters(-1, List.of());
 
     public Voters {

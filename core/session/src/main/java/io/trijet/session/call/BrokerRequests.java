@@ -88,7 +88,8 @@ public final class BrokerRequests {
                 }));
     }
 
-    /// Submits one attempt. `whenOver` registers the action that cancels it once the result is no longer needed.
+    /// Submits the request once, without retries. `whenOver` is given a cancel action, which the caller runs when
+    /// it no longer needs the result.
     private void submit(
             Caller caller,
             String brokerName,

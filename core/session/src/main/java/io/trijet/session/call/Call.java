@@ -75,7 +75,8 @@ public final class Call {
         return deadlineNanos + RESPONSE_MARGIN_NANOS - beganNanos;
     }
 
-    /// Records that the client started the call `nanos` ago, which may be before its headers were read.
+    /// Records how long ago the client started the call, so that `isRunningOut` includes the time that the call was
+    /// queued before this node read it.
     public void noteWait(long nanos) {
         waitedNanos = Math.max(0, nanos - (lane.nanos() - beganNanos));
     }
@@ -98,7 +99,8 @@ public final class Call {
         if (!lane.run(step)) lane.post(() -> reject(FAILED));
     }
 
-    /// Runs a guarded step on the session lane. Thread-safe.
+    /// Runs a step on the session lane (single-threaded executor), and fails the call if the step throws.
+    /// Thread-safe.
     public void post(Runnable step) {
         lane.lane().post(() -> guard(step));
     }
@@ -155,7 +157,7 @@ public final class Call {
         reject(Statuses.of(code, why));
     }
 
-    /// Ends the call with a response that contains only this status.
+    /// Ends the call with this error status.
     public void reject(Status status) {
         if (isOver) return;
         method.reject(responder, status);

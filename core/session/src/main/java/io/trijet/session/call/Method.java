@@ -121,7 +121,8 @@ public enum Method {
         return this != CHECK && this != WATCH && this != SERVER_REFLECTION_INFO;
     }
 
-    /// Ends a call with this status. Clients expect it in the response, except on their telemetry stream.
+    /// Ends a call with this status. Unary and receive calls return it in the response message, where RocketMQ
+    /// clients expect it. The telemetry stream and the standard gRPC services end with a gRPC error instead.
     public void reject(Responder responder, Status status) {
         if (isStream() || !isMessaging()) {
             responder.abort(Abort.of(status.getCode()), status.getMessage());

@@ -40,8 +40,8 @@ final class ClientHeartbeats {
         return consumer(clientId, type, group, List.of());
     }
 
-    /// Returns `before` with a subscription to the request's topic added, if it lacks one and the consumer group
-    /// matches.
+    /// Returns the heartbeat with a subscription to the request's topic added. Returns it unchanged if it already
+    /// has one, or is for a different consumer group.
     static Heartbeat subscribed(Heartbeat before, ReceiveMessageRequest request) {
         if (before.consumers().isEmpty()) return before;
         var known = before.consumers().getFirst();

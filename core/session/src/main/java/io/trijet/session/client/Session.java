@@ -169,8 +169,8 @@ final class Session implements SessionConnection {
         return Optional.ofNullable(streams.lastEntry()).map(Map.Entry::getValue);
     }
 
-    /// Registers the client, as a remoting client's heartbeat does. This creates its group. `then` runs on the
-    /// lane.
+    /// Registers the client with the broker, as a remoting client's heartbeat does. This also creates the client's
+    /// group. The callback runs on the session lane.
     void register(BrokerRequests broker, Caller latest, Consumer<Result> then) {
         caller = latest;
         registeredNanos = lane.nanos();
@@ -187,8 +187,9 @@ final class Session implements SessionConnection {
                 }));
     }
 
-    /// Returns whether the session continues after this result of `register`. A busy broker keeps the earlier
-    /// registration, and a later heartbeat adds what is missing.
+    /// Returns whether the session stays open after a registration attempt with this result. A busy response is
+    /// tolerated if the client was registered before: the broker keeps that registration, and a later heartbeat
+    /// updates it.
     boolean survives(Result result) {
         return result.code() == ResponseCode.SUCCESS || (wasRegistered && result.code() == ResponseCode.SYSTEM_BUSY);
     }

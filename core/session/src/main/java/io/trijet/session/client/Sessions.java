@@ -39,7 +39,8 @@ import java.util.function.Supplier;
 /// session, and so do a consumer's heartbeats and receives, because some clients do not reopen a stream for minutes.
 /// Every call keeps the session registered. Only the broker's registry decides when an idle client expires.
 public final class Sessions {
-    /// The age at which any call refreshes a client's registration, since its heartbeats may go to another node.
+    /// The age after which a client's registration is refreshed by its next call of any kind. Heartbeats alone are
+    /// not enough, because the client may send them to another node.
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -56,8 +57,8 @@ public final class Sessions {
     private final MemoryAccount memory;
     private final Map<ClientKey, Session> byClient = new LinkedHashMap<>();
 
-    /// Creates an empty session table. `ordersNewGroups` returns whether consumers can create their groups, with
-    /// `NewGroupRule` deciding whether a new group is ordered.
+    /// Creates an empty session table. `ordersNewGroups` returns true if the broker currently auto-creates an
+    /// ordered group for a new consumer of FIFO topics (see `NewGroupRule`).
     public Sessions(
             SessionLane lane,
             BrokerRequests broker,
@@ -98,8 +99,9 @@ public final class Sessions {
         return growth <= 0 || memory.hasRoom(growth);
     }
 
-    /// Rejects settings that exceed the memory budget. A stream that already has settings keeps them until the
-    /// client resends the new ones, because an error would end both the stream and the session.
+    /// Handles client settings that do not fit in the memory budget. A new stream is rejected. An established
+    /// stream keeps its old settings until the client sends the new ones again, because an error would end the
+    /// whole session.
     private void rejectGrowth(Call call) {
         var why = memory.reject();
         Optional.ofNullable(byClient.get(call.caller().client()))
@@ -264,9 +266,11 @@ public final class Sessions {
         });
     }
 
-    /// Registers the session and, for a consumer of FIFO topics, waits until its new group is known on this node;
-    /// otherwise it would start consuming unordered. A receive waits until its deadline. A stream waits
-    /// indefinitely, because some clients would not reopen it.
+    /// Registers the session. If this auto-creates an ordered consumer group, also waits until this node knows the
+    /// group, because the consumer would otherwise start without ordering.
+    ///
+    /// For a receive call, the wait ends at the call's deadline. For a telemetry stream it has no limit, because
+    /// some clients would not reopen a failed stream.
     private void registerAndAwaitGroup(Session session, Call call, Consumer<Result> then) {
         register(session, call.caller(), result -> {
             if (!session.survives(result) || !awaitsGroup(session)) then.accept(result);

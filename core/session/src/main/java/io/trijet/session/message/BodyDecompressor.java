@@ -58,8 +58,8 @@ public final class BodyDecompressor {
                 .build();
     }
 
-    /// Returns the uncompressed body. Returns empty if the compression format is unknown or the body exceeds the
-    /// remaining budget; the client then receives the stored bytes.
+    /// Returns the uncompressed body. Returns empty if the compression format is unsupported, or if the response's
+    /// decompressed bodies would exceed `MAX_BYTES`. The client then receives the compressed bytes.
     Optional<ByteString> of(StoredMessage stored) {
         if (!isCompressed(stored)) return Optional.of(view(stored.body()));
         var inflater = new Inflater();

@@ -114,8 +114,9 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
                 });
     }
 
-    /// Moves a message to the dead-letter queue in three steps: renews it to verify that the consumer still holds
-    /// it, copies it, and acknowledges it. If the last step fails, the message is redelivered, not lost.
+    /// Moves a message to the dead-letter queue in three steps. It extends the invisible time to verify that the
+    /// consumer still holds the message, copies the message, and acknowledges the original. If the last step fails,
+    /// the message is redelivered, not lost.
     public void deadLetter(ForwardMessageToDeadLetterQueueRequest request, Call call) {
         var held = UnackedMessage.of(request.getGroup(), request.getTopic(), request.getReceiptHandle())
                 .orElse(null);
@@ -136,9 +137,9 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
                 call);
     }
 
-    /// Runs the remaining dead-letter steps in order. A stale handle counts as success, because another consumer
-    /// has received the message or it was already handled. Otherwise the client would retry forever, blocking its
-    /// next ordered message.
+    /// Runs the remaining dead-letter steps in order. A stale receipt handle counts as success, because the message
+    /// was already handled or has gone to another consumer. An error would make the client retry forever, and block
+    /// its next ordered message.
     private void deadLetter(UnackedMessage held, Iterator<Request.Encodable> steps, Call call) {
         broker.send(call, held.handle().broker(), steps.next(), result -> {
             if (result.code() == ResponseCode.SUCCESS && steps.hasNext()) {

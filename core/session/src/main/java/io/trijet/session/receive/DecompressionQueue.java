@@ -22,7 +22,8 @@ final class DecompressionQueue {
     /// The number of bytes to process per event loop iteration. This takes a few milliseconds, about as long as the
     /// iteration's requests.
     private static final Tunable PASS_BYTES = new Tunable("DecompressionQueue.PASS_BYTES", 1 << 20, 1);
-    /// The fixed cost of each decompression step, charged against the per-iteration budget `PASS_BYTES`.
+    /// The fixed overhead of one decompression step, expressed in bytes. It counts toward `PASS_BYTES`, the work
+    /// limit per event loop iteration.
     private static final int STEP_OVERHEAD_BYTES = 8 << 10;
     /// The maximum time a response waits in the queue. It is short because the messages' invisible time keeps
     /// running.
@@ -56,8 +57,8 @@ final class DecompressionQueue {
         if (!entries.isEmpty()) lane.yieldThen(this::pass);
     }
 
-    /// Advances the oldest response by one step, and returns the cost in bytes. A response's first step also counts
-    /// its stored bytes, because some bodies may be uncompressed.
+    /// Decompresses the next part of the oldest response, and returns the work done in bytes. The first part also
+    /// counts the response's stored size, to cover bodies that need no decompression.
     private long step() {
         var first = entries.getFirst();
         var response = first.response;

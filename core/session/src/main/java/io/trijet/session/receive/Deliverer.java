@@ -26,8 +26,8 @@ record Deliverer(SessionLane lane, Renewals renewals, DecompressionQueue decompr
         answer(receive, NOTHING, List.of());
     }
 
-    /// Responds to the receive with a pop's result. If the call has ended or its client has timed out, releases the
-    /// popped messages instead.
+    /// Responds to a receive call with the result of a pop. If the call has ended or its client has timed out,
+    /// makes the popped messages visible again instead.
     void answer(Receive receive, String brokerName, Result result) {
         if (result instanceof Result.Popped popped)
             convert(new ReceiveResponse(receive, brokerName, popped, lane.tuning()));

@@ -18,7 +18,7 @@ final class HeldMessages {
     static final long MAX_HOLD_NANOS = TimeUnit.HOURS.toNanos(3);
     /// How long a renewal keeps a message invisible.
     static final long RENEWED_MILLIS = 60_000;
-    /// The delay before a message's first renewal. Most messages are acknowledged sooner.
+    /// The delay before a message's invisible time is first extended. Most messages are acknowledged sooner.
     static final long FIRST_RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(Receiving.INITIAL_INVISIBLE_MILLIS * 2 / 5);
 
     static final long RENEWAL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(RENEWED_MILLIS / 3);
@@ -28,8 +28,8 @@ final class HeldMessages {
     /// The estimated heap size of a `Source` entry with an attempt id of maximum length.
     private static final int SOURCE_BYTES = 512;
 
-    /// A message's renewal schedule. `receiveNumber` identifies the latest receive at the time the message was
-    /// sent.
+    /// The schedule for extending one message's invisible time. `receiveNumber` is the consumer's count of receive
+    /// requests when the message was sent; a later request shows that the message arrived.
     private record Times(long begunNanos, long dueNanos, long receiveNumber) {
         Times dueAt(long nanos) {
             return new Times(begunNanos, nanos, receiveNumber);
@@ -47,9 +47,9 @@ final class HeldMessages {
 
     private long receiveCount;
 
-    /// Records a new receive request, which confirms that earlier messages from this topic and shard reached the
-    /// consumer. A repeated attempt id instead means that the previous response was lost; its messages are then
-    /// removed and returned.
+    /// Records a new receive request, and returns the messages that it shows to be lost. Normally a new request
+    /// implies that the previous response for this topic and shard has arrived. If it repeats the previous attempt
+    /// id, that response was lost, and its messages are no longer tracked.
     List<UnackedMessage> onReceive(String topic, String broker, String attemptId) {
         var source = new Source(topic, broker);
         boolean isRepeated = !attemptId.isEmpty() && attemptId.equals(latestAttempts.remove(source));

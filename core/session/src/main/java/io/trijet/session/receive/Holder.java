@@ -8,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 /// A push consumer as seen on one of its connections to this node: the messages sent to it there, and when it was last
 /// known to be alive. Owned by the session lane.
 final class Holder {
-    /// The time that a consumer has to register again, on any node, after its connection closes. Clients send a
-    /// heartbeat every 10 s.
+    /// How long a consumer whose connection has closed may stay unregistered on all nodes before it is considered
+    /// gone. Clients send a heartbeat every 10 s.
     private static final long CLOSED_GRACE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    /// The time that a consumer has to register again while this connection stays open. The node that received its
-    /// heartbeats may have died.
+    /// How long a consumer whose connection is still open may stay unregistered before it is considered gone. A
+    /// live consumer loses its registration if the node that received its heartbeats dies.
     private static final long OPEN_GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int FIXED_BYTES = 800;
@@ -54,7 +54,8 @@ final class Holder {
         return FIXED_BYTES + caller.roughBytes() + messages.roughBytes();
     }
 
-    /// Returns the caller of the latest receive, whose signature is used for requests on the consumer's behalf.
+    /// Returns the caller of the latest receive request. Its credentials are used for requests on the consumer's
+    /// behalf.
     Caller caller() {
         return caller;
     }

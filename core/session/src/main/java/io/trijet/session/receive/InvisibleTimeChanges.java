@@ -67,8 +67,8 @@ final class InvisibleTimeChanges {
         inFlightCount++;
     }
 
-    /// Submits more queued changes after yielding. Rejections arrive immediately, so without yielding the whole
-    /// queue could run in one event loop iteration.
+    /// Schedules the submission of more queued changes, after the event loop's other work. Rejected requests
+    /// complete immediately, so submitting directly could process the whole queue in one iteration.
     private void continueSoon() {
         if (isStepDue || waiting.isEmpty()) return;
         isStepDue = true;

@@ -19,8 +19,8 @@ record MultiShardReceive(Receive receive, SessionLane lane, BrokerRequests broke
         return receive.call().isOver();
     }
 
-    /// Pops from the shard that the consumer requested. If that yields no messages, passes this receive to `watch`
-    /// to wait on all shards.
+    /// Pops from the shard that the consumer requested. If it has no messages, passes this request to the `watch`
+    /// callback, which waits for messages on all shards.
     void begin(Consumer<MultiShardReceive> watch) {
         pop(receive.broker(), isDone -> {
             if (isDone || isOver()) return;

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 /// One receive call: how long it waits for messages, and how long they are then invisible to other consumers.
 record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, long endNanos) {
     private static final int ALL_QUEUES = -1;
-    /// The estimated heap size of the call, its stream, its parsed request, and its links to its pop or
-    /// `TopicWatch`.
+    /// The estimated fixed heap size of a waiting receive call, including its gRPC stream, parsed request and
+    /// callbacks.
     private static final int FIXED_BYTES = 1700;
 
     String group() {

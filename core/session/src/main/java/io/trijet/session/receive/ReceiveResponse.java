@@ -15,7 +15,7 @@ import java.util.List;
 /// The messages that were popped for a receive, while they are converted to the client's format. Owned by the session
 /// lane.
 final class ReceiveResponse {
-    /// The number of decompressed bytes after which a step ends.
+    /// The number of bytes to decompress in one step, before other work may run.
     private static final Tunable STEP_BYTES = new Tunable("ReceiveResponse.STEP_BYTES", 256 << 10, 1);
     /// The estimated heap overhead of a decoded message and its handle.
     private static final int MESSAGE_BYTES = 512;
@@ -72,7 +72,8 @@ final class ReceiveResponse {
         return converted.size() == stored.size();
     }
 
-    /// Converts at least one more message, and all if none is compressed.
+    /// Converts the next messages to the client's format, until all are done or `STEP_BYTES` have been
+    /// decompressed. Always converts at least one.
     void step() {
         int endBytes = bodies.inflatedBytes() + stepBytes;
         while (!isComplete() && bodies.inflatedBytes() < endBytes) {

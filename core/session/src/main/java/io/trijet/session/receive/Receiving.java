@@ -32,13 +32,15 @@ public final class Receiving {
     private static final long MAX_INVISIBLE_MILLIS = 12 * 3_600_000L;
     private static final long MAX_POLL_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    /// The size up to which a receive is served, without long polling, even if the memory budget is exhausted.
+    /// The maximum size of a receive request that is still served when the memory budget is exhausted. It is then
+    /// served without long polling.
     private static final int SMALL_BYTES = 4 << 10;
     /// The amount by which receive requests larger than `SMALL_BYTES` may exceed the memory budget before they are
     /// rejected.
     private static final int OVERDRAFT_BYTES = 1 << 20;
 
-    /// The key of a shared `TopicWatch`. Consumers with equal keys have the same permissions.
+    /// The key under which waiting consumers share a `TopicWatch`. It includes the user and host, so that only
+    /// consumers with the same permissions share one.
     private record WatchKey(String group, String topic, String user, String host) {}
 
     private final SessionLane lane;
@@ -84,9 +86,9 @@ public final class Receiving {
         return known != null && known.orderly() ? HeldMessages.RENEWED_MILLIS : INITIAL_INVISIBLE_MILLIS;
     }
 
-    /// Returns how long the receive may wait for messages. A client that sends no polling time sets its deadline to
-    /// its polling time plus its request timeout; as in RocketMQ, half of that timeout is reserved for the
-    /// response.
+    /// Returns how long a receive call may wait for messages. If the request has no polling time, it is derived
+    /// from the call's deadline, which clients set to their polling time plus their request timeout. As in
+    /// RocketMQ, half of the request timeout is reserved for the response.
     private long pollNanos(ReceiveMessageRequest request, Call call) {
         long wanted = request.hasLongPollingTimeout()
                 ? TimeUnit.MILLISECONDS.toNanos(Times.millis(request.getLongPollingTimeout()))
@@ -121,8 +123,8 @@ public final class Receiving {
         });
     }
 
-    /// Long-polls the requested shard, repeating empty pops until the polling time is over. A forwarded pop returns
-    /// earlier than the client requested, and a throttled one returns immediately.
+    /// Long-polls the requested shard until it has messages or the polling time is over. This may take several
+    /// pops, because a pop returns early if it is forwarded to another node or throttled.
     private void longPoll(Receive receive) {
         var call = receive.call();
         if (call.isOver()) return;

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 public final class Renewals {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /// The delay before a released message becomes visible to other consumers.
+    /// The delay before a message that is taken back from a consumer becomes visible to other consumers.
     private static final long RELEASED_MILLIS = 1000;
     /// The memory guaranteed for tracking unacknowledged messages, even if the shared memory budget is exhausted.
     private static final long ASSURED_BYTES = 4 << 20;
@@ -44,8 +44,8 @@ public final class Renewals {
     private final Map<ClientKey, List<Holder>> holders = new LinkedHashMap<>();
     private final Map<String, InvisibleTimeChanges> changes = new HashMap<>();
     private final MemoryBudget budget;
-    /// The memory of held messages. Updated immediately for new and acknowledged messages, and recomputed every
-    /// second.
+    /// The memory used to track unacknowledged messages. Updated immediately for new and acknowledged messages, and
+    /// recomputed every second.
     private final MemoryAccount memory;
 
     public Renewals(
@@ -60,8 +60,9 @@ public final class Renewals {
 
     // ---- consumer events
 
-    /// Called when a push consumer starts a receive. Immediately releases the messages of a lost response, and
-    /// unconfirmed messages that were sent on a connection that has since closed.
+    /// Called when a push consumer sends a receive request. Makes earlier messages visible again if they may not
+    /// have reached the consumer: either the request retries a lost response, or they were the last ones sent on a
+    /// connection that has since closed.
     void onReceive(Receive receive) {
         var caller = receive.call().caller();
         for (var holder : holdersOf(caller.client())) {
@@ -84,7 +85,7 @@ public final class Renewals {
                 : Optional.of(memory.reject());
     }
 
-    /// Starts renewing messages that are about to be sent to the consumer.
+    /// Starts periodically extending the invisible time of messages that are about to be sent to the consumer.
     void hold(Receive receive, List<UnackedMessage> messages) {
         var caller = receive.call().caller();
         var all = holders.computeIfAbsent(caller.client(), _ -> new ArrayList<>());
@@ -134,9 +135,11 @@ public final class Renewals {
         memory.set(holders.values().stream().mapToLong(Renewals::roughBytes).sum());
     }
 
-    /// Renews the holder's due messages, or releases all of them if the consumer is gone. If the consumer is alive
-    /// but this connection has closed, releases the unconfirmed messages: they may never have arrived, and renewing
-    /// would hide them for hours.
+    /// Extends the invisible time of a consumer's unacknowledged messages when due, or makes them all visible again
+    /// if the consumer is gone.
+    ///
+    /// If the consumer has moved to another connection, the last messages sent on the closed one are also made
+    /// visible. They may never have arrived, and would otherwise stay hidden for hours.
     private void renewOrRelease(Holder holder) {
         long now = lane.nanos();
         boolean isMember = isMember(holder);
@@ -163,8 +166,8 @@ public final class Renewals {
         });
     }
 
-    /// Releases all of the holder's messages. The delivery attempt counts, so that a message that crashes its
-    /// consumers eventually reaches the dead-letter queue.
+    /// Makes all of the consumer's unacknowledged messages visible again. The delivery attempt counts, so that a
+    /// message that crashes its consumers eventually reaches the dead-letter queue.
     private void releaseAll(Holder holder) {
         var messages = holder.messages().takeAll();
         meter.add(BrokerMetric.POP_RELEASED, messages.size());

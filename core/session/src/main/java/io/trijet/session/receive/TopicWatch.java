@@ -65,7 +65,8 @@ final class TopicWatch {
         popOrPark(receive);
     }
 
-    /// Pops from a shard that has no pending notification request, or parks the receive if all have one.
+    /// Pops from a shard that may have messages, or parks the request if all shards are believed to be empty. A
+    /// shard counts as empty while a request for notification of new messages is pending.
     private void popOrPark(MultiShardReceive receive) {
         if (receive.isOver()) return;
         var next = places.entrySet().stream()
@@ -99,7 +100,8 @@ final class TopicWatch {
         else lane.after(TimeUnit.MILLISECONDS.toNanos(pauseMillis), () -> requestNotification(name, requester));
     }
 
-    /// Sends a notification request on behalf of one waiting consumer. The result applies to all of them.
+    /// Asks a shard for a notification when it has messages. The request is sent on behalf of one waiting consumer,
+    /// but its result serves all of them.
     private void requestNotification(String name, MultiShardReceive requester) {
         var receive = requester.receive();
         broker.sendDetached(

@@ -26,7 +26,7 @@ import java.util.OptionalInt;
 /// They have the same topic, message group and encoding, and all get the first one's born timestamp. A delayed,
 /// transactional or priority message is alone in its batch.
 final class SendBatch {
-    /// A message with the properties that are stored, and its entry in the response.
+    /// One message of the batch, with the properties to store for it and its entry in the response.
     record Part(Message message, MessageProperties properties, SendResultEntry.Builder entry) {
         private BatchBody.Part encodable() {
             return new BatchBody.Part(0, Messages.body(message), properties);

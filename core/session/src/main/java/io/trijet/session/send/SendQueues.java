@@ -51,8 +51,9 @@ public final class SendQueues {
         meter = environment.meter();
     }
 
-    /// Sheds the call and returns true if it has spent half of its timeout in the client and in socket buffers. The
-    /// gRPC deadline does not reflect that time. Called on the transport's thread.
+    /// Rejects a send as busy if, under sustained overload, it has already spent half of its timeout queued in the
+    /// client and in socket buffers. The gRPC deadline does not reflect that time. Returns true if the send was
+    /// rejected. Called on the transport's thread.
     public boolean shedsOnArrival(SendMessageRequest request, Call call) {
         var backlog = call.caller().connection().backlog();
         if (!backlog.exists() || request.getMessagesCount() == 0) return false;
@@ -70,7 +71,8 @@ public final class SendQueues {
         call.answer(BUSY);
     }
 
-    /// Runs `work` now or later, unless the call is rejected or cancelled first.
+    /// Runs a send call's work immediately, or queues it if the connection has too many sends in flight. The work
+    /// is skipped if the call is rejected or cancelled while queued.
     public void add(Call call, long requestBytes, Runnable work) {
         queues.computeIfAbsent(call.caller().connection(), Queue::new)
                 .add(new Send(call, CALL_BYTES + requestBytes, work));

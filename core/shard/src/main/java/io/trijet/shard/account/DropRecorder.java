@@ -37,8 +37,8 @@ public final class DropRecorder {
     /// messages are counted under the wildcard group and topic `Drop.ANY`.
     private static final Tunable MAX_TOTALS = new Tunable("DropRecorder.MAX_TOTALS", 10_000, 1);
 
-    /// The number of entries (dropped-message counts, or offsets up to which drops are counted) that fit in a small
-    /// log record, even with the longest names.
+    /// The maximum number of counters or offsets per log record when an oversized change is split. It keeps each
+    /// record small even with the longest group and topic names.
     private static final int RECORD_ELEMENTS = 512;
 
     /// The shard components needed to determine which messages a change drops.
@@ -65,16 +65,18 @@ public final class DropRecorder {
         propose(tally -> queues.forEach(queue -> tally.swept(group, queue, context.number())));
     }
 
-    /// Called when the leader corrects a pull's out-of-range offset. This is the only information that it gets
-    /// about a broadcasting consumer's progress.
+    /// Counts the deleted messages that a consumer has missed, if the broker does not store its offset. Called when
+    /// the leader corrects a pull's out-of-range offset, which is the only time that it learns a broadcasting
+    /// consumer's progress.
     public void pullMoved(GroupOffset requested, boolean isBroadcasting) {
         if (isBroadcasting
                 || machine.offset(requested.group(), requested.queue()).isEmpty())
             propose(tally -> tally.missed(requested));
     }
 
-    /// Appends a record of the dropped messages that `count` finds. If there is no memory to track how far each
-    /// queue has been counted, counting is deferred, at most until the group's offset moves.
+    /// Runs the given function to count dropped messages, and appends the result to the log. Appends nothing if
+    /// there is no memory to remember how far each queue was counted. The messages are then counted later, at the
+    /// latest when the group's offset moves.
     private void propose(Consumer<DropTally> count) {
         if (!isEnabled() || tally(count).isEmpty()) return;
         machine.flushOffsets();
@@ -85,8 +87,8 @@ public final class DropRecorder {
                     AppendListener.NOBODY);
     }
 
-    /// Returns the changes to append in place of `proposed`. They have the same effect, and also record how many
-    /// messages it drops.
+    /// Adds dropped-message counts to a state change that makes consumer groups miss messages, such as an offset
+    /// reset. Returns the changes to append in place of the proposed one.
     public List<StateChange> withDrops(StateChange proposed) {
         var given = proposed instanceof StateChange.Dropped dropped
                 ? dropped
@@ -138,8 +140,9 @@ public final class DropRecorder {
         return tally;
     }
 
-    /// Returns whether the new watermarks (offsets up to which dropped messages have been counted) fit in memory.
-    /// `DropTable` may not grow larger than the memory still free for new consumer offsets.
+    /// Returns whether there is memory for the given watermarks, the offsets up to which dropped messages have been
+    /// counted. The table that holds them is limited to the amount of memory that is still free for consumer
+    /// offsets.
     private boolean hasRoomFor(List<GroupOffset> watermarks) {
         var table = machine.state().dropTable();
         long bytes = 0;

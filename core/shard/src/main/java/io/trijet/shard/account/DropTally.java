@@ -50,9 +50,9 @@ final class DropTally {
         if (drop.count() > 0 || !drop.isExact()) drops.merge(DropTable.Key.of(drop), drop, Drop::plus);
     }
 
-    /// Counts the expired messages that a consumer offset change skips. If the offset moves back into deleted
-    /// messages, records how far the queue is already accounted for, so that they are not counted when the offset
-    /// advances again.
+    /// Handles a change of a consumer offset, and counts the skipped messages that retention has deleted. If the
+    /// offset moves back into the deleted range, remembers the group's earlier progress, so that those messages are
+    /// not wrongly counted when it advances again.
     void moved(GroupOffset to) {
         if (queues.minOffset(to.queue()) == 0) return;
         var account = account(to.group(), to.queue());
@@ -109,8 +109,9 @@ final class DropTally {
                 (queue, popped) -> add(Drop.of(group, queue.topic(), DropReason.DELETION, popped.messageCount())));
     }
 
-    /// Counts the messages that expired while the group's offset did not move. If the group has no offset in the
-    /// queue yet and would start at the oldest message, starts tracking from that message.
+    /// Counts the messages that retention has deleted ahead of the group's offset in this queue. If the group has
+    /// no offset yet but is expected to read the whole queue, remembers the queue's first offset, so that later
+    /// deletions can be counted.
     void swept(String group, QueueKey queue, int shard) {
         var account = account(group, queue);
         long expired = account.expiredBelow(Long.MAX_VALUE);
@@ -125,8 +126,8 @@ final class DropTally {
                 && account.watermark().isPresent()) mark(group, queue, DropTable.NO_WATERMARK);
     }
 
-    /// Returns whether the queue was added after the group started consuming the topic; true if no start is
-    /// recorded.
+    /// Returns whether the queue was added after the group started consuming the topic. Also returns true if it is
+    /// unknown which queues existed then.
     private boolean isAdded(String group, QueueKey queue, int shard) {
         var counts = state.queueCountsAtStart(group, queue.topic()).orElse(List.of());
         return shard >= counts.size() || queue.queueId() >= counts.get(shard);
@@ -143,10 +144,11 @@ final class DropTally {
             mark(requested.group(), requested.queue(), known.range().minOffset());
     }
 
-    /// Counts the unconsumed messages below `end` that retention has deleted. Skips a queue that still has every
-    /// message since its topic was created: lower offsets belonged to a deleted topic of the same name, and were
-    /// counted at its deletion. Also skips offsets that never held a message, because deleting other topics raises
-    /// an unused queue's first offset.
+    /// Counts the messages below `end` that retention deleted before the group consumed them.
+    ///
+    /// A queue's first offset can also rise for two other reasons, which are not counted. A re-created topic
+    /// continues after the offsets of its predecessor, whose messages were counted at its deletion. And an unused
+    /// queue's first offset rises when other topics are deleted.
     private void expired(String group, QueueKey queue, QueueAccount account, long end) {
         long count = account.expiredBelow(Math.min(end, queues.usedEnd(queue)));
         if (count > 0 && !queues.isWhole(queue))
@@ -157,7 +159,8 @@ final class DropTally {
         watermarks.add(new GroupOffset(group, queue, watermark));
     }
 
-    /// Returns the group's progress in the queue as of the log end, consistent with `state`.
+    /// Returns the group's progress in the queue. It includes messages that are appended but not yet indexed, to be
+    /// consistent with the leader's state.
     private QueueAccount account(String group, QueueKey queue) {
         return QueueAccount.of(state, group, queue, new QueueRange(queues.minOffset(queue), writer.nextOffset(queue)));
     }

@@ -32,8 +32,8 @@ public record QueueAccount(OptionalLong offset, OptionalLong watermark, QueueRan
         return offset.isPresent() || watermark.isPresent();
     }
 
-    /// Returns the offset below which every message is accounted for: consumed, popped, counted as dropped, or
-    /// never due to this group.
+    /// Returns the offset below which every message is accounted for: it was consumed, popped or counted as
+    /// dropped, or it predates the group's starting point.
     long settledEnd() {
         return isTracked() ? Math.max(offset.orElse(0), watermark.orElse(0)) : range.minOffset();
     }

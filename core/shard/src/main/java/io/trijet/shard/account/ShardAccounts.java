@@ -97,8 +97,8 @@ public record ShardAccounts(
                 state.pendingResetsOf(group, topic).size());
     }
 
-    /// Returns the messages that retention deleted before the group consumed them, and that the state's totals do
-    /// not include yet.
+    /// Returns the count of messages that retention deleted before the group consumed them, and that the replicated
+    /// dropped-message counters do not include yet.
     public Drop uncounted(String group, String topic) {
         long count = queues(group, topic)
                 .mapToLong(queue -> queue.expiredBelow(Long.MAX_VALUE))

@@ -24,8 +24,8 @@ public record UnfinishedDeliveries(StateMachine machine, ConsumeQueues queues, M
     /// with the longest group and topic names.
     private static final Tunable MAX_AT_ONCE = new Tunable("UnfinishedDeliveries.MAX_AT_ONCE", 512, 1);
 
-    /// Stops tracking the given popped but unacknowledged messages, which must all belong to one group and queue.
-    /// Returns false if this node is not the leader.
+    /// Stops tracking the given popped but unacknowledged messages, and counts those that no longer exist as
+    /// dropped. All must belong to one group and queue. Returns false if this node is not the leader.
     public boolean end(List<GroupOffset> messages) {
         if (messages.isEmpty()) return true;
         var group = messages.getFirst().group();

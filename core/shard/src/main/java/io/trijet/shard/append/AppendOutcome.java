@@ -5,7 +5,7 @@ package io.trijet.shard.append;
 public enum AppendOutcome {
     /// The record is committed, with the guarantee of the replication mode.
     SAFE,
-    /// The record is stored locally, but no replica is connected. It is committed once a replica has it.
+    /// The record is stored locally, but no replica is in sync. It is committed once a replica has it.
     NO_REPLICA,
     /// The record is stored locally, but no replica acknowledged it in time. It may still be committed.
     REPLICA_TIMEOUT,

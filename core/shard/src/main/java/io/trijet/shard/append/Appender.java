@@ -54,7 +54,7 @@ public final class Appender {
         return open && !fenced;
     }
 
-    /// Returns true while this node is the leader and completes pending appends, even if it accepts no new ones.
+    /// Returns true while this node is the leader, even if new appends are blocked for a leadership transfer.
     public boolean isLeading() {
         return open;
     }
@@ -199,9 +199,9 @@ public final class Appender {
         });
     }
 
-    /// Schedules the timeout of the oldest pending record. There is no timeout in `raft` mode, where every record
-    /// is eventually committed or this node loses leadership. Until then the outcome is uncertain, and a client
-    /// that waits long enough receives the actual one.
+    /// Schedules the timeout of the oldest pending record. Does nothing in `raft` mode, where every record is
+    /// eventually committed or this node loses leadership. A timeout there could report only an uncertain outcome,
+    /// whereas a client that keeps waiting learns the real one.
     private void setAlarm() {
         if (mode == ReplicationMode.RAFT || alarm != null || waiting.count() == 0) return;
         alarm = lane.at(waiting.firstDeadlineNanos(), this::expire);
@@ -213,7 +213,8 @@ public final class Appender {
         setAlarm();
     }
 
-    /// Determines whether the local disk or the replica is late.
+    /// Returns the outcome for a record that has timed out, depending on whether the local fsync or the replica was
+    /// too slow.
     private AppendOutcome timeoutOutcome(long end) {
         boolean persisted = log.persistedEnd() >= end;
         return mode == ReplicationMode.SYNC && persisted ? AppendOutcome.REPLICA_TIMEOUT : AppendOutcome.FLUSH_TIMEOUT;
