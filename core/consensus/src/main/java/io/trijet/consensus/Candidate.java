@@ -76,8 +76,8 @@ final class Candidate implements RoleState {
         deadlineNanos = Math.min(deadlineNanos, member.after(member.timeouts().retry()));
     }
 
-    /// Shortens the deadline to the unscaled election timeout after a lost connection, because a vote request or
-    /// its response may have been lost with it.
+    /// Called when a connection is lost, possibly along with a vote request or response. Caps the wait at the
+    /// configured election timeout, ignoring any adaptive increase.
     void onLost() {
         deadlineNanos = Math.min(deadlineNanos, member.after(member.config().election()));
     }

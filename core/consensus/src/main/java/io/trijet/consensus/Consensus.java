@@ -15,8 +15,9 @@ public final class Consensus {
     private final RaftMember member;
     private final VoteHandler voteHandler;
 
-    /// Creates the state machine from the saved `configuration`, `hardState` and `committed`, and the recovered log
-    /// end `last`. The preferred member starts with a short timeout, so that it soon leads a new shard.
+    /// Creates the state machine from a member's persisted state. `last` is the end of its log, and `committed` its
+    /// commit position. The preferred leader starts with a short election timeout, so that it usually wins a new
+    /// shard's first election.
     public Consensus(
             ConsensusConfig config,
             int self,
@@ -147,12 +148,12 @@ public final class Consensus {
         if (!(member.roleState() instanceof Leader)) member.committedTo(position);
     }
 
-    /// Returns the configuration that the leader should append now so that the members in `wanted` eventually
-    /// become the voters. Empty if this member is not the leader, no change is needed, or none may be appended yet.
-    /// The driver sets its `end` to the end of its record, and reports it with `Event.Configured`.
+    /// Returns the next voting configuration to append in a change to the target voters, `wanted`. Returns empty if
+    /// this member is not the leader, or no step is due now. The caller must set the configuration's `end` to the
+    /// end of the appended record, and report `Event.Configured`.
     ///
-    /// Any leader continues a change in progress, or reverts it if `wanted` is the old set. A leader that is
-    /// removed from the voters remains leader until another is elected, and should transfer leadership once its
+    /// A new leader continues a change in progress, or reverts it if the target is the old set. A leader that is
+    /// removed from the voters keeps leading until another is elected, so it should transfer leadership once its
     /// removal is committed.
     public Optional<VotingConfiguration> nextConfiguration(MemberSet wanted) {
         return member.roleState() instanceof Leader leader ? leader.nextConfiguration(wanted) : Optional.empty();
@@ -162,9 +163,11 @@ public final class Consensus {
         return member.configuration();
     }
 
-    /// Returns the leader, but only with recent proof that it is alive: a message from it or, on the leader itself,
-    /// responses from a majority. In contrast, `leader` can be long stale, because election timeouts may have grown
-    /// and non-voters never time out.
+    /// Returns the leader if it has recently been shown to work. A follower needs a recent message from it, and the
+    /// leader itself needs recent responses from a majority.
+    ///
+    /// The result of `leader()` can be much staler, because election timeouts may grow and non-voters never time
+    /// out.
     public OptionalInt workingLeader() {
         long lastContactNanos = switch (member.roleState()) {
             case Follower follower -> follower.lastContactNanos();

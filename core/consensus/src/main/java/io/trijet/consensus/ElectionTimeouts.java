@@ -110,15 +110,15 @@ final class ElectionTimeouts {
         scale.silenceEnded(silentNanos, config.minElectionNanos(), nowNanos);
     }
 
-    /// Allows `wasPaused` to return true again. The leader calls this when a member responds to a message that was
-    /// sent after the leader's last pause.
+    /// Allows one more deadline extension after a process pause; see `wasPaused`. The leader calls this once a
+    /// follower has acknowledged a message sent after the previous pause.
     void resetPauseDetection() {
         hasExtendedDeadline = false;
     }
 
-    /// Returns true if this process was itself paused when the deadline passed, so the awaited message may have
-    /// arrived unread. Does not return true again until another member's message is received, so that a slow member
-    /// still times out.
+    /// Returns true if the deadline was missed by so much that this process must have been paused, so unread
+    /// messages may be waiting. Returns true only once until the next message arrives, so that a slow process
+    /// cannot postpone its timeout forever.
     boolean wasPaused(long deadlineNanos, long nowNanos) {
         if (hasExtendedDeadline || nowNanos - deadlineNanos < config.retry().minNanos()) return false;
         hasExtendedDeadline = true;

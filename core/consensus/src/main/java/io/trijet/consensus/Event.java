@@ -13,16 +13,17 @@ public sealed interface Event {
     /// ineligible leader steps down immediately.
     record Eligible(boolean canVoteAndLead) implements Event {}
 
-    /// The log's last record has changed through an append or a truncation. Reported before every election message
-    /// and deadline, and during a leadership transfer before each acknowledgement.
+    /// The end of the log has moved through an append or a truncation. This need not be reported at once, only
+    /// before the next election message or deadline. During a leadership transfer it must also precede each
+    /// acknowledgement.
     record LogEndsAt(LogEnd last) implements Event {}
 
     /// The voting configuration has changed, because a configuration record was appended, replicated or truncated.
     /// Must be reported together with that change, before any other event.
     record Configured(VotingConfiguration configuration) implements Event {}
 
-    /// The leader has appended the record that opens its term, which ends at `end`. Nothing is committed until that
-    /// record is.
+    /// The leader has appended the first record of its term; `end` is that record's end position. The commit
+    /// position does not advance until that record is committed.
     record Opened(long end) implements Event {}
 
     /// This member's log is durable (with `flush=async`: written to the file) up to `position`, which decreases
@@ -43,8 +44,8 @@ public sealed interface Event {
     /// the leader sent the acknowledged message.
     record Acknowledged(int from, long term, long position, boolean counts, long echoNanos) implements Event {}
 
-    /// An election message has arrived. `counts` is true if the sender is a voter with a known directory id; other
-    /// senders are granted no votes, and their own votes are ignored.
+    /// An election message has arrived. `counts` is true if the sender's data directory is approved for voting, and
+    /// known not to have lost data. Other senders are granted no votes, and their own votes are ignored.
     record Received(int from, boolean counts, RaftMessage message) implements Event {}
 
     /// The members of each zone if a commit requires durability in two zones; otherwise empty. This requirement
@@ -62,8 +63,8 @@ public sealed interface Event {
     /// the same token.
     record Read(long token) implements Event {}
 
-    /// The safe end (Raft's commit index) that a follower has received from the leader, capped at the part of the
-    /// log that is known to match the leader's.
+    /// A follower has learned the leader's commit position. `position` is capped at the part of the log that is
+    /// known to match the leader's.
     record CommittedTo(long position) implements Event {}
 
     /// This member has performed or learned of a forced recovery, after which previously committed records may be

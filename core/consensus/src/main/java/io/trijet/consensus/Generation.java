@@ -17,19 +17,19 @@ public record Generation(List<Founding> foundings) {
     /// The generation of a shard that has had no forced recovery.
     public static final Generation FIRST = new Generation(List.of());
 
-    /// The number of terms reserved for each generation (the period between forced recoveries). Generation `n`
-    /// starts at term `n * TERMS`, plus a million times the number of the recovering member. A term thus identifies
-    /// both, and conflicting recoveries do not use the same terms.
+    /// The number of Raft terms reserved for each generation (the period between forced recoveries). Generation `n`
+    /// starts at term `n * TERMS`, plus an offset that depends on the recovering member. Independent recoveries on
+    /// different members therefore use different terms.
     public static final long TERMS = 1_000_000_000;
 
     private static final long TERMS_PER_FOUNDER = 1_000_000;
 
-    /// The maximum number of recoveries in the history. A member that has missed this many is treated as a `RIVAL`.
+    /// The maximum number of forced recoveries that are remembered. A member that has missed this many is treated
+    /// as having a conflicting history.
     public static final int MAX_FOUNDINGS = 64;
 
-    /// One forced recovery, in which member `founder` continued alone with its own log. Logs from before the
-    /// recovery match that log at most up to `fork`. `id` is random, and distinguishes recoveries that were unaware
-    /// of each other.
+    /// One forced recovery, in which a single member, `founder`, continued with its own log. `fork` is the point
+    /// beyond which older logs no longer match that log. `id` is random, and tells independent recoveries apart.
     public record Founding(long firstTerm, long id, int founder, LogEnd fork) {
         public Founding {
             if (firstTerm <= fork.term() || firstTerm < TERMS)
@@ -79,9 +79,9 @@ public record Generation(List<Founding> foundings) {
         return VotingConfiguration.of(MemberSet.of(foundings.getLast().founder), 0);
     }
 
-    /// Returns this history extended by a forced recovery on member `founder`, whose current term is `term` and
-    /// whose log is durable up to `end`. The result also supersedes the conflicting histories in `rivals`, whose
-    /// logs are discarded.
+    /// Returns this history with one more forced recovery. `founder` is the recovering member, `term` its current
+    /// term, and `end` the durable end of its log. The result also includes the conflicting histories in `rivals`,
+    /// so that their members accept it and discard their own logs.
     public Generation next(long term, long id, int founder, LogEnd end, Collection<Generation> rivals) {
         var all = new LinkedHashSet<>(foundings);
         rivals.forEach(rival -> all.addAll(rival.foundings));
@@ -104,8 +104,8 @@ public record Generation(List<Founding> foundings) {
         return foundings.getLast().fork.position();
     }
 
-    /// Returns whether the recovery history `other` equals, precedes, extends or conflicts with this one, for a
-    /// member whose current term is `term`.
+    /// Returns whether another member's history of forced recoveries equals, precedes, extends or conflicts with
+    /// this one. `term` is this member's current term.
     public Relation relationOf(Generation other, long term) {
         if (other.id() == id() && other.firstTerm() == firstTerm()) return Relation.SAME;
         if (descendsFrom(other)) return Relation.ANCESTOR;
@@ -122,8 +122,8 @@ public record Generation(List<Founding> foundings) {
         return after(term).mapToLong(founding -> founding.fork.position()).min().orElse(Long.MAX_VALUE);
     }
 
-    /// Returns the position up to which `log`, written before the latest forced recovery, certainly matches the
-    /// recovered log; the start of the log if that cannot be determined.
+    /// Compares a log from before the latest forced recovery with the recovered log. Returns the position up to
+    /// which they certainly match, or the log's start if that is unknown.
     public long sharedWith(TermHistory log, long lastTerm, long committed) {
         assert lastTerm < firstTerm()
                 : "the log has term " + lastTerm + " of the generation that starts at " + firstTerm();

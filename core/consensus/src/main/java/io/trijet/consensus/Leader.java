@@ -84,8 +84,8 @@ final class Leader implements RoleState {
         return member.committed() >= openedEnd;
     }
 
-    /// Returns the next configuration to append so that `wanted` become the voters. Changes take one step at a
-    /// time, so the result is empty until both the current configuration and a record of this term are committed.
+    /// Returns the next configuration to append in a change to the target voters, `wanted`. Returns empty until
+    /// both the current configuration and a record of this term are committed, and during a leadership transfer.
     Optional<VotingConfiguration> nextConfiguration(MemberSet wanted) {
         var now = member.configuration();
         var next = now.towards(wanted);
@@ -189,7 +189,7 @@ final class Leader implements RoleState {
         return transfer.isPresent();
     }
 
-    /// Restarts the timeout as if this member had just become leader.
+    /// Restarts the timeout after which a leader without responses from a majority steps down.
     @Override
     public boolean extendDeadline() {
         sinceNanos = member.nowNanos();

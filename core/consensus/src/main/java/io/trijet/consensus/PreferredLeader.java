@@ -27,8 +27,9 @@ public final class PreferredLeader {
         }
     }
 
-    /// State of the preferred member, seen by its leader. `aliveNanos`: for how long it has been alive; empty
-    /// if it is not. `sinceTransferNanos`: time since the last attempted transfer; empty if there was none.
+    /// The preferred leader's state, as the current leader sees it. `aliveNanos` is how long it has been alive, or
+    /// empty if it is not. `sinceTransferNanos` is the time since the last attempted transfer, or empty if there
+    /// was none.
     public record Facts(boolean counts, long behindBytes, OptionalLong aliveNanos, OptionalLong sinceTransferNanos) {}
 
     public static boolean shouldTakeOver(Facts facts, Limits limits) {

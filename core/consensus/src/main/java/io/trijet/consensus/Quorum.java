@@ -31,8 +31,10 @@ final class Quorum {
     }
 
     /// Returns the highest value that voters in two different zones have reached; `Long.MIN_VALUE` if all voters
-    /// are in one zone. Includes voters that are excluded from the quorum after a disk loss, because readmitting
-    /// one takes a commit, which may need that voter's zone.
+    /// are in one zone.
+    ///
+    /// Even a voter that is suspended after losing its disk counts here. Reinstating it takes a commit, which could
+    /// never happen if it were the only voter in the second zone.
     static long reachedInTwo(long[] values, VotingConfiguration voters, List<MemberSet> zones) {
         long first = Long.MIN_VALUE;
         long second = Long.MIN_VALUE;

@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 /// Owned by `Consensus`. Every change of hard state or role goes through this class, so that each emits its effect: the
 /// hard state is saved before any message that depends on it, and role changes are reported.
 final class RaftMember {
-    /// Constant settings of a member.
+    /// The settings of a member that never change.
     record Place(ConsensusConfig config, int self, boolean isPreferred) {}
 
     private final Place place;
@@ -23,7 +23,7 @@ final class RaftMember {
     private VotingConfiguration configuration;
     private List<MemberSet> zones = List.of();
     private LogEnd last;
-    /// A position that the log is known to have reached since its last truncation. May exceed `last`, which is not
+    /// A lower bound on the log's end position, used to detect truncation. It may exceed `last`, which is not
     /// updated on every append.
     private long reached;
     private long persisted;
@@ -275,9 +275,9 @@ final class RaftMember {
         leaderOfTerm = OptionalInt.empty();
     }
 
-    /// Returns the election deadline that applies after becoming a follower without a leader. A follower keeps its
-    /// deadline, so that other members cannot prevent its candidacy by raising the term. A candidate has already
-    /// waited, and only backs off; a former leader waits a full timeout.
+    /// Returns the election deadline for becoming a follower with no known leader. A former leader waits a full
+    /// timeout, and a former candidate only a short backoff. A follower keeps its deadline, so that other members
+    /// cannot delay its candidacy by raising the term.
     private long deadlineAfter() {
         return switch (roleState) {
             case Follower follower -> isEligible ? follower.deadlineNanos() : after(config().election());

@@ -12,8 +12,8 @@ public sealed interface RaftMessage {
     /// The response to a pre-vote request. `term` is the requested term if granted, otherwise the responder's own.
     record PreVote(long term, boolean granted) implements RaftMessage {}
 
-    /// Requests a vote. `isTransfer`: the leader itself is transferring leadership, so a live leader is no reason
-    /// to reject the request.
+    /// Requests a vote. If `isTransfer` is set, the leader has asked for this election, so voters must not refuse
+    /// because they still have a live leader.
     record AskVote(long term, LogEnd last, boolean isTransfer) implements RaftMessage {}
 
     /// The response to a vote request. A rejection also informs a member with a stale term of the current one.

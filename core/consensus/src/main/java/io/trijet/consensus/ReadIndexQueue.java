@@ -26,8 +26,8 @@ final class ReadIndexQueue {
         else member.emit(new Effect.ReadRejected(token));
     }
 
-    /// Confirms the reads that arrived by `lastContactNanos`. A majority must have acknowledged a message that was
-    /// sent at that time or later.
+    /// Confirms the reads that arrived at or before `lastContactNanos`, the send time of the newest message that a
+    /// majority has acknowledged.
     void confirmUpTo(long lastContactNanos) {
         while (!waiting.isEmpty() && waiting.element().sinceNanos() <= lastContactNanos)
             member.emit(new Effect.ReadConfirmed(waiting.remove().token()));

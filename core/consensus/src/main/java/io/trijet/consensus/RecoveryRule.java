@@ -37,8 +37,9 @@ public final class RecoveryRule {
         /// No survivor has a usable log.
         record NoLog() implements Verdict {}
 
-        /// Recovery is possible on `founder`, which has the most complete log. Unless `mayLose` is true, that
-        /// log has all committed records; `reliesOnZones` describes an exception.
+        /// A forced recovery is possible. `founder` is the surviving member with the most complete log, and
+        /// `mayLose` is true if that log may lack committed records. This assumes that no operator has relaxed
+        /// a requirement to commit in two zones; see `reliesOnZones`.
         record Possible(int founder, boolean mayLose) implements Verdict {}
     }
 
@@ -63,9 +64,9 @@ public final class RecoveryRule {
         return new Verdict.Possible(founder.get().member, !hasAll);
     }
 
-    /// Returns true if the voters other than the recovering member, `founder`, form a majority. Then only the rule
-    /// that a commit needs two zones kept them from committing without it, and no survivor can know whether they
-    /// have since relaxed that rule.
+    /// Returns true if a recovery is lossless only because commits require two zones. That is the case if the other
+    /// voters form a majority without the recovering member, `founder`. If an operator has relaxed the requirement
+    /// meanwhile, they may have committed records that no survivor knows of.
     public static boolean reliesOnZones(Survivor founder) {
         var voters = founder.voters.voters();
         return Quorum.isMajority(voters.filter(voter -> voter != founder.member), voters);
@@ -102,8 +103,8 @@ public final class RecoveryRule {
                         .anyMatch(survivor -> survivor.voters.equals(voters) && survivor.committed >= voters.end());
     }
 
-    /// Returns true if the other voters cannot commit anything without the recovering member, `founder`. The other
-    /// voters include the survivors, which may still reconnect to the old leader and acknowledge more records.
+    /// Returns true if no record can be committed without the recovering member, `founder`. Even the other
+    /// survivors might help to commit one, because they can still reconnect to the old leader.
     private static boolean isInEveryQuorum(
             int founder, List<Survivor> counting, MemberSet voters, IntFunction<String> zoneOf) {
         var missing = voters.filter(voter -> voter != founder);

@@ -61,8 +61,8 @@ final class VoteHandler {
         };
     }
 
-    /// Repeats this member's pre-vote request to `from`, which has no leader now and may grant what it rejected
-    /// before.
+    /// Resends this member's pre-vote request to a peer that has just requested pre-votes itself. That peer has
+    /// evidently lost its leader, so it may now grant a request that it rejected before.
     private void repeatPreVoteRequest(int from, AskPreVote request) {
         if (member.roleState() instanceof Candidate candidate
                 && !candidate.isBinding()

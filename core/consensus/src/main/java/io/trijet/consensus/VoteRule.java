@@ -21,8 +21,8 @@ final class VoteRule {
         return isNewer && isUpToDate;
     }
 
-    /// Returns true if `self` yields to `other` when both request pre-votes at the same time. The member whose log
-    /// is behind yields or, with equal logs, the one with the higher number.
+    /// Returns true if this member should give way when it and another request pre-votes at the same time. The one
+    /// whose log is behind gives way. If the logs are equal, the one with the higher number does.
     static boolean yieldsTo(int self, LogEnd mine, int other, LogEnd theirs) {
         int compared = theirs.compareTo(mine);
         return compared > 0 || (compared == 0 && other < self);

@@ -55,8 +55,9 @@ public record VotingConfiguration(MemberSet voters, MemberSet next, long end) {
         return voters.contains(member) || next.contains(member);
     }
 
-    /// Returns the next configuration in a change to `wanted`: first the joint one, then a single set, which is the
-    /// old one if the change was cancelled. Returns this configuration if no change is needed.
+    /// Returns the next step of a joint-consensus change to the target voters, `wanted`. A joint configuration is
+    /// followed by its new set, or by its old set if the change was cancelled. Returns this configuration if no
+    /// change is needed.
     VotingConfiguration towards(MemberSet wanted) {
         if (isJoint()) return of(wanted.equals(voters) ? voters : next, 0);
         return wanted.equals(voters) ? this : new VotingConfiguration(voters, wanted, 0);

@@ -47,7 +47,7 @@ import java.util.function.ObjLongConsumer;
 /// A thread-safe handle to one shard's replica for the rest of the node: passes each call to the shard's lane. Outcomes
 /// are delivered on that lane.
 public final class ReplicaHandle implements ShardEndpoint {
-    /// The size limit of one response with kept messages (those retained beyond the commit log).
+    /// The maximum size of a response that carries messages retained beyond the commit log.
     private static final Tunable KEPT_BYTES = new Tunable("ReplicaHandle.KEPT_BYTES", 1 << 20, 4096);
 
     private final ShardParts parts;
@@ -79,8 +79,8 @@ public final class ReplicaHandle implements ShardEndpoint {
         post(replica::start);
     }
 
-    /// Starts a replica that has received no calls yet. If a call from another thread reaches the lane first, that
-    /// call performs the start.
+    /// Schedules the replica's start. The start precedes every other task submitted through `post`, even one that
+    /// another thread submits at the same time.
     void startBeforeAnyCall() {
         isStartDue.set(true);
         post(() -> {});
@@ -165,7 +165,8 @@ public final class ReplicaHandle implements ShardEndpoint {
         post(() -> replication.updateMembers(numbered, preferred));
     }
 
-    /// Calls `Feature.shardAdded` on all features. Call this only on the first shard's replica, on its lane.
+    /// Notifies all features that a shard has been added. Must be called only on the first shard's replica, on its
+    /// lane.
     void shardAdded() {
         parts.features().forEach(Feature::shardAdded);
     }
@@ -198,8 +199,8 @@ public final class ReplicaHandle implements ShardEndpoint {
         });
     }
 
-    /// Runs an operator's read-only request on the lane. `firstStep` receives an executor that guards later steps
-    /// against exceptions.
+    /// Runs an operator's read-only query on the shard's lane. An exception fails only the query, not the node. A
+    /// query with several steps must run the later ones on the executor that is passed to `firstStep`.
     private void query(String request, QueryCaller<?> caller, Consumer<Executor> firstStep) {
         var guard = replica.guard().stepsOf(request, caller::failed);
         post(() -> guard.execute(() -> firstStep.accept(guard)));

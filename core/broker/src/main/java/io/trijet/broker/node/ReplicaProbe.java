@@ -10,7 +10,7 @@ public final class ReplicaProbe {
     private final ShardParts parts;
     private final ShardServices services;
 
-    /// The replica's role and the positions in its log: the part of its view that is cheap to read.
+    /// The replica's role and log positions, which are cheaper to read than its full status.
     public record Positions(
             Leadership leadership, long start, long end, long persistedEnd, long safeEnd, long indexedEnd) {}
 

@@ -156,16 +156,16 @@ final class ShardAssembly {
         if (isLost) restart(log.startPosition(), indexes.all(), checkpoints);
     }
 
-    /// Restarts the indexes after the consume queues were lost. Messages are indexed again from the log. The latest
-    /// checkpoint supplies the end offsets of queues without messages in the log, and the starts of topics that are
-    /// retained longer than the log.
+    /// Resets the indexes after the consume queues were lost, so that they are rebuilt from the log. The latest
+    /// checkpoint supplies what the log lacks: the end offsets of empty queues, and the start positions of topics
+    /// with a longer retention.
     private static void restart(long position, DerivedIndexes indexes, Checkpoints checkpoints) throws IOException {
         var latest = checkpoints.latest();
         if (latest.isPresent())
             indexes.restart(position, StateSnapshot.restore(latest.get().state()));
     }
 
-    /// Log, indexes and checkpoints of the shard on its disk.
+    /// The shard's on-disk components: its log, indexes, checkpoints and long-term message storage.
     private record Stored(
             CommitLog log,
             ShardIndexes indexes,
@@ -175,7 +175,8 @@ final class ShardAssembly {
             KeptArchive archive,
             KeptExchange kept) {}
 
-    /// Notifies the components that track queues, or wait on them, of the state of archived messages.
+    /// Handles events of the archive (object storage). It updates the consume queues when messages move there, and
+    /// wakes waiting consumers when a download ends.
     private record Archived(ConsumeQueues queues, MessageArrivals arrivals) implements KeptArchive.Listener {
         @Override
         public void moved(Set<String> topics) {
@@ -342,7 +343,8 @@ final class ShardAssembly {
         return new ShardParts(services, indexes, indexer, checkpoints, checkpointer, handlers, features);
     }
 
-    /// Stops the node by throwing: an exception that escapes a lane's task terminates the lane and the node.
+    /// Stops the node after an I/O error by rethrowing it unchecked. Any uncaught exception on a shard's thread is
+    /// fatal.
     private static void stop(IOException why) {
         throw new UncheckedIOException("an index cannot be written", why);
     }

@@ -55,7 +55,8 @@ public final class ShardOpener {
         if (!config.added().unopened().isEmpty()) listener.run();
     }
 
-    /// Returns the shard to open next, or empty if there is none or the previous one is not served yet.
+    /// Returns the shard to open next. Returns empty if there is none, or if the previous shard is not in service
+    /// yet.
     public Optional<MissingShard> next() {
         var added = config.added();
         boolean isBusy = count > added.shards().size();

@@ -29,7 +29,7 @@ record ShardParts(
         void run() throws IOException;
     }
 
-    /// Runs a disk operation. An I/O error is rethrown unchecked, which terminates the lane and stops the node.
+    /// Runs a disk operation. An I/O error is rethrown unchecked, which stops the node.
     void orStop(DiskWork work) {
         try {
             work.run();

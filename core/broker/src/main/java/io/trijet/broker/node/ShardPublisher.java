@@ -27,7 +27,8 @@ final class ShardPublisher {
         known.leader().ifPresent(leader -> node.requests().forwarder().onNewLeader(number, leader));
     }
 
-    /// Publishes the committed catalog. A new leader does not do so until it has read the tail of its log.
+    /// Publishes the committed cluster metadata to the rest of the node, if this is the first shard. A new leader
+    /// publishes nothing until it has scanned the uncommitted tail of its log.
     void publishCatalog(Leadership leadership) {
         if (!context.isFirst()) return;
         boolean leads = services.writing().appender().isLeading();

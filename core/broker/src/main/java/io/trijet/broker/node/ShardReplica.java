@@ -36,8 +36,8 @@ final class ShardReplica implements Replication.Listener {
 
     private static final long DRAIN_BEAT_NANOS = Duration.ofMillis(10).toNanos();
     private static final long CLOCK_CHECK_NANOS = Duration.ofMillis(50).toNanos();
-    /// The maximum number of clock checks, two seconds in total, after which a new leader proceeds anyway. Slow
-    /// responses reveal nothing about the clock, and a cluster on slow links must still work.
+    /// How many times a new leader tries to compare its wall clock with the other nodes' (two seconds in total).
+    /// After that it starts leading anyway, so that a cluster with a slow network still works.
     private static final int MAX_CLOCK_CHECKS = 40;
 
     private final ShardParts parts;
@@ -170,8 +170,8 @@ final class ShardReplica implements Replication.Listener {
         indexed();
     }
 
-    /// Makes this node yield leadership while the replica replays its log. A restarted replica is in sync before it
-    /// can serve, and as leader would stall clients until then.
+    /// Marks this node as unfit to lead while the replica replays its log after a restart. The replica may already
+    /// be in sync, but as leader it could not serve clients until the replay ends.
     private void replaying(boolean now) {
         isReplaying = now;
         var why = Optional.of("it is still replaying its log").filter(_ -> now);

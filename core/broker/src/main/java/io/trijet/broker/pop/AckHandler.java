@@ -71,17 +71,17 @@ public final class AckHandler implements Feature {
         else gather(List.of(message), new Waiting(exchange, Response.ok()));
     }
 
-    /// Rejects a request. An invalid receipt handle is reported only after committing a record has confirmed this
-    /// node's leadership. A deposed leader does not know its successor's handles, and the error makes a consumer
-    /// drop the message.
+    /// Rejects a request. Before reporting an invalid receipt handle, this node commits a record to prove that it
+    /// is still the leader. A deposed leader would reject valid handles from its successor, and the consumer would
+    /// then drop the message.
     private void reject(Exchange exchange, Response fault) {
         boolean mayConfirm = context.config().electsLeaders() && parts.level().current() >= FeatureLevel.POP;
         if (fault.code() == ResponseCode.NO_MESSAGE && mayConfirm) gather(List.of(), new Waiting(exchange, fault));
         else exchange.answer(fault);
     }
 
-    /// Acknowledges a batch. As in RocketMQ, messages with an invalid receipt handle are skipped; the result lists
-    /// their entries.
+    /// Acknowledges a batch. As in RocketMQ, messages with an invalid receipt handle are skipped. The response
+    /// reports which entries of the batch contained such messages.
     private void acknowledgeAll(Request.AcknowledgeBatch request, Exchange exchange) {
         long count = 0;
         for (var entry : request.batch().entries()) count += entry.messages().cardinality();
@@ -111,8 +111,8 @@ public final class AckHandler implements Feature {
         gather(messages, new Waiting(exchange, new Result.Acknowledged(spent)));
     }
 
-    /// Validates a receipt handle, and returns an error response or null. A message that is already acknowledged is
-    /// no error, because a client repeats an acknowledgement whose response was lost.
+    /// Validates a receipt handle, and returns an error response or null. Acknowledging a message twice is not an
+    /// error, because a client retries if the response was lost.
     private @Nullable Response fault(GroupOffset message, Optional<Long> poppedMillis) {
         var machine = parts.machine();
         if (!parts.leadership().isHere()) return parts.leadership().notLeader();
@@ -186,8 +186,8 @@ public final class AckHandler implements Feature {
         else store(change, message, delivery, exchange);
     }
 
-    /// Returns true if the change can be appended. Renewals may use reserved capacity, because rejecting one would
-    /// redeliver a message that a consumer is still processing.
+    /// Returns true if the limit on pending appends allows this change. A renewal of the invisible time may exceed
+    /// the normal limit, because rejecting it would redeliver a message that is still being processed.
     private boolean hasRoom(Request.ChangeInvisibleTime change) {
         var pending = parts.pending();
         return change.keepsHandle() ? pending.hasReserve() : pending.hasRoom(0);

@@ -50,7 +50,7 @@ final class DeadDeliveries {
     private static final Tunable MAX_QUEUED = new Tunable("DeadDeliveries.MAX_QUEUED", 4096, 1);
     /// The maximum number of message copies that are not committed yet.
     private static final Tunable MAX_IN_FLIGHT = new Tunable("DeadDeliveries.MAX_IN_FLIGHT", 16, 1);
-    /// The maximum number of expired POP deliveries that one pull examines per queue.
+    /// The maximum number of expired POP deliveries per queue that are moved to the retry topic at a time.
     private static final Tunable MAX_DUE = new Tunable("DeadDeliveries.MAX_DUE", 16, 1);
 
     /// A message to copy to a retry or dead-letter topic, with the pop time from its receipt handle.
@@ -87,8 +87,9 @@ final class DeadDeliveries {
         sendBack(group, queue, delivery, DEAD_LETTER_LEVEL);
     }
 
-    /// Moves the queue's popped messages whose invisible time has expired to the group's retry topic, where pull
-    /// consumers receive them. Also covers the topic's aliases (virtual queues that expose retry queues to pops).
+    /// Moves popped messages whose invisible time has expired to the group's retry topic, so that pull consumers
+    /// receive them. Covers the given queue, and the topic's messages that were popped from retry queues. Messages
+    /// without retries left are dead-lettered.
     void retryDue(String group, QueueKey queue) {
         var all = parts.machine().state().deliveriesOf(group);
         if (all.isEmpty()) return;
@@ -130,8 +131,8 @@ final class DeadDeliveries {
         scheduleStep();
     }
 
-    /// Returns true if the message must still be copied. While it was queued, it may have been acknowledged or had
-    /// its invisible time extended, or this node may have lost leadership.
+    /// Returns true if a queued message must still be copied to the retry or dead-letter topic. Meanwhile it may
+    /// have been acknowledged or had its invisible time extended, or this node may have lost leadership.
     private boolean isStillDue(Copy copy) {
         var message = copy.message;
         var delivery = parts.machine()

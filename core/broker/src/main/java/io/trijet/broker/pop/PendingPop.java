@@ -27,8 +27,8 @@ record PendingPop(
         return new Key(request.group(), request.topic());
     }
 
-    /// Returns the time at which an unsuccessful search is abandoned. The group's next pop continues where it
-    /// stopped.
+    /// Returns the deadline for searching the queues for a matching message. If it passes, the group's next pop
+    /// continues the search.
     long searchDeadlineNanos() {
         return deadlineNanos - earliestEndNanos > 0 ? deadlineNanos : earliestEndNanos;
     }

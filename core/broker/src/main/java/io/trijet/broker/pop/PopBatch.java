@@ -107,8 +107,8 @@ final class PopBatch {
                 pop.ordered() ? pop.attemptId() : "");
     }
 
-    /// Builds the response, with the messages grouped by queue. A pop by priority keeps the order in which the
-    /// queues were visited. `left` is the number of messages that have not been popped yet.
+    /// Builds the response, with the messages grouped by queue. In a pop by priority, the queues stay in the order
+    /// in which they were read. `left` is the number of messages that remain to be popped.
     Result.Popped result(long left) {
         var ranks = new HashMap<QueueKey, Integer>();
         if (isByPriority) for (var message : messages) ranks.putIfAbsent(message.queue(), ranks.size());

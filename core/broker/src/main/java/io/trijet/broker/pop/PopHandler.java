@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// sent once it is committed. Waiting pops are served in arrival order, when new messages arrive and when the invisible
 /// time of popped ones expires.
 public final class PopHandler implements Feature {
-    /// The time that a search is allowed even if the pop does not wait for messages.
+    /// The minimum time that a pop may spend searching for matching messages, even if its poll time is zero.
     private static final long MIN_SEARCH_NANOS = Duration.ofMillis(250).toNanos();
     /// The maximum number of start offsets per record, chosen to keep the record small even with the longest names.
     private static final Tunable MAX_STARTS = new Tunable("PopHandler.MAX_STARTS", 1024, 1);
@@ -144,7 +144,8 @@ public final class PopHandler implements Feature {
                 + Math.min(max, Duration.ofMillis(requested).toNanos());
     }
 
-    /// Starts a search. Returns true if the pop got a response, or will get one without waiting for messages.
+    /// Starts searching for messages for a pop. Returns true if the pop has been answered, or will be without
+    /// waiting for new messages.
     private boolean serve(PendingPop pop) {
         var search = source.search(pop, groups.config(pop.request().group()));
         // The first step of an SQL filter is as expensive as any other, and many pops can arrive in one pass.
@@ -158,8 +159,8 @@ public final class PopHandler implements Feature {
         else pop.exchange().reroute();
     }
 
-    /// Runs one step of a search, and returns true if the pop was served. An exception fails the pop, which counts
-    /// as served.
+    /// Runs one step of a pop's search for messages. Returns true if the pop was served, or has failed with an
+    /// exception.
     private boolean step(PopSearch search, boolean isStale) {
         boolean[] isServed = {true};
         search.pop().exchange().guard(() -> isServed[0] = continueSearch(search, isStale));
@@ -308,8 +309,8 @@ public final class PopHandler implements Feature {
         else waiting.pause(search).ifPresent(why -> tooMany(search.pop(), why));
     }
 
-    /// Parks a pop whose search found nothing. `isStale` means that messages may have arrived during the search;
-    /// the longest-waiting pop then searches again.
+    /// Parks a pop that found no messages. If some may have arrived during its search (`isStale`), wakes the
+    /// longest-waiting pop to search again.
     private void await(PendingPop pop, boolean isStale) {
         if (pop.deadlineNanos() - context.clock().nanos() <= 0) respondEmpty(pop);
         else if (isDraining) pop.exchange().reroute();
@@ -331,9 +332,9 @@ public final class PopHandler implements Feature {
         });
     }
 
-    /// Runs `answer` once the group's start offsets are committed, even if another request proposed them. After its
-    /// first response a group must receive all later messages, so the next leader must not choose later start
-    /// offsets.
+    /// Runs `answer` once the group's start offsets are committed, whichever request proposed them. Otherwise a new
+    /// leader could choose later start offsets, and the group would miss messages that were sent after this
+    /// response.
     private void whenStarted(PendingPop pop, Runnable answer) {
         if (!offsets.isStarting(pop.request())) {
             answer.run();
@@ -352,8 +353,8 @@ public final class PopHandler implements Feature {
         waiting.visibleAt(key, dueMillis);
     }
 
-    /// Called when a pulling consumer has reached the end of the queue. Its group's expired POP deliveries there
-    /// are retried like any failed message, because no member may be popping any more.
+    /// Called when a pull consumer reaches the end of the queue. Its group may have switched from POP to pull, so
+    /// popped messages whose invisible time has expired are moved to the retry topic.
     public void pulled(String group, QueueKey queue) {
         if (parts.leadership().isHere()) dead.retryDue(group, queue);
     }
@@ -364,8 +365,8 @@ public final class PopHandler implements Feature {
         waiting.wake(new PendingPop.Key(group, queue.topic()));
     }
 
-    /// Called when a message is acknowledged or its delivery otherwise ends. An ordered consumer may be waiting for
-    /// the rest of the queue, and is woken.
+    /// Called when a popped message is acknowledged or otherwise finished. Wakes the waiting pops if it may have
+    /// been blocking its queue, as it does in ordered consumption.
     void ended(GroupOffset message) {
         var left = machine.state().deliveries(message.group(), message.queue());
         if (left.isEmpty() || RetryQueues.isAlias(message.queue()))

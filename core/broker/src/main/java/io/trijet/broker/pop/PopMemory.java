@@ -19,10 +19,10 @@ import java.util.function.Consumer;
 /// Producers use the same share of the budget. So that they cannot stop the consumers, a shard that holds little may
 /// overdraw the share.
 final class PopMemory {
-    /// The maximum size of the message copies that one shard holds. It is large enough for an efficient group
-    /// commit.
+    /// The maximum total size of the popped messages that one shard buffers until their delivery is committed. It
+    /// is large enough for an efficient group commit.
     static final Tunable MAX_BYTES = new Tunable("PopMemory.MAX_BYTES", 8 << 20, 1);
-    /// The memory usage below which a shard may exceed the node's shared memory budget.
+    /// The number of bytes that a shard may buffer for pops even when the node's memory budget is used up.
     static final long ASSURED_BYTES = 1 << 20;
     /// The maximum number of bytes by which all shards together may exceed the shared memory budget.
     static final long OVERDRAFT_BYTES = 16 << 20;
@@ -52,8 +52,8 @@ final class PopMemory {
         return heldBytes >= maxBytes || !copies.hasRoom(heldBytes < ASSURED_BYTES ? -OVERDRAFT_BYTES : 0);
     }
 
-    /// Defers a pop until memory is released. Returns the reason if it cannot wait: too many pops are waiting, or
-    /// this shard has no pending response that would resume it.
+    /// Queues a pop until memory is available. Returns the reason for rejecting it instead if too many pops are
+    /// waiting, or if this shard holds no memory that it could free.
     Optional<String> defer(PendingPop pop) {
         if (copies.heldBytes() == 0) return Optional.of(copies.reject());
         if (deferred.size() >= maxDeferred)

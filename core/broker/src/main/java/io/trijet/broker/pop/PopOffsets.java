@@ -46,7 +46,7 @@ final class PopOffsets {
                         && next(pop.group(), queue).isPresent());
     }
 
-    /// Returns true if the group has a pending reset in the queue.
+    /// Returns true if an offset reset is pending for the group in this queue.
     boolean isReset(String group, QueueKey queue) {
         return machine.state().pendingReset(group, queue).isPresent();
     }
@@ -60,11 +60,11 @@ final class PopOffsets {
         return machine.propose(skipped, AppendListener.NOBODY);
     }
 
-    /// Finds start offsets for the requested queues in which the group has no offset yet. Reports empty if they
-    /// depend on a shard that does not respond.
+    /// Chooses start offsets for the pop's queues in which the group has no offset yet. The result is empty if
+    /// another shard had to be consulted and did not respond.
     ///
-    /// The group starts at the oldest message, unless all of these hold: the pop requests the end, retention has
-    /// deleted messages of the queue, and the queue is older than the group.
+    /// A group normally starts at the oldest message. It starts at the end only if the pop requests that, the queue
+    /// is older than the group, and retention has already deleted some of its messages.
     void findStarts(Request.Pop pop, Consumer<Optional<List<GroupOffset>>> whenKnown) {
         starts.record(pop.group(), pop.topic());
         var lowest =

@@ -43,8 +43,8 @@ final class PopReader {
         this.meter = meter;
     }
 
-    /// Visits the messages in `[from, end)` and returns the offset of the first that was not visited. The first one
-    /// is visited even if the budget is spent.
+    /// Visits the messages in `[from, end)`, and returns the offset at which reading stopped. The first message is
+    /// visited even if the work limit, `budget`, has already been reached.
     long read(QueueKey queue, long from, long end, StepBudget budget, Visitor visitor) {
         var scan = new Scan(from, budget, visitor);
         while (scan.at < end && scan.mayContinue()) {
@@ -63,8 +63,7 @@ final class PopReader {
         }
     }
 
-    /// The state of one `read` call. Its methods return false if reading stops before all given entries were
-    /// visited.
+    /// The state of one `read` call. Its methods return false to stop reading.
     private final class Scan {
         private final long from;
         private final StepBudget budget;
@@ -140,8 +139,8 @@ final class PopReader {
             at++;
         }
 
-        /// Returns the number of bytes that reading the entries verifies: the whole record, even for part of a
-        /// batch.
+        /// Returns the number of bytes that are checksummed when these entries are read. Reading part of a
+        /// batch checksums its whole record.
         private long verifiedBytes(List<QueueEntry> entries) {
             var first = entries.getFirst();
             boolean isBatch = entries.size() > 1 || first.position() - first.record() > RecordLayout.HEADER_BYTES;

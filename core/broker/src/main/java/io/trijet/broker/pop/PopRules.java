@@ -20,16 +20,16 @@ final class PopRules {
     /// The maximum length of an attempt id, which is stored with each delivery of an ordered pop. Clients send a
     /// UUID.
     static final int MAX_ATTEMPT_ID_CHARACTERS = 128;
-    /// The maximum plausible clock skew between leaders. A larger difference means that one of them had not yet
-    /// received the other nodes' clock readings.
+    /// The maximum clock skew that is expected between successive leaders. Nodes compare their clocks, so a larger
+    /// skew is possible only before the first comparison.
     private static final long MAX_SKEW_MILLIS = Duration.ofMinutes(1).toMillis();
 
-    /// The messages that an ordered pop may take from one queue.
+    /// Which messages an ordered pop may take from a queue.
     enum Turn {
         /// The pop takes messages that have not been popped yet.
         NEW,
-        /// The pop takes the previously delivered messages again, because the response was lost or their
-        /// invisible time has expired.
+        /// The pop receives the queue's unacknowledged messages again. Either their invisible time has expired,
+        /// or the consumer is retrying a pop whose response was lost.
         AGAIN,
         /// The pop takes nothing, because another consumer holds messages of the queue.
         BLOCKED
@@ -62,8 +62,8 @@ final class PopRules {
         return "the invisible time must be 1 to " + MAX_INVISIBLE_MILLIS + " ms, was " + millis;
     }
 
-    /// Returns the latest plausible due time of a delivery. A later one was set by a clock that was ahead, perhaps
-    /// by months, and is treated as expired.
+    /// Returns the latest time at which a popped message can plausibly become visible again. A later time must come
+    /// from a wrong clock, and is treated as already expired.
     static long latestDueMillis(long nowMillis) {
         return nowMillis + MAX_INVISIBLE_MILLIS + MAX_SKEW_MILLIS;
     }
@@ -77,8 +77,8 @@ final class PopRules {
                 || !given.dueAfter(latestDueMillis(nowMillis), 1).isEmpty();
     }
 
-    /// Returns the timestamp for a message's next receipt handle. It differs from the previous one, and is later
-    /// unless that came from a clock that was ahead.
+    /// Returns the timestamp for a message's next receipt handle, which must differ from that of its previous
+    /// handle. Timestamps increase, unless the previous one lies far in the future because of a wrong clock.
     static long nextHandleMillis(Delivery before, long nowMillis) {
         boolean wasAhead = before.poppedMillis() > nowMillis + MAX_SKEW_MILLIS;
         return wasAhead ? nowMillis : Math.max(nowMillis, before.poppedMillis() + 1);

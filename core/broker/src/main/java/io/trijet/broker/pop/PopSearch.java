@@ -11,15 +11,16 @@ final class PopSearch {
     sealed interface Outcome {
         record Found(PopBatch batch) implements Outcome {}
 
-        /// Messages are available, although a filter may exclude them. Returned only for notification requests.
+        /// Messages are available, though they may not match the consumer's filter. Returned only for
+        /// RocketMQ's notification request, which checks for messages without popping them.
         record Available() implements Outcome {}
 
-        /// The step's budget is spent, and messages remain to be examined.
+        /// The search step has reached its work limit, and messages remain to be examined.
         record Unfinished() implements Outcome {}
 
         record Exhausted() implements Outcome {}
 
-        /// The group has no offset in a queue, and needs one before it pops there.
+        /// The group has no offset in one of the queues, so a start offset must be assigned first.
         record Unstarted() implements Outcome {}
 
         /// This node no longer accepts changes for the shard.
@@ -30,8 +31,8 @@ final class PopSearch {
     private final boolean isByPriority;
     private int position;
     private int idleQueues;
-    /// The number of new-message notifications for the group and topic when this search first yielded; negative
-    /// before that. Used to detect messages that the search may have missed.
+    /// The value of the group's new-message counter when this search was first paused; -1 until then. If the
+    /// counter has changed since, the search may have missed messages.
     private long wakeUps = -1;
 
     PopSearch(PendingPop pop, int position, boolean isByPriority) {
@@ -53,7 +54,8 @@ final class PopSearch {
         return Math.floorMod(position++, count);
     }
 
-    /// Records a visit to a queue. `hasMore` means that it made progress and left messages to examine.
+    /// Records that a queue was examined. `hasMore` is true if the search advanced in that queue but has not
+    /// reached its end.
     void visited(boolean hasMore) {
         idleQueues = hasMore ? 0 : idleQueues + 1;
     }
@@ -62,7 +64,7 @@ final class PopSearch {
         if (wakeUps < 0) wakeUps = wakeUpsSoFar;
     }
 
-    /// Returns true if messages may have become available since the search first yielded.
+    /// Returns true if messages may have become available since the search was first paused.
     boolean hasMissed(long wakeUpsSoFar) {
         return wakeUps != wakeUpsSoFar;
     }

@@ -89,9 +89,10 @@ final class PopSource {
         return step.foundOr(search.isExhausted(count) ? new Outcome.Exhausted() : new Outcome.Unfinished());
     }
 
-    /// Returns the queue at `index` in the search order: first the topic's queues, then the group's retry queues
-    /// (as virtual queues of the topic). A search by priority visits the topic's queues in descending order for new
-    /// messages only, and once more at the end for redeliveries.
+    /// Returns the queue at `index` in the search order: first the topic's queues, then the group's retry queues.
+    ///
+    /// A search by priority visits the topic's queues twice, highest priority first: at the start for new messages,
+    /// and at the end for redeliveries.
     private static QueueKey queueAt(PopSearch search, int index, int own, int aliases) {
         var request = search.pop().request();
         if (index >= own + aliases) return ownQueue(request, 2 * own + aliases - 1 - index);
@@ -99,14 +100,14 @@ final class PopSource {
         return ownQueue(request, search.isByPriority() ? own - 1 - index : index);
     }
 
-    /// The state that the queue visits of one step share.
+    /// The state of one step of a pop's search, shared across the queues that it reads.
     record Step(PendingPop pop, PopBatch batch, StepBudget budget, long nowMillis) {
         boolean mayContinue() {
             return !batch.isFull() && !budget.isSpent();
         }
 
-        /// Returns true if the step may continue with another queue. An ordered pop takes from only one,
-        /// because a message that keeps failing would block all queues in its batch.
+        /// Returns true if the search step may continue with another queue. An ordered pop takes messages from
+        /// only one queue, so that a failing message cannot block other queues.
         private boolean mayVisitAnother() {
             return mayContinue() && (batch.count() == 0 || !pop.request().ordered());
         }
@@ -120,9 +121,9 @@ final class PopSource {
     enum Visit {
         /// The queue has nothing more to examine for now.
         IDLE,
-        /// The visit made progress, and messages are left.
+        /// The search has advanced in the queue, and more messages remain to be examined.
         HAS_MORE,
-        /// The progress could not be recorded, because this node does not lead any more.
+        /// The group's new offset could not be recorded, because this node is no longer the leader.
         REJECTED;
 
         static Visit of(boolean isRecorded, boolean hasMore) {
@@ -181,8 +182,8 @@ final class PopSource {
         };
     }
 
-    /// Returns the number of messages that the group has not popped yet. It is a hint for clients, and covers only
-    /// as many queues as one step visits.
+    /// Returns the number of messages that the group has not popped yet. It is only a hint for clients, so a
+    /// limited number of queues is counted.
     long left(Request.Pop pop) {
         long left = 0;
         int count = Math.min(ownQueueCount(pop), StepBudget.ITEMS.standard());

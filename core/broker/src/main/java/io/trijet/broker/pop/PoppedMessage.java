@@ -16,8 +16,8 @@ record PoppedMessage(QueueKey queue, long queueOffset, int attempt, MemorySegmen
         return new PoppedMessage(queue, queueOffset, attempt, copy);
     }
 
-    /// Returns a copy of a retry message with the topic and queue id of `alias`, the virtual queue through which it
-    /// is popped. Clients build the receipt handle from these fields.
+    /// Returns a copy of a retry message that appears to come from `alias`, a virtual queue of its original topic.
+    /// This is needed because clients build the receipt handle from a message's topic and queue id.
     private static MemorySegment underAlias(QueueKey alias, MemorySegment stored) {
         var message = MessageCodec.decode(stored, 0);
         return message.encodeAs(message.toDraft().movedTo(alias.topic(), alias.queueId(), message.properties()));

@@ -54,10 +54,10 @@ final class Redeliveries {
         }
     }
 
-    /// Rewinds an ordered group to its first unacknowledged message once the invisible time of all its popped
-    /// messages in the queue has expired. Later messages count as never popped, even if acknowledged, so order is
-    /// preserved and only the first uses up retries. Returns false if a message is still invisible or the change
-    /// cannot be proposed.
+    /// Rewinds an ordered group to its first unacknowledged message in the queue. All later messages are delivered
+    /// again as if new, which preserves order and uses up none of their retries.
+    ///
+    /// Returns false if some popped message is still invisible, or if the change cannot be proposed.
     boolean rewind(Step step, QueueKey queue) {
         var group = step.pop().request().group();
         var machine = parts.machine();
@@ -129,7 +129,8 @@ final class Redeliveries {
             context.meter().add(BrokerMetric.POP_SKIPPED, messages.size());
     }
 
-    /// Adds the pending messages of one delivery to the step's batch, or to `skipped`.
+    /// Collects unacknowledged messages for redelivery. Those that still match the pop's filter are added to its
+    /// batch, and the others to `skipped`.
     private record Pending(Step step, QueueKey queue, Delivery delivery, int attempt, List<GroupOffset> skipped)
             implements PopReader.Visitor {
         @Override

@@ -50,10 +50,11 @@ final class RetryIntake {
         return topic == null || name.equals(pop.topic()) ? 0 : topic.readQueues();
     }
 
-    /// Returns true if the retry queue has messages to make available to pops, or a pending offset reset to
-    /// complete. Returns false for a remoting push consumer, which pulls the retry topic itself even if it pops
-    /// other topics. Also returns false until an upgrade is finished, because an older leader would not deliver the
-    /// messages.
+    /// Returns true if a pop should read the group's retry queue, because it has new messages or a pending offset
+    /// reset.
+    ///
+    /// The queue is left alone if a consumer pulls the retry topic itself, as remoting push consumers do. It is
+    /// also left alone during an upgrade, because an older leader would not deliver these messages to pops.
     boolean hasWork(Step step, QueueKey alias) {
         var group = step.pop().request().group();
         var queue = RetryQueues.stored(group, alias);
@@ -64,8 +65,9 @@ final class RetryIntake {
                 && parts.machine().fault(group, List.of(queue)).isEmpty();
     }
 
-    /// Marks the next messages of a retry queue as due for redelivery by pops, unless some are due already. `alias`
-    /// is the virtual queue that represents the retry queue in the popped topic.
+    /// Makes the next messages of a retry queue available to pops, by recording them as due for redelivery. Does
+    /// nothing while earlier ones are still due. `alias` identifies the retry queue as a virtual queue of the
+    /// popped topic.
     Visit takeIn(Step step, QueueKey alias) {
         if (!hasWork(step, alias)) return Visit.IDLE;
         var group = step.pop().request().group();
@@ -85,7 +87,7 @@ final class RetryIntake {
         return Math.max(offsets.next(group, queue).orElse(0), parts.queues().minOffset(queue));
     }
 
-    /// Sorts up to `Delivery.MAX` messages of a retry queue by their original topic.
+    /// Groups up to `Delivery.MAX` messages of a retry queue by their original topic.
     private final class Sorter implements PopReader.Visitor {
         private final QueueKey queue;
         private final long from;
@@ -107,9 +109,8 @@ final class RetryIntake {
             return true;
         }
 
-        /// Assigns a retry message to the virtual queue through which pops of its original topic receive it. If
-        /// that topic does not exist, the message stays pending in the retry queue itself, where it counts as
-        /// lag.
+        /// Assigns a retry message to its original topic, so that pops of that topic receive it. If the topic
+        /// does not exist, the message stays pending in the retry queue, where it counts as lag.
         @Override
         public void accept(long queueOffset, MemorySegment message) {
             var target = MessageCodec.properties(message, 0)

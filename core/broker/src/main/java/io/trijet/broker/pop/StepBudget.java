@@ -9,9 +9,9 @@ import io.trijet.environment.Tuning;
 /// The unit of work that exhausts the budget is completed, so every step makes progress. The capacity of the response
 /// is added to the budget, so a pop without a filter fills its response in one step.
 final class StepBudget {
-    /// The number of queues, deliveries and messages that a step may examine.
+    /// The total number of queues, deliveries and messages that one step of a pop's search may examine.
     static final Tunable ITEMS = new Tunable("StepBudget.ITEMS", 256, 1);
-    /// The number of bytes that a step may verify or pass through a filter.
+    /// The number of bytes that one step of a pop's search may checksum or filter.
     static final Tunable BYTES = new Tunable("StepBudget.BYTES", 256 << 10, 1);
 
     private long items;

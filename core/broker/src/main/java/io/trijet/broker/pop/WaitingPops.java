@@ -48,8 +48,8 @@ final class WaitingPops {
         /// messages too.
         boolean serve(PendingPop pop);
 
-        /// Runs the next step of a search. `isStale` means that messages may have arrived in queues that it has
-        /// already visited.
+        /// Runs the next step of a pop's search. `isStale` is true if messages may have arrived in queues that
+        /// were already searched.
         void resume(PopSearch search, boolean isStale);
 
         /// Responds that no message was found before the deadline.
@@ -58,7 +58,7 @@ final class WaitingPops {
 
     /// The wake-up state that the pops of one group and topic share.
     private static final class Place {
-        /// Counts the times at which messages may have become available.
+        /// A counter that is incremented whenever messages may have become available.
         private long wakeUps;
 
         private final DueAlarm visibleAgain;
@@ -83,8 +83,8 @@ final class WaitingPops {
     private final Map<String, Set<PendingPop.Key>> byTopic = new HashMap<>();
     private final Set<Connection> watched = new HashSet<>();
     private final Set<String> arrivedIn = new LinkedHashSet<>();
-    /// The group-topic pairs whose waiting pops must be retried, each with a sequence number from
-    /// `WaitingPulls.mark`. Only pops parked before that number was taken are woken.
+    /// The group-topic pairs whose waiting pops must be retried. Each maps to a sequence number that marks the time
+    /// of the wake-up, so that pops parked later are not retried.
     private final SequencedMap<PendingPop.Key, Long> woken = new LinkedHashMap<>();
     /// The group-topic pairs that have paused searches, in the order in which they will be resumed.
     private final SequencedSet<PendingPop.Key> turns = new LinkedHashSet<>();
@@ -113,8 +113,8 @@ final class WaitingPops {
         return Optional.empty();
     }
 
-    /// Schedules the search's next step after the lane's other work. Returns the reason for a rejection if too many
-    /// searches are paused.
+    /// Pauses a search to let other tasks run, and schedules its next step. Returns the reason for a rejection if
+    /// too many searches are paused.
     Optional<String> pause(PopSearch search) {
         var pop = search.pop();
         var place = places.get(pop.key());
@@ -211,7 +211,8 @@ final class WaitingPops {
         searching.nextDeadlineNanos().ifPresent(deadlines::atNanos);
     }
 
-    /// Called when a search ends before it is complete. Wakes a waiting pop to take over.
+    /// Called when a pop times out or disconnects in the middle of its search. Wakes a waiting pop to continue the
+    /// search.
     private void abandoned(PendingPop.Key key) {
         wakeWaiting(key);
         leaveIfEmpty(key);
@@ -253,8 +254,8 @@ final class WaitingPops {
         wakeWaiting(key);
     }
 
-    /// Wakes the waiting pops to take messages that a search has left behind. Unlike `wake`, this does not mark
-    /// other searches as stale.
+    /// Wakes the waiting pops to take messages that another pop has left. Unlike `wake`, this does not signal new
+    /// messages, so searches in progress need not be repeated.
     void wakeWaiting(PendingPop.Key key) {
         if (!waiting.anyAt(key)) return;
         woken.put(key, waiting.mark());
@@ -267,8 +268,8 @@ final class WaitingPops {
         context.lane().defer(this::serveWoken);
     }
 
-    /// Serves woken pops in order until one finds nothing. Later ones would find nothing either, unless they
-    /// request a different queue.
+    /// Serves the woken pops of each group and topic in order. Stops at the first pop that finds nothing in the
+    /// whole topic, because later ones would find nothing either.
     private void serveWoken() {
         for (var topic : arrivedIn) byTopic.getOrDefault(topic, Set.of()).forEach(this::wake);
         arrivedIn.clear();
@@ -285,8 +286,8 @@ final class WaitingPops {
         if (isWakeUpDue) context.lane().yieldThen(this::serveWoken);
     }
 
-    /// Schedules a wake-up for the earliest due time among the group's deliveries in the topic, which may have
-    /// changed.
+    /// Schedules a wake-up for the next time at which one of the group's popped messages in the topic becomes
+    /// visible again.
     void dueTimesChanged(PendingPop.Key key) {
         if (!places.containsKey(key)) return;
         long dueMillis = Long.MAX_VALUE;

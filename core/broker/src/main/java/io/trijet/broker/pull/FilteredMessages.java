@@ -14,8 +14,8 @@ import java.util.List;
 /// Reads a queue's messages from the log for an SQL filter, in short steps, because their properties are not
 /// indexed. Owned by the shard's lane.
 final class FilteredMessages {
-    /// The maximum number of messages that one step examines. `STEP_BYTES` limits their size, but at least one is
-    /// always examined.
+    /// The maximum number of messages that are filtered in one step. A step also ends after `STEP_BYTES`, but
+    /// always examines at least one message.
     static final Tunable STEP_MESSAGES = new Tunable("FilteredMessages.STEP_MESSAGES", 64, 1);
 
     static final Tunable STEP_BYTES = new Tunable("FilteredMessages.STEP_BYTES", 256 << 10, 1);
@@ -45,8 +45,9 @@ final class FilteredMessages {
         }
     }
 
-    /// Filters the messages of one record, and returns the cost in bytes. An unreadable message counts as a match
-    /// and ends the step, so that the error is handled when the matches are read.
+    /// Applies the filter to the messages of one record, and returns the number of bytes processed. An unreadable
+    /// message ends the step and is treated as a match, which leaves the error to the code that builds the
+    /// response.
     private long scanRecord(List<QueueEntry> entries, SqlFilter filter, PullScan scan) {
         long record = entries.getFirst().record();
         int length = (int) (entries.getLast().position() + entries.getLast().size() - record);

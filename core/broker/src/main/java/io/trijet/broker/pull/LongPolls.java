@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 
 /// Holds pulls until their queue is woken, their deadline passes or their connection closes. Owned by the shard's lane.
 final class LongPolls {
-    /// The number of bytes that woken pulls may read before yielding the lane.
+    /// The number of bytes that woken pulls may read before other tasks get a turn.
     private static final Tunable STEP_BYTES = new Tunable("LongPolls.STEP_BYTES", 1 << 20, 1);
-    /// The maximum number of waiting pulls that are served or expired before yielding the lane.
+    /// The maximum number of waiting pulls that are served or expired before other tasks get a turn.
     static final Tunable MAX_AT_ONCE = new Tunable("LongPolls.MAX_AT_ONCE", 500, 1);
 
     private final Clock clock;
@@ -35,8 +35,8 @@ final class LongPolls {
     private final WaitingPulls<QueueKey, PendingPull> waiting;
     private final int stepBytes;
     private final int maxAtOnce;
-    /// The queues whose waiting pulls must be retried, each with a sequence number from `WaitingPulls.mark`. Only
-    /// pulls parked before that number was taken are woken.
+    /// The queues whose waiting pulls must be retried. Each maps to a sequence number that marks the time of the
+    /// wake-up, so that pulls parked later are not retried.
     private final SequencedMap<QueueKey, Long> woken = new LinkedHashMap<>();
 
     private boolean isWakeUpDue;
@@ -86,8 +86,8 @@ final class LongPolls {
         setAlarm();
     }
 
-    /// Called for each new message. Records its queue, whose pulls are served at the end of the event loop
-    /// iteration.
+    /// Wakes the pulls that wait on a queue, usually because it has a new message. They are served at the end of
+    /// the event loop iteration.
     void wake(QueueKey queue) {
         if (!waiting.anyAt(queue)) return;
         woken.put(queue, waiting.mark());
@@ -96,8 +96,8 @@ final class LongPolls {
         lane.defer(this::serveWoken);
     }
 
-    /// Serves a bounded number of woken pulls and then yields the lane, because all pulls may be waiting on one
-    /// queue.
+    /// Serves a bounded number of woken pulls and then lets other tasks run, because a single message may wake all
+    /// waiting pulls.
     private void serveWoken() {
         int left = maxAtOnce;
         long endBytes = answers.workBytes() + stepBytes;

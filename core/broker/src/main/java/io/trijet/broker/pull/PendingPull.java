@@ -31,7 +31,8 @@ final class PendingPull {
     final AccessTable access;
     /// The time until which the pull may wait for messages.
     final long deadlineNanos;
-    /// The offset at which scanning continues, never below the requested one. No message between the two matches.
+    /// The offset at which the scan for matching messages continues. It starts at the requested offset, and
+    /// advances past messages that do not match.
     long scanFrom;
     /// Whether this node was the leader when the request arrived.
     private final boolean cameToLeader;
@@ -40,12 +41,13 @@ final class PendingPull {
 
     private boolean isVerified;
 
-    /// Whether the pull's offset was checked by `StaleOffsets` and is trusted.
+    /// Whether the pull's offset has passed validation by `StaleOffsets`. Offsets are validated only after possible
+    /// data loss, when they may refer to lost messages.
     boolean isTrusted;
-    /// Tracks the offsets that the connection has pulled since a reset of the queue; null if no reset applies.
+    /// Tracks the offsets returned on this connection since the group's offset was reset; null if no reset applies.
     ResetGuard.@Nullable Reader sinceReset;
 
-    /// The subscription with which a pull was admitted, and the metadata on which that decision was based.
+    /// The subscription that filters a pull, and the topic and group metadata against which the pull was validated.
     record Rules(PullAdmission.Admitted admitted, PullAdmission.Known known) {
         Subscription wanted() {
             return admitted.subscription();
@@ -55,7 +57,8 @@ final class PendingPull {
             return admitted.filter();
         }
 
-        /// Returns true if the current metadata would admit the pull with the same subscription.
+        /// Returns true if the pull is still allowed under the current metadata, and its subscription is
+        /// unchanged.
         boolean holdFor(Request.Pull pull, PullAdmission.Known now) {
             if (now.equals(known)) return true;
             return PullAdmission.decide(pull, now) instanceof PullAdmission.Admitted(var wantedNow, var _)
@@ -125,8 +128,8 @@ final class PendingPull {
         return bytes + 2 * pull.expression().orElse("").length();
     }
 
-    /// Returns true if the client has marked its offset as verified. The result is cached, because a waiting pull
-    /// drops its header fields.
+    /// Returns true if the client states, in a header field, that it has checked its offset against possible data
+    /// loss. The result is cached, because a waiting pull drops its header fields.
     boolean isVerified() {
         isVerified |= StaleOffsets.isVerified(exchange.request().fields());
         return isVerified;
@@ -146,8 +149,8 @@ final class PendingPull {
         return rules.filter().isPresent() && scanFrom - pull.queueOffset() < maxScanned;
     }
 
-    /// Returns true if the consumer's routes name this node as the leader. The official client commits its offset
-    /// with a pull only in that case.
+    /// Returns true if the consumer's route names this node as the leader. This is inferred from the commit-offset
+    /// flag, which the official client sets only when it pulls from the leader.
     boolean hasRouteToLeader() {
         return PullSysFlag.has(pull.sysFlag(), PullSysFlag.COMMIT_OFFSET);
     }

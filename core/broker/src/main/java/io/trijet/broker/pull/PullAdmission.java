@@ -23,8 +23,9 @@ public sealed interface PullAdmission {
 
     record Rejected(int code, String why) implements PullAdmission {}
 
-    /// The broker's metadata for a pull. `topic` and `group` are null if they do not exist, `membership` if no
-    /// member is connected, and `subscription` if the members do not subscribe to the topic.
+    /// The metadata against which a pull is validated. `topic` and `group` are null if they do not exist.
+    /// `membership` is null if the group has no connected member, and `subscription` is null if no member
+    /// subscribes to the topic.
     record Known(
             @Nullable TopicConfig topic,
             @Nullable GroupConfig group,
@@ -67,8 +68,8 @@ public sealed interface PullAdmission {
         return filtered(wanted, ResponseCode.SUBSCRIPTION_PARSE_FAILED);
     }
 
-    /// Admits a subscription, parsing its SQL filter if it has one. `rejection` is the response code for an invalid
-    /// filter.
+    /// Validates a subscription, parsing its SQL filter if it has one. `rejection` is the response code for an
+    /// invalid filter.
     static PullAdmission filtered(Subscription subscription, int rejection) {
         if (subscription.isTagExpression()) return new Admitted(subscription, Optional.empty());
         return switch (SqlFilter.of(subscription)) {

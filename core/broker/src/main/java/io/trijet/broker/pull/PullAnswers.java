@@ -30,12 +30,12 @@ final class PullAnswers {
     /// The cost of examining an index entry, as an equivalent number of bytes read.
     private static final int ENTRY_WORK_BYTES = 64;
 
-    /// The result of a pull at an offset at which messages exist.
+    /// The outcome of trying to read messages for a pull.
     enum Found {
         ANSWERED,
         /// No examined message matches the subscription; `PendingPull.scanFrom` has advanced.
         NONE_MATCHED,
-        /// The message is in the archive: `archived` says whether it is being fetched.
+        /// The message is stored only in the archive (object storage), and must be downloaded first.
         ARCHIVED,
         /// The message is stored on this node, but its bytes or its index entry are corrupt.
         UNREADABLE

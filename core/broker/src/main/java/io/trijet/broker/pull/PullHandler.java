@@ -49,11 +49,11 @@ import java.util.function.BiConsumer;
 public final class PullHandler implements Feature {
     /// The granularity to which deadlines are rounded up, so that many pulls share one timer.
     private static final long TICK_NANOS = 10_000_000L;
-    /// How long a pull is held before its consumer is redirected to another replica, for which it may have no route
-    /// yet.
+    /// The delay before a consumer is redirected to another replica. It keeps a consumer that has no route to that
+    /// replica yet from retrying in a tight loop.
     private static final long REDIRECT_DELAY_NANOS = 1_000_000_000L;
 
-    /// Parts of the shard that messages are read from.
+    /// The shard components used to read messages.
     public record Messages(
             Log log,
             ConsumeQueues queues,
@@ -62,8 +62,8 @@ public final class PullHandler implements Feature {
             Replication replication,
             TrafficCounters traffic) {}
 
-    /// The parts of the shard that track the consumers, decide whether they may pull, and store their progress.
-    /// `whenAllPulled` is notified of groups that wait at the end of a queue.
+    /// The shard components that track consumers, authorize their pulls and store their offsets. `whenAllPulled` is
+    /// called when a group reaches the end of a queue.
     public record Consumers(
             AccessControl access,
             BrokerTopics topics,
@@ -96,7 +96,7 @@ public final class PullHandler implements Feature {
     private final Lane lane;
     private final Replication replication;
     private final LongPolls polls;
-    /// The memory of pulls that wait for the next step of their scan.
+    /// Tracks the memory of filtered pulls that are paused between two steps of their scan.
     private final MemoryAccount searching;
     /// The memory of pulls that wait for an offset reset to be committed.
     private final RequestMemory moving;
@@ -200,9 +200,9 @@ public final class PullHandler implements Feature {
                 members == null ? null : members.subscriptions().get(pull.topic()));
     }
 
-    /// Serves a pull that has waited. If it would no longer be admitted with the same subscription, it gets an
-    /// empty response, because the client filters by the subscription that it had when it sent the request. The
-    /// next pull is checked afresh.
+    /// Serves a pull that has waited. If its subscription has changed meanwhile, it gets an empty response, because
+    /// the client would apply the old filter to the messages. So does a pull that is no longer allowed; the next
+    /// one then receives the error.
     private void serveAgain(PendingPull pulling, boolean first) {
         pulling.exchange.guard(() -> serveIfStillAdmitted(pulling, first));
     }
@@ -250,8 +250,8 @@ public final class PullHandler implements Feature {
         return Math.ceilDiv(clock.nanos() + nanos, TICK_NANOS) * TICK_NANOS;
     }
 
-    /// Serves a pull, applying any offset reset. `first` means that the request has just arrived: if nothing
-    /// matches, the consumer is notified immediately so that it can commit its progress.
+    /// Serves a pull, applying any offset reset. `first` is true if the pull has not waited yet. Such a pull
+    /// returns at once if its filter skips all messages, so that the consumer can commit its progress.
     private void serve(PendingPull pulling, boolean first) {
         switch (resets.checkPull(pulling.client(), pulling.pull.group(), pulling.queue, pulling.pull.queueOffset())) {
             case PullCheck.Unaffected() -> serveAtOffset(pulling, first);
@@ -281,8 +281,8 @@ public final class PullHandler implements Feature {
         }
     }
 
-    /// Redirects the consumer to `offset`. Skipped messages are counted as dropped only if the group has registered
-    /// members, because tools pull at arbitrary offsets without registering.
+    /// Tells the consumer to continue at `offset`, and counts the skipped messages as dropped. Nothing is counted
+    /// for a group without registered members, because admin tools pull at arbitrary offsets without registering.
     private void move(PendingPull pulling, long offset) {
         var group = pulling.pull.group();
         if (groups.exists(group) && memberships.of(group) != null)

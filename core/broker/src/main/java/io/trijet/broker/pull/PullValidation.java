@@ -34,7 +34,8 @@ record PullValidation(StaleOffsets stale, ConsumerOffsets offsets, PullableQueue
         return OffsetRule.decide(pulling.scanFrom, range, queues.isLeading());
     }
 
-    /// Returns true if `offset` is the maximum integer value with which some clients request the end of a queue.
+    /// Returns true if `offset` is `Long.MAX_VALUE` or `Integer.MAX_VALUE`, which some clients send to mean the end
+    /// of the queue.
     private static boolean meansLatest(long offset, long end) {
         return offset > end && (offset == Long.MAX_VALUE || offset == Integer.MAX_VALUE);
     }
@@ -48,8 +49,9 @@ record PullValidation(StaleOffsets stale, ConsumerOffsets offsets, PullableQueue
         return stale.isValidating() && stale.isChecked(pulling.reader()) && !pulling.isVerified();
     }
 
-    /// Returns true if a long poll on the leader requests an offset beyond the queue's end, and the client has not
-    /// marked that offset as verified. Other pulls are exempt, because they may only be probing for the end.
+    /// Returns true if this node is the leader and a long poll requests an offset beyond the queue's end. Pulls
+    /// that do not wait are exempt, because they may only be probing for the end. So are clients that verify their
+    /// offsets themselves.
     private boolean isBeyondEnd(PendingPull pulling) {
         return isLongPoll(pulling)
                 && pulling.pull.queueOffset() > queues.range(pulling.queue).next()

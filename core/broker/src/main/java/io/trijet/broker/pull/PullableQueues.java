@@ -62,8 +62,9 @@ final class PullableQueues implements QueueListener {
         }
     }
 
-    /// Returns true if the queues' minimum offsets are reliable. After a crash, messages retained beyond the commit
-    /// log may be missing from a leader's index until the first record of its term is committed.
+    /// Returns true if the queues' minimum offsets are reliable. After a crash they may be too high, omitting
+    /// messages that are retained beyond the commit log. They are correct again once the first record of the
+    /// current term is committed.
     boolean knowsMinOffsets() {
         if (index.knowsLogStart()) return true;
         var terms = log.terms();

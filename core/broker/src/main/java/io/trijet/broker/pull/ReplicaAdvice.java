@@ -94,8 +94,8 @@ final class ReplicaAdvice {
                 .orElse(ownId());
     }
 
-    /// Returns the broker id that keeps the consumer on this node, the leader. That is normally 0, but a consumer
-    /// with stale routes may know this node only by its follower id.
+    /// Returns the broker id by which the consumer knows this node, the leader. That is normally 0, but shortly
+    /// after an election the consumer's route may still list this node under its follower id.
     private long here(PendingPull pulling) {
         boolean mayBeOld = formerLeader.isPresent()
                 && !pulling.hasRouteToLeader()

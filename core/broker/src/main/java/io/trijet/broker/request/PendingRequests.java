@@ -47,8 +47,8 @@ public final class PendingRequests {
         this.clock = clock;
     }
 
-    /// Parks a request, or returns the reason if there is no room. Its connection is closed at the deadline, or at
-    /// once if that has passed.
+    /// Parks a request, or returns the reason if there is no room. If the request is still parked at the deadline,
+    /// its connection is closed.
     public Optional<String> park(ArrivedRequest own, long deadlineNanos) {
         return park(own, deadlineNanos, PendingRequests::close);
     }

@@ -27,27 +27,28 @@ public final class ReplicaOffsets {
         this.queues = queues;
     }
 
-    /// Returns true if the pull's offset must be validated by `StaleOffsets`.
+    /// Returns true if the pull's offset must be validated, because it may refer to messages that were lost in a
+    /// recent recovery; see `StaleOffsets`.
     boolean needsValidation(Request.Pull pull, ArrivedRequest request) {
         var client = request.connection().remote();
         return forks.lowestFor(pull.group(), pull.topic(), client).isPresent()
                 && !StaleOffsets.isVerified(request.fields());
     }
 
-    /// Returns true if the pull's group has a pending reset in the queue; see `OffsetResets`.
+    /// Returns true if an offset reset is pending for the pull's group and queue; see `OffsetResets`.
     boolean isReset(Request.Pull pull) {
         return state.get().pendingReset(pull.group(), queue(pull)).isPresent();
     }
 
-    /// Returns true if a consumer requests deleted messages. Tools are exempt, because they read the replica that
-    /// they have chosen.
+    /// Returns true if the pull's offset is below this replica's minimum offset. Always false for admin tools,
+    /// whose pulls must stay on the replica that they have chosen.
     boolean isExpired(Request.Pull pull) {
         return pull.queueOffset() < queues.minOffset(queue(pull))
                 && !pull.group().equals(Names.TOOLS_GROUP);
     }
 
-    /// Returns true if the request could make a consumer skip messages that are retained beyond the commit log but
-    /// not indexed yet.
+    /// Returns true if serving this pull or pop now could skip messages. After a crash, a queue's minimum offset
+    /// can briefly be too high, omitting messages that are retained beyond the commit log.
     boolean maySkipKept(ArrivedRequest request) {
         return request.isPoll()
                 && !queues.knowsLogStart()

@@ -44,14 +44,13 @@ public final class RequestProcessor {
     public static final Tunable MAX_HANDED_OVER_BYTES =
             new Tunable("RequestProcessor.MAX_HANDED_OVER_BYTES", 32 << 20, 65_536);
 
-    /// The size up to which a request is exempt from the queue's byte limit, so that large sends do not crowd out
-    /// offset commits. The count limit still applies.
+    /// The size up to which a request is exempt from the byte limit on queued requests, so that large sends do not
+    /// crowd out offset commits. The count limit still applies.
     private static final int SMALL_REQUEST_BYTES = 1 << 10;
 
     private static final Tunable POLLS_PER_STEP = new Tunable("RequestProcessor.POLLS_PER_STEP", 100, 1);
 
-    /// The components for requests that are not served here, which are forwarded to a reachable leader or parked
-    /// until there is one.
+    /// The components used to forward requests to the leader, or to park them while no leader is reachable.
     public record Elsewhere(Forwarder forwarder, FailureDetector detector, RequestRoom parked) {}
 
     private final ShardContext context;
@@ -71,7 +70,7 @@ public final class RequestProcessor {
     private final Clock clock;
     private final Meter meter;
     private boolean isLeaving;
-    /// The number of parked polls still to be resumed, excluding those that have been parked again.
+    /// The number of parked pulls and pops that remain to be resumed in the current round.
     private int duePollCount;
 
     private boolean isResumingPolls;
@@ -204,8 +203,8 @@ public final class RequestProcessor {
                 && leadership.leader().filter(leader -> !isDown(leader)).isPresent();
     }
 
-    /// Returns true if the request looks up a message beyond the indexed log. A follower cannot distinguish a
-    /// message that it has not received yet from one that does not exist.
+    /// Returns true if the request looks up a message beyond the indexed part of the log. Only the leader can
+    /// answer that, because a follower may simply not have received the message yet.
     private boolean isAhead(ArrivedRequest request) {
         return request.content() instanceof AdminRequest.ViewMessage view
                 && MessageWriter.position(view.physicalOffset()) >= indexedEnd.getAsLong();
@@ -224,8 +223,8 @@ public final class RequestProcessor {
                         .hasReplica(context.number(), context.config().self());
     }
 
-    /// Handles a request on this node. If it requires the first record of the leader's term to be committed, it
-    /// waits for that like a send, because clients do not retry after an error.
+    /// Handles a request on this node. Some requests cannot be served until a new leader has committed the first
+    /// record of its term. They are parked rather than rejected, because clients would not retry them.
     private void serveHere(ArrivedRequest request) {
         boolean needsSafeTerm = request.command().by() == By.LEADER_OF_SAFE_TERM || offsets.maySkipKept(request);
         boolean isTooEarly = needsSafeTerm && leadsAndServes() && !leadership.isTermSafe();
@@ -256,8 +255,9 @@ public final class RequestProcessor {
         return leadership.isHere() && isServing.getAsBoolean();
     }
 
-    /// Rejects a request that has had no effect. During shutdown the client is redirected while the node is still
-    /// up, because closing the connection would fail its other pending calls.
+    /// Rejects a request without processing it, so that the client tries another node. During shutdown, a client
+    /// that supports `GO_AWAY` receives that code, because closing its connection would fail its other pending
+    /// calls.
     private void turnAway(ArrivedRequest request) {
         boolean isReported =
                 isLeaving && !request.isForwarded() && request.format().supportsGoAway();
@@ -270,8 +270,8 @@ public final class RequestProcessor {
         }
     }
 
-    /// Forwards or parks a request that needs the leader, while this node is not the leader or not ready. In modes
-    /// without elections, the handlers respond that an operator must promote a node.
+    /// Forwards a request to the leader, or parks it until a leader is ready. In modes without elections, a missing
+    /// leader instead results in an error that tells the operator to promote a node.
     private void serveElsewhere(ArrivedRequest arrived) {
         var request = arrived.pollingFrom(clock.nanos());
         var leader = leadership.leader();
@@ -301,8 +301,8 @@ public final class RequestProcessor {
         else turnAway(request);
     }
 
-    /// Returns true if this node holds the request for the next leader even while shutting down. This applies to
-    /// one-way requests that it is responsible for delivering, if the cluster has another node.
+    /// Returns true if the request should wait for the next leader although this node is shutting down. That
+    /// applies to one-way requests that this node retries on their sender's behalf, unless it is the only node.
     private boolean awaitsSuccessor(ArrivedRequest request) {
         return OneWayRequests.isAdopted(request) && context.config().members().size() > 1;
     }
@@ -316,9 +316,9 @@ public final class RequestProcessor {
         else serveElsewhere(own);
     }
 
-    /// Called when the node `by` returns a forwarded request because it is not the leader. If this node still
-    /// considers `by` the leader, the request waits for a leader change. In modes without elections that may
-    /// require an operator, so the client's connection is closed instead.
+    /// Called when another node, `by`, returns a forwarded request because it is not the leader. Unless a different
+    /// leader is already known, the request waits for an election. In modes without elections, the client's
+    /// connection is closed instead.
     public void givenBack(ArrivedRequest own, NodeId by) {
         boolean isBehind = leadership.leader().equals(Optional.of(by));
         if (isBehind && !context.config().electsLeaders())
@@ -338,8 +338,8 @@ public final class RequestProcessor {
         hasParked(pending.park(request.delayed().own(), deadline(request, wait)), request);
     }
 
-    /// Parks a request until the first record of the leader's term is committed. In modes without elections that
-    /// record may wait indefinitely for a replica, so at the deadline the handler reports the error.
+    /// Parks a request until the leader has committed the first record of its term. In modes without elections that
+    /// may take indefinitely, so a request that times out is passed to its handler, which reports the error.
     private void awaitTerm(ArrivedRequest request) {
         if (context.config().electsLeaders()) park(request);
         else
@@ -370,8 +370,8 @@ public final class RequestProcessor {
         if (isAnyParked && leadsAndServes() && leadership.isTermSafe()) serveParked();
     }
 
-    /// Resumes the parked requests once a leader is reachable, or this node is the leader. Only polls are resumed
-    /// in steps, because later sends must not overtake parked ones.
+    /// Resumes the parked requests once a leader is available. Pulls and pops are resumed in batches. All other
+    /// requests are resumed at once, so that new sends cannot overtake parked ones.
     public void serveParked() {
         pendingRequests.takeAll().forEach(this::resume);
         duePollCount = pendingPolls.count();

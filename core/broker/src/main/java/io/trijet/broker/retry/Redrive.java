@@ -23,8 +23,8 @@ import java.util.OptionalInt;
 /// that the operator has seen.
 public record Redrive(String group, String id, StoredMessage letter, long knownUntil)
         implements OperatorCall<CallOutcome.Applied> {
-    /// The retry limit of the send. It overrides the group's, so that even a group with a negative limit gets one
-    /// attempt.
+    /// The retry limit in the request that resends a dead letter. It overrides the group's limit, which, if
+    /// negative, would send the message straight back to the dead-letter topic.
     private static final OptionalInt MAX_RETRIES = OptionalInt.of(0);
 
     @Override
@@ -57,7 +57,8 @@ public record Redrive(String group, String id, StoredMessage letter, long knownU
         return CallOutcome.ofChange(result);
     }
 
-    /// Returns the dead letter's properties without its dead-letter, delay and retry markers, and with its id.
+    /// Returns the properties of the redriven message. The dead-letter, delay and retry properties are removed, and
+    /// the dead letter's id is added.
     private MessageProperties properties() {
         return letter.properties()
                 .edit()

@@ -33,7 +33,8 @@ public final class RedriveHistory {
         knownUntil = MessageId.parse(letterId).physicalOffset();
     }
 
-    /// Returns the `QUERY_MESSAGE` requests. If one fails, the history is unknown and nothing may be redriven.
+    /// Returns the key queries that find earlier redrives of the dead letter. If any query fails, the dead letter
+    /// must not be redriven.
     public List<AdminRequest.QueryMessage> queries() {
         var marks = query(Names.REDRIVE_TOPIC, RedriveMark.key(group, letterId));
         return uniqueKey
@@ -61,7 +62,8 @@ public final class RedriveHistory {
         return List.copyOf(redrives.descendingMap().values());
     }
 
-    /// Returns the send that redrives the dead letter. The leader rejects it if this history is outdated.
+    /// Returns the send request that redrives the dead letter. The leader rejects it if another redrive has
+    /// happened since this history was read.
     public Redrive redrive(StoredMessage letter) {
         return new Redrive(group, letterId, letter, knownUntil);
     }

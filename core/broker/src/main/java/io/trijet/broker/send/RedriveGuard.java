@@ -27,8 +27,8 @@ import java.util.Optional;
 /// Owned by the shard's lane. Copies are found by their unique key; those appended in this term are tracked in memory
 /// until they are indexed.
 public final class RedriveGuard {
-    /// The header field of a redrive request that holds the log position up to which the sender has checked for
-    /// earlier redrives of the same dead letter.
+    /// The name of a header field in redrive requests. Its value is the log position up to which the sender has
+    /// checked for earlier redrives of the same dead letter.
     public static final String KNOWN_UNTIL = "trijetRedriveAfter";
 
     private static final int MAX_HITS = 64;
@@ -74,8 +74,8 @@ public final class RedriveGuard {
                 : Optional.empty();
     }
 
-    /// Records that a dead letter was redriven. Must be called while the redriven copy, or the marker that follows
-    /// it, is the log's last record.
+    /// Records that a dead letter was redriven. Must be called right after the redrive's records are appended,
+    /// because it takes their position from the log's end.
     void appended(Request.Send redrive) {
         forgetIndexed();
         unindexed.put(letter(redrive), new Appended(leadership.term(), log.end()));

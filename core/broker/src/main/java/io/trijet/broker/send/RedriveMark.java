@@ -22,8 +22,9 @@ public final class RedriveMark {
 
     private RedriveMark() {}
 
-    /// Returns the message key of the markers that record a dead letter's redrives. It includes the group, so that
-    /// a sender cannot affect other groups' dead letters, and omits the id's store host, which lookups ignore.
+    /// Returns the message key under which a dead letter's redrives are recorded. It includes the group, so that a
+    /// sender cannot affect other groups' dead letters. Of the message id it uses only the offset, because lookups
+    /// by id ignore the host.
     public static String key(String group, String letterId) {
         return group
                 + '@'

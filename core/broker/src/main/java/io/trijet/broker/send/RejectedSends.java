@@ -12,7 +12,7 @@ import java.util.Map;
 ///
 /// Owned by the shard's lane.
 final class RejectedSends {
-    /// Reason why a send is rejected.
+    /// The reason why a send is rejected.
     enum Reason {
         TRANSACTIONAL("transactional", BrokerMetric.SENDS_REFUSED_TRANSACTIONAL),
         DELAYED("delayed", BrokerMetric.SENDS_REFUSED_DELAYED),
@@ -45,7 +45,8 @@ final class RejectedSends {
         if (isOneWay) addOneWay();
     }
 
-    /// Counts a send rejected for lack of capacity. The sender is asked to retry, unless the send is one-way.
+    /// Records a send that was rejected for lack of capacity. It is counted only if it is one-way, because other
+    /// senders are asked to retry.
     void addFull(boolean isOneWay) {
         if (isOneWay) addOneWay();
     }

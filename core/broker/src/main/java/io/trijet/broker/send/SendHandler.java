@@ -80,8 +80,8 @@ public final class SendHandler implements Feature {
     private final FeatureLevel level;
     private int turn;
 
-    /// An incoming send. `bornHost` is the original producer's host for a message that a consumer sends back, and
-    /// null for a producer's send, which uses its connection's address.
+    /// An incoming send. If a consumer is sending the message back for retry, `bornHost` is the original producer's
+    /// address; otherwise it is null.
     private record Arrival(
             Request.Send send, Exchange exchange, @Nullable WireHost bornHost) {
         boolean isSentBack() {
@@ -272,9 +272,9 @@ public final class SendHandler implements Feature {
         count(arrival, accept, drafts, bytes);
     }
 
-    /// Returns a listener that responds to the consumer once the copy is stored, even if it could not be committed
-    /// yet. The offset that the consumer commits afterwards follows the copy in the same log, so a log that loses
-    /// the copy also loses the offset, and the original message is redelivered.
+    /// Returns a listener that acknowledges a consumer's send-back, even if flushing or replicating the retry
+    /// message times out. This is safe because the consumer's offset commit follows in the same log. If the retry
+    /// message is lost, so is the offset, and the original is redelivered.
     private static AppendListener sentBackAnswer(Exchange exchange) {
         return outcome -> exchange.endStored(
                 outcome,

@@ -34,9 +34,9 @@ public final class SendRules {
 
     private SendRules() {}
 
-    /// The broker's state when the request arrives. `rejection` is why all sends are currently rejected (not the
-    /// leader, disk full); null if they are accepted. `tooNew` is why messages that version 0.1.0 does not support
-    /// (delayed, transactional) are rejected; null if they are accepted.
+    /// The broker's state when a send arrives. If not null, `rejection` says why all sends are rejected, for
+    /// example because the disk is full. If not null, `tooNew` says that delayed and transactional messages need a
+    /// finished upgrade from version 0.1.0.
     public record Facts(
             @Nullable String rejection,
             @Nullable TopicConfig topic,
@@ -57,7 +57,7 @@ public final class SendRules {
     /// The reason why a message itself is invalid.
     record Illegal(RejectedSends.Reason reason, String why) {}
 
-    /// Decision about a send.
+    /// The decision to accept or reject a send.
     public sealed interface Decision {
         /// The send is rejected and nothing is stored; `why` is shown to the user.
         record Reject(int code, String why, RejectedSends.Reason reason) implements Decision {
@@ -108,8 +108,8 @@ public final class SendRules {
         return newTopic(topic, send.queueId(), facts);
     }
 
-    /// Chooses the retry or the dead-letter topic for a send to a retry topic. A consumer sends there directly if
-    /// its send-back request (36) has failed.
+    /// Decides whether a message sent to a retry topic is retried or dead-lettered. Consumers also send to that
+    /// topic directly, if their send-back request has failed.
     private static Decision retryTarget(Request.Send send, Facts facts) {
         var group = facts.retryGroup();
         if (group == null) {

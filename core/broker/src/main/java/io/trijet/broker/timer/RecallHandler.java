@@ -31,8 +31,8 @@ import java.util.Optional;
 /// Cancels pending delayed messages (RocketMQ: `RecallMessageProcessor`) by logging a record that prevents their
 /// delivery. Owned by the shard's lane.
 public final class RecallHandler implements Feature {
-    /// The maximum number of key index hits to examine. A message is copied each time retention is about to delete
-    /// it, and different keys may share a hash.
+    /// The maximum number of key index hits to examine when looking for a delayed message. There can be several,
+    /// because pending messages are re-appended before their segment is deleted, and because key hashes collide.
     private static final int MAX_HITS = 64;
 
     /// One stored copy of a delayed message, with its timer.
@@ -119,8 +119,8 @@ public final class RecallHandler implements Feature {
         }
     }
 
-    /// Returns the stored copies of the message. Throws `CorruptRecordException` if a pending copy cannot be read,
-    /// because it would be delivered after its repair.
+    /// Returns the stored copies of the delayed message. Throws `CorruptRecordException` if a pending copy is
+    /// unreadable. The recall must then fail, because that copy would still be delivered once it is repaired.
     private List<Copy> copies(RecallHandle handle) throws IOException {
         var copies = new ArrayList<Copy>();
         var key = MessageKeys.indexed(Names.TIMER_TOPIC, handle.uniqueKey());

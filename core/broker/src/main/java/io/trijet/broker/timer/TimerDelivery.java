@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 public final class TimerDelivery implements Feature {
     private static final Tunable STEP_COUNT = new Tunable("TimerDelivery.STEP_COUNT", 32, 1);
     private static final long SHORTEST_WAIT_MILLIS = 1;
-    /// The maximum wait between checks. It bounds the time to notice a wall clock change, or any other change
-    /// without a notification.
+    /// The maximum interval between checks for due messages. It bounds the delay after events that cause no
+    /// wake-up, such as a jump of the wall clock.
     private static final long LONGEST_WAIT_MILLIS = 1000;
 
     private static final long REPAIR_NANOS = Duration.ofSeconds(5).toNanos();
@@ -56,8 +56,8 @@ public final class TimerDelivery implements Feature {
     private long leadership;
     private boolean isWoken;
     private boolean isWorking;
-    /// The backoff while delivery is blocked by a condition that sends no notification. It doubles until a message
-    /// is delivered or none is due.
+    /// The current delay between retries while due messages cannot be appended. It doubles with each retry, and is
+    /// reset when a message is delivered or none is due.
     private long backoffMillis = SHORTEST_WAIT_MILLIS;
 
     public TimerDelivery(
@@ -77,8 +77,8 @@ public final class TimerDelivery implements Feature {
         return roller.isClearBelow(position);
     }
 
-    /// Called for each indexed message. Wakes delivery if the pending delayed messages have changed, or if the
-    /// writer may have room again.
+    /// Called for each newly indexed message. Checks for due messages if it belongs to the timer topic, or if
+    /// delivery was waiting for earlier appends to commit.
     public void arrived(QueueKey queue, long queueOffset, int tagHash) {
         if (isLeading && (writer.isFull() || WaitingMessage.isTopic(queue.topic()))) wake();
     }
@@ -95,7 +95,8 @@ public final class TimerDelivery implements Feature {
         forget();
     }
 
-    /// Forgets the deliveries in flight. Their uncommitted records are either in the log or lost.
+    /// Abandons the deliveries in flight, and marks their timers as pending again. Any delivery record that
+    /// survives in the log completes its timer when it is indexed.
     private void forget() {
         leadership++;
         timers.index().release();
@@ -170,7 +171,7 @@ public final class TimerDelivery implements Feature {
         return true;
     }
 
-    /// Retries a corrupt message later, so that other messages do not wait for its repair.
+    /// Postpones the delivery of a corrupt message, so that other messages need not wait for its repair.
     private void postpone(TimerKey timer) {
         logger.error("a message that is due cannot be read: position={} broker={}", timer.position(), context.name());
         long of = leadership;
@@ -190,8 +191,7 @@ public final class TimerDelivery implements Feature {
         alarm = context.after(Duration.ofMillis(millis).toNanos(), this::work);
     }
 
-    /// Updates the gauges. Only the leader reports pending messages, so that each is counted once. This also
-    /// ensures that the clock is read regularly.
+    /// Updates the gauges. Only the leader reports pending messages, so that each is counted once.
     @Override
     public void everySecond() {
         long now = timers.clock().wallMillis();

@@ -48,8 +48,8 @@ final class TimerRoller {
         clearBelow = 0;
     }
 
-    /// Puts back a timer that was taken from the index in an earlier event loop iteration. Abandons the current
-    /// scan if it may have missed the timer meanwhile.
+    /// Returns a timer to the index after its delivery was postponed. A scan in progress may have missed the timer
+    /// while it was out of the index, and is then abandoned.
     void giveBack(TimerKey timer) {
         index.release(timer);
         if (timer.position() < limit) forgetScan();

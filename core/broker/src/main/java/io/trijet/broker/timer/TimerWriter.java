@@ -34,7 +34,7 @@ final class TimerWriter {
     private int count;
     private long bytes;
 
-    /// Creates a writer. `whenRoom` is called when the appends in flight drop below their limits again.
+    /// Creates a writer. `whenRoom` is called when the writer can accept appends again after it was full.
     TimerWriter(TimerLog log, Runnable whenRoom, Tuning tuning) {
         maxBytes = tuning.get(MAX_BYTES);
         maxCount = tuning.get(MAX_COUNT);
@@ -59,14 +59,16 @@ final class TimerWriter {
                 .map(found -> MessageCodec.decode(found, 0));
     }
 
-    /// Returns the message to append when a delayed message is due.
+    /// Returns the message to append when a delayed message is due: the real message, or a cancellation marker if
+    /// its topic was deleted.
     MessageDraft delivered(StoredMessage waiting, TimerKey timer) {
         return isTopicDeleted(waiting, timer)
                 ? WaitingMessage.recalled(waiting, timer.position())
                 : WaitingMessage.delivered(waiting, timer.position());
     }
 
-    /// Returns the message to append so that retention can delete the original of a pending delayed message.
+    /// Returns a copy of a pending delayed message, to be appended so that retention can delete the original.
+    /// Returns a cancellation marker instead if its topic was deleted.
     MessageDraft again(StoredMessage waiting, TimerKey timer) {
         return isTopicDeleted(waiting, timer)
                 ? WaitingMessage.recalled(waiting, timer.position())
@@ -91,8 +93,8 @@ final class TimerWriter {
         return true;
     }
 
-    /// Appends a copy that allows old segments to be deleted, even if the disk is too full for other appends.
-    /// Returns false if there is no room.
+    /// Appends a copy of a pending delayed message. This is allowed even if the disk is too full for sends, because
+    /// it lets old segments be deleted. Returns false if there is no room at all.
     boolean appendAgain(MessageDraft message) {
         int size = size(message);
         if (!log.pending().hasRoom(size) || !hasRoom(size)) return false;

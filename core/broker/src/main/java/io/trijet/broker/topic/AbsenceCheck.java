@@ -24,7 +24,8 @@ import java.util.function.Predicate;
 public record AbsenceCheck(ShardContext context, SharedCatalog catalog, FeatureLevel level, RequestRouter router) {
     private static final long POLL_NANOS = Duration.ofMillis(10).toNanos();
 
-    /// Runs `then` in the same lane task in which `isAbsent` holds for a current catalog, or rejects the request.
+    /// Waits until this node's metadata is up to date and shows that the topic or group does not exist. Runs `then`
+    /// immediately after that check, so that no other task can intervene. Rejects the request on timeout.
     void confirm(Predicate<Catalog> isAbsent, Exchange exchange, Runnable then) {
         // Version 0.1.0 has no read index, so only this node's catalog can be checked.
         if (level.rejection("read indexes").isPresent()) {

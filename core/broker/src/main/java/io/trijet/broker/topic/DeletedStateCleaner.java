@@ -61,8 +61,8 @@ public final class DeletedStateCleaner implements Feature {
         }
     }
 
-    /// Deletes this shard's state of a topic or group, unless the request applies only to other shards, or the name
-    /// is in use again.
+    /// Removes this shard's data for a deleted topic or group. Nothing is removed if the request targets only other
+    /// shards, or if the topic or group has been created again.
     private void delete(StateChange change, Predicate<Catalog> isAbsent, Exchange exchange) {
         if (!BrokerScope.of(exchange, context.config().shards()).contains(context.name())) {
             exchange.answer(Response.ok());

@@ -37,13 +37,13 @@ import java.util.function.Supplier;
 /// message that has waited longer is never stored, because its sender may have given up.
 public final class TopicCreator {
 
-    /// Request that waits for a topic.
+    /// A request that waits for its topic to be created.
     private record Waiter(Exchange exchange, long bytes, Runnable then) {}
 
     /// A topic creation in progress.
     private static final class PendingCreation {
-        /// The waiting requests by serial number. Timers refer only to the number, so they do not keep a
-        /// message in memory after its wait.
+        /// The waiting requests, by serial number. Timeout tasks hold only the number, so that they do not keep
+        /// a finished request in memory.
         final Map<Long, Waiter> waiters = new LinkedHashMap<>();
 
         boolean isCreated;
@@ -73,7 +73,8 @@ public final class TopicCreator {
         if (!context.isFirst()) shared.listen(() -> context.lane().post(this::resumeWaiters));
     }
 
-    /// Returns true on the first shard, which creates topics in its own log, unless the topic is being deleted.
+    /// Returns true if this shard can create the topic directly in its own log. Only the first shard can, and only
+    /// if the topic is not being deleted.
     public boolean isHere(String topic) {
         return context.isFirst() && !deletions.hasTopic(topic);
     }

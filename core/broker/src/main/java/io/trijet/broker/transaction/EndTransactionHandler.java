@@ -182,9 +182,9 @@ final class EndTransactionHandler implements Feature {
         else decision.exchange.answer(full);
     }
 
-    /// Called when the append of a commit or rollback ends. If its outcome is unknown, the request is retried at
-    /// the next leader, but only in Raft mode: only an elected leader is sure to have the same half message at that
-    /// position.
+    /// Called when the append of a commit or rollback completes. In Raft mode, a request with an unknown outcome is
+    /// retried on the next leader. That would be unsafe in other modes, where the next leader may have a different
+    /// half message at the same position.
     private void stored(Exchange exchange, AppendOutcome outcome) {
         if (outcome == AppendOutcome.UNKNOWN && context.config().electsLeaders()) exchange.reroute();
         else

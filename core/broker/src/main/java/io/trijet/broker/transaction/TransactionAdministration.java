@@ -66,8 +66,8 @@ record TransactionAdministration(
         }
     }
 
-    /// Returns true if the operator may still decide the transaction, and false if it may have a decision that the
-    /// operator has not seen.
+    /// Returns true if the operator may still commit or roll back the transaction. Returns false if someone else
+    /// may have decided it since it was listed.
     private boolean isOpen(DecideTransaction request) {
         if (request.verdictEnd() != parts.writer().nextOffset(HalfMessages.VERDICTS)) return false;
         return switch (request.stage()) {

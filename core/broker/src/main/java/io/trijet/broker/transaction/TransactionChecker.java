@@ -37,9 +37,10 @@ final class TransactionChecker implements Feature {
     private static final Tunable ROUND_READ_BYTES =
             new Tunable("TransactionChecker.ROUND_READ_BYTES", 16 << 20, 65_536);
 
-    /// A transaction check that is due. `transaction` is its state after this check, including which producer to
-    /// ask next. `call` is empty if there is no producer or the half message is corrupt. A corrupt message still
-    /// uses up a check, because it may never be repaired.
+    /// A transaction check that is about to be sent. `transaction` is the transaction's state after the check.
+    /// `call` is the request to the producer; it is empty if none is connected or the half message is corrupt.
+    ///
+    /// Checks of a corrupt message count toward the limit, because it may never be repaired.
     private record Check(
             PendingTransaction transaction, boolean isCounted, Optional<PushToClient> call, boolean isRepeated) {}
 
@@ -145,9 +146,9 @@ final class TransactionChecker implements Feature {
                 new Check(asked, isCounted, Optional.of(call), turn.get().isRepeated()));
     }
 
-    /// Returns true if the next check goes to the version 5 client that sent the message. Checks alternate between
-    /// that sender (first), which may be stuck, and the topic's other producers, which may have no transaction
-    /// checker. Checks that do not count toward the limit always go to the sender.
+    /// Returns true if the next transaction check should go to the gRPC producer that sent the message. That
+    /// producer may be stuck, and the topic's other producers may have no checker, so checks alternate between
+    /// them, starting with the sender. Checks that do not count toward the limit always go to the sender.
     private static boolean isSendersTurn(PendingTransaction transaction, ProducerRoster.Candidates candidates) {
         return transaction.checks() % 2 == 0 || !candidates.isAnswerable();
     }

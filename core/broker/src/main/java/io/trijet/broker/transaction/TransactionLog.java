@@ -51,8 +51,8 @@ final class TransactionLog {
         host = WireHost.of(context.storeHost());
     }
 
-    /// Called when a term starts. The records already in the log may decide half messages, and must be indexed
-    /// before new decisions.
+    /// Called when leadership changes. Blocks new commits and rollbacks until the existing log is indexed, because
+    /// it may already contain decisions on the same transactions.
     void begin() {
         knownFrom = parts.log().end();
         pending.forgetUnsafe();

@@ -73,8 +73,8 @@ public final class NodeEvents {
         return text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS - 3) + "...";
     }
 
-    /// Returns the events numbered above `number`, oldest first. Returns all events if `ofStartMillis` is not this
-    /// process's start time, because numbers restart with the node.
+    /// Returns the events after the given sequence number, oldest first. Numbering restarts with the node, so all
+    /// events are returned if `ofStartMillis` is not the start time of this process.
     public List<NodeActivity.Event> after(long ofStartMillis, long number) {
         long known = ofStartMillis == startedMillis ? number : 0;
         return Objects.requireNonNull(events.get()).stream()

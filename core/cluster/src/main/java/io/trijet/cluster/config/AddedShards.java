@@ -28,9 +28,9 @@ public record AddedShards(List<String> shards, ClusterNodes nodes) {
                 : shards.stream().filter(shard -> !coming.contains(shard)).toList();
     }
 
-    /// Returns the shards that are advertised to clients now, or will be once the node list `logged` is committed.
-    /// The latter have already been given their topics and groups, so a change appended after that list must cover
-    /// them too.
+    /// Returns the shards that a change of topics or groups must cover. These are the shards visible to clients,
+    /// plus those that become visible once the node list `logged` is committed. The latter have already copied the
+    /// metadata, and would otherwise miss the change.
     public List<String> openAfter(NodeList logged) {
         var open = open();
         return shards.stream()

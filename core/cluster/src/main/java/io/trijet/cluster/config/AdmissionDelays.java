@@ -14,9 +14,10 @@ public record AdmissionDelays(Duration shut, Duration open, Duration meet) {
         check("meet", meet);
     }
 
-    /// Returns the default delays before a node stops or resumes accepting clients. An isolated leader disconnects
-    /// its clients after 1.35 s, including failure detection, which is within the official client's send timeout of
-    /// 3 s. A single heartbeat marks a member alive for only 0.35 s, too briefly to accept clients again.
+    /// Returns the default delays before a node stops or resumes accepting clients.
+    ///
+    /// An isolated leader disconnects its clients within 1.35 s, before their send timeout of 3 s. The delay before
+    /// resuming exceeds the 0.35 s for which a heartbeat is valid, so a single stray heartbeat is not enough.
     public static AdmissionDelays standard() {
         return new AdmissionDelays(Duration.ofSeconds(1), Duration.ofMillis(500), Duration.ofSeconds(5));
     }

@@ -15,7 +15,8 @@ public final class ClusterNodes {
     private final List<Member> configured;
     private volatile Known known;
 
-    /// A node list and its members. `numbered` also includes the nodes that have left.
+    /// A node list with its members' addresses. `numbered` has all nodes, indexed by node number; `present` omits
+    /// those that have left.
     private record Known(NodeList list, List<Member> numbered, List<Member> present) {}
 
     public ClusterNodes(List<Member> configured) {
@@ -55,7 +56,7 @@ public final class ClusterNodes {
         return known.list().hasReplica(shard, node);
     }
 
-    /// Returns whether the node is assigned a replica of the shard and is not a permanent learner in it.
+    /// Returns whether the replica placement lets the node lead the shard, by giving it both a replica and a vote.
     boolean mayLead(int shard, NodeId node) {
         return known.list().mayLead(shard, node);
     }

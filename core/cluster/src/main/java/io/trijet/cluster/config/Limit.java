@@ -66,8 +66,8 @@ public enum Limit {
     MAX_SEND_WAIT(Duration.ofMillis(1500), Duration.ofDays(3650)),
     /// How long a send waits for a leader.
     SEND_PARKING(Duration.ofSeconds(2), Duration.ofMillis(2900)),
-    /// The time from a forwarded request's arrival until it must have a response; otherwise its connection is
-    /// closed. Official clients time out after 3 s.
+    /// How long a forwarded or parked request may wait for its response before its connection is closed. Official
+    /// clients time out after 3 s.
     REQUEST_BUDGET(Duration.ofMillis(2500), Duration.ofMillis(2900)),
     /// How long a node must be down before its replicas are rebuilt on other nodes.
     REPAIR_AFTER(Duration.ofMinutes(30), Duration.ofDays(3650)),

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 public final class LiveSettings {
     private static final Logger logger = LoggerFactory.getLogger(LiveSettings.class);
 
-    /// The settings changed at runtime, by key. The values for this `node` override those for the whole `cluster`.
+    /// The settings changed at runtime, by key. Node-specific values override cluster-wide ones.
     public record Changes(Map<String, String> cluster, Map<String, String> node) {
         public static final Changes NONE = new Changes(Map.of(), Map.of());
 
@@ -29,7 +29,7 @@ public final class LiveSettings {
     private final List<Consumer<Changes>> listeners = new ArrayList<>();
     private volatile NodeConfig.Settings now;
     private volatile Changes changes = Changes.NONE;
-    /// The most recently received changes, whether usable or not.
+    /// The most recently received changes, even if they could not be applied.
     private Changes reported = Changes.NONE;
 
     public LiveSettings(NodeConfig.Settings first, SettingsReader reader) {

@@ -44,20 +44,21 @@ public record NodeConfig(
         ReplicationMode mode,
         LiveSettings live,
         List<Address> addresses) {
-    /// The maximum number of nodes in a cluster, not counting those that have left.
+    /// The maximum number of nodes over a cluster's lifetime, including those that have left.
     public static final int MAX_MEMBERS = VotingConfiguration.MAX_NUMBERS;
     /// The maximum number of initial members, all of which are voters.
     public static final int MAX_INITIAL_MEMBERS = VotingConfiguration.MAX_VOTERS;
     /// The maximum number of shards. Each has its own log and leader, so the number is kept small enough to
     /// monitor.
     public static final int MAX_SHARDS = 18;
-    /// Longest name of a shard, in characters.
+    /// The maximum length of a shard name, in characters.
     public static final int MAX_SHARD_CHARS = 100;
 
     /// The channel on which nodes exchange client registrations.
     public static final String CLIENTS_CHANNEL = "clients";
 
-    /// The name of the channel on which nodes forward requests, and of the dedicated lane that serves it.
+    /// The name of the channel on which nodes forward requests. The lane (single-threaded executor) that serves it
+    /// has the same name.
     public static final String FORWARD_CHANNEL = "forward";
 
     /// The inter-node channel names that cannot be used as shard names.
@@ -252,8 +253,8 @@ public record NodeConfig(
         return IntStream.range(0, shards().size()).mapToObj(this::addressOf).toList();
     }
 
-    /// Returns the client address of a shard on this node. A shard without its own address uses the first one,
-    /// which serves any shard that a request names.
+    /// Returns the client address of a shard on this node. A shard without its own address uses the first shard's,
+    /// which accepts requests for any shard.
     public Address addressOf(int shardNumber) {
         if (addresses.isEmpty()) return own().broker();
         return addresses.get(shardNumber < addresses.size() ? shardNumber : 0);
@@ -318,7 +319,7 @@ public record NodeConfig(
         return mode == ReplicationMode.RAFT;
     }
 
-    /// Returns the shard's initial leader, which also remains its preferred leader.
+    /// Returns the shard's preferred leader, which is also the first leader of a new shard.
     public NodeId preferredLeaderOf(int shardNumber) {
         var members = members();
         var usual = members.get(shardNumber % members.size()).node();

@@ -30,8 +30,8 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
     /// The maximum length of the text form, which must fit in one inter-node message or one request field.
     public static final int MAX_CHARS = 30_000;
 
-    /// The step by which list version numbers jump at a forced recovery of the first shard: after recovery `n`,
-    /// they start at `n` times this value.
+    /// The size of the range of list version numbers between two forced recoveries of the first shard. After the
+    /// `n`th recovery, versions start at `n` times this value.
     public static final long NUMBERS_PER_GENERATION = 1_000_000;
 
     public NodeList {
@@ -39,9 +39,9 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         added = List.copyOf(added);
     }
 
-    /// A node's role. The node votes in every shard that it replicates (`VOTER`), only holds replicas (`LEARNER`),
-    /// was down for so long that other nodes hold its replicas (`AWAY`), leaves as soon as its vote is not needed
-    /// (`LEAVING`), or is no longer part of the cluster (`LEFT`).
+    /// A node's role. A `VOTER` holds replicas and may vote, and a `LEARNER` does not vote. An `AWAY` node was down
+    /// for so long that its replicas were moved to other nodes. A `LEAVING` node is removed, and becomes `LEFT`,
+    /// once its vote is no longer needed.
     public enum Role {
         VOTER,
         LEARNER,
@@ -98,14 +98,14 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return number == 0;
     }
 
-    /// Returns the number of the first shard's latest forced recovery at the time this list was logged, or 0 if
-    /// there was none.
+    /// Returns the sequence number of the last forced recovery of the first shard before this list was written, or
+    /// 0 if there was none.
     public long generation() {
         return number / NUMBERS_PER_GENERATION;
     }
 
-    /// Returns whether every node of `earlier` has the same number in this list, and no removal is undone. Only a
-    /// forced recovery produces a later list for which this is false.
+    /// Returns whether this list is consistent with an earlier one: all nodes keep their numbers, and removed nodes
+    /// stay removed. Only a forced recovery can break this.
     public boolean continues(NodeList earlier) {
         if (nodes.size() < earlier.nodes.size()) return false;
         for (int i = 0; i < earlier.nodes.size(); i++) {
@@ -148,8 +148,8 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(0, nodes, List.of(), Placement.EVERYWHERE);
     }
 
-    /// Returns the next version of the list, in which only `voters` vote, the `coming` nodes are added and the
-    /// `leaving` nodes have left.
+    /// Returns the next version of the list, with the given set of voters. The nodes in `coming` are added, and
+    /// those in `leaving` are marked as having left.
     public NodeList after(Set<NodeId> voters, SortedMap<NodeId, Address> coming, Set<NodeId> leaving) {
         var next = new ArrayList<Listed>();
         for (var listed : nodes) {
@@ -197,8 +197,9 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
                 .fitted();
     }
 
-    /// Returns the next version of the list, in which the replica of each of `shards` moves between the two nodes.
-    /// Returns empty if automatic placement, which balances replicas across racks and nodes, would undo the move.
+    /// Returns the next version of the list, in which two nodes exchange replicas: for each given shard, the node
+    /// that has a replica passes it to the other. Returns empty if automatic balancing across racks and nodes would
+    /// undo this.
     public Optional<NodeList> exchanged(NodeId one, NodeId other, List<Integer> shards) {
         var moved = placement.toggled(shards, numberOf(one), numberOf(other));
         var next = new NodeList(number + 1, nodes, added, moved);
@@ -232,7 +233,8 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(number + 1, nodes, next, placement);
     }
 
-    /// Returns the next version of the list, in which all shards in stage `before` advance to stage `after`.
+    /// Returns the next version of the list, in which all added shards in one stage, `before`, advance to another,
+    /// `after`.
     public NodeList with(AddedShard.Stage before, AddedShard.Stage after) {
         var next = added.stream()
                 .map(shard -> shard.stage() == before ? shard.as(after) : shard)

@@ -43,7 +43,7 @@ public record Placement(int replicationFactor, List<MemberSet> byShard) {
                 : new Placement(replicationFactor, Collections.nCopies(shards, MemberSet.NONE));
     }
 
-    /// Returns a copy with the replication factor `other` for the given number of shards. Call `fittedTo` on the
+    /// Returns a copy with a different replication factor, for the given number of shards. Call `fittedTo` on the
     /// result to assign the replicas.
     Placement with(int other, int shards) {
         boolean isPlaced = other > 0 && byShard.size() == shards;
@@ -58,8 +58,8 @@ public record Placement(int replicationFactor, List<MemberSet> byShard) {
         return new Placement(replicationFactor, next);
     }
 
-    /// Returns a copy in which the replica of each of `shards` moves from whichever of the two nodes holds it to
-    /// the other.
+    /// Returns a copy in which two nodes exchange replicas: for each given shard, the node that has a replica
+    /// passes it to the other.
     Placement toggled(List<Integer> shards, int one, int other) {
         var next = new ArrayList<>(byShard);
         for (int shard : shards) next.set(shard, next.get(shard).toggled(one).toggled(other));

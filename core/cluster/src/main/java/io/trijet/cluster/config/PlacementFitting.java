@@ -27,8 +27,9 @@ final class PlacementFitting {
     /// The nodes that the current path search has visited.
     private final BitSet visited = new BitSet();
 
-    /// A candidate move of one replica, and its benefit. `rackGain` is the reduction in the shard's replicas that
-    /// share its rack; `loadGain` is the reduction in shards that share its node.
+    /// A possible move of one replica to another node. `rackGain` measures how much better the shard would be
+    /// spread across racks, and `loadGain` how much less loaded the new node is. `isFree` is true if the replica is
+    /// only planned, so that moving it costs nothing.
     private record Move(int shard, int from, int to, int rackGain, int loadGain, boolean isFree) {
         boolean beats(Optional<Move> best) {
             boolean isGain = rackGain > 0 || (rackGain == 0 && loadGain > 0);
@@ -85,9 +86,9 @@ final class PlacementFitting {
         while (placed.get(shard).size() < Math.min(wanted, nodes.size())) change(shard, best(shard, placed.get(shard)));
     }
 
-    /// Balances load by reassigning replicas that are not created yet, which costs nothing: a node passes a replica
-    /// to a second node, which passes another on, until the chain reaches a node that holds at least two fewer than
-    /// the first. Returns false if there is no such chain.
+    /// Evens out the nodes' replica counts by reassigning replicas that are only planned, which costs nothing.
+    /// Looks for a chain of such moves from one node to another that has at least two replicas fewer. Returns false
+    /// if there is none.
     private boolean reassignNewReplicas() {
         int min = minReplicaCount();
         for (int i = 0; i < nodes.size(); i++) {

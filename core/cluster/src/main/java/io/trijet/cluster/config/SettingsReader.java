@@ -40,7 +40,7 @@ public interface SettingsReader {
     /// `IllegalArgumentException` for any other name.
     String key(String name);
 
-    /// Returns the startup settings `first`, overridden by the `cluster` values and then by the `node` values.
-    /// Ignores unknown keys. Throws `IllegalArgumentException` if values conflict.
+    /// Applies the cluster-wide and then the node-specific overrides to the startup settings, `first`, and returns
+    /// the result. Ignores unknown keys. Throws `IllegalArgumentException` if values conflict.
     NodeConfig.Settings settings(NodeConfig.Settings first, Map<String, String> cluster, Map<String, String> node);
 }

@@ -23,8 +23,8 @@ public record TransactionLimits(Duration timeout, Duration checkInterval, int ma
         return new TransactionLimits(Duration.ofSeconds(6), Duration.ofSeconds(30), 15);
     }
 
-    /// Returns the age up to which a half message waits for a disconnected producer; checks do not count during
-    /// that wait. The wait is bounded because an undecided half message prevents log deletion.
+    /// Returns how long a half message waits for a disconnected producer before its checks start to count toward
+    /// `maxChecks`. The wait is bounded because an undecided half message prevents log deletion.
     public Duration producerWait() {
         var wait = checkInterval.multipliedBy((long) maxChecks * WAIT_FACTOR);
         return wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT;

@@ -47,8 +47,8 @@ public final class ClusterForming {
     private static final String CHANNEL = "cluster forming";
 
     private static final long POLL_INTERVAL_NANOS = 300_000_000L;
-    /// The number of requests without a response (30 s) after which a connected member is assumed to run an earlier
-    /// version.
+    /// The number of unanswered requests after which a connected member is assumed to run an earlier version.
+    /// Sending them takes 30 s.
     private static final int MAX_REQUESTS = 100;
 
     private final Disk disk;
@@ -70,7 +70,7 @@ public final class ClusterForming {
     private int level;
     private volatile String waitsFor = "";
 
-    /// State of another connected member.
+    /// The known state of another connected member.
     private static final class Peer {
         int requestCount;
         Optional<String> unformed = Optional.empty();
@@ -110,12 +110,14 @@ public final class ClusterForming {
         isDecided = !initialMembers.isEmpty() || !isPending(disk);
     }
 
-    /// Marks the directory so that the initial members are agreed at the first start. Durable on return.
+    /// Marks the data directory as not belonging to a cluster yet, so that the nodes agree on the initial members
+    /// at their first start. Durable on return.
     public static void postpone(Disk disk) throws IOException {
         disk.replace(FILE, MemorySegment.ofArray(new byte[] {'\n'}));
     }
 
-    /// Returns whether the directory awaits cluster formation: no broker has run on it, and none may until then.
+    /// Returns whether the data directory is still waiting for its cluster to be formed. No broker may run on it
+    /// until then.
     public static boolean isPending(Disk disk) {
         return disk.exists(FILE);
     }
@@ -180,8 +182,8 @@ public final class ClusterForming {
         decide();
     }
 
-    /// Returns whether this node belongs to the reported cluster. After a membership change, the cluster's node
-    /// list overrides the local configuration.
+    /// Returns whether this node is a member of the cluster that a peer has described. If that cluster's membership
+    /// has ever changed, its node list decides; otherwise its members must match the local configuration.
     private boolean fits(FormingMessage reported) {
         if (reported.nodes().isAsFormed())
             return reported.members().isEmpty()

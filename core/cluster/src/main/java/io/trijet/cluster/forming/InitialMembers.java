@@ -41,8 +41,8 @@ public final class InitialMembers {
         root.replace(FILE, HeapBytes.of(text.toString()));
     }
 
-    /// Rejects a configuration whose members differ from the cluster's initial ones, because a smaller set could
-    /// mistake itself for a majority. A directory that never belonged to an initial member is not checked.
+    /// Throws if the configured members differ from the cluster's initial members, because a subset of them could
+    /// mistake itself for a majority. Does nothing if the initial members are unknown.
     public static void check(Set<NodeId> initialMembers, List<NodeId> members) throws IOException {
         if (initialMembers.isEmpty() || initialMembers.equals(Set.copyOf(members))) return;
         throw new IOException("the data directory belongs to a cluster of " + new TreeSet<>(initialMembers)
@@ -50,8 +50,8 @@ public final class InitialMembers {
                 + ": correct 'members', or use another data directory. To add nodes, use 'trijet node add'");
     }
 
-    /// Reads the initial members and their directory ids. Returns an empty map if this directory never belonged to
-    /// an initial member.
+    /// Reads the initial members and their directory ids. Returns an empty map if this directory has no record of
+    /// them.
     public static SequencedMap<NodeId, String> read(Disk root) throws IOException {
         if (!root.exists(FILE)) return Collections.emptySortedMap();
         var text = HeapBytes.text(root.read(FILE));

@@ -40,9 +40,9 @@ public final class ClusterDisks {
         maxDelayedPermille.set(shard, (int) (max * 1000));
     }
 
-    /// Returns the reason to reject new delayed messages, or empty if the disk has space for them. Deleting old
-    /// segments early cannot free their space, so on a nearly full disk they have a budget: half the gap between
-    /// the threshold for early deletion and the threshold for rejecting all sends.
+    /// Returns the reason to reject new delayed messages, or empty if there is space for them. Pending delayed
+    /// messages cannot be deleted to free space, so their share of a nearly full disk is limited. The limit is half
+    /// the gap between the disk thresholds for early deletion and for rejecting sends.
     public Optional<String> delayedRejection() {
         var limits = config.settings().retention();
         if (usedPermille < 10 * limits.earlyPercent()) return Optional.empty();
@@ -50,8 +50,8 @@ public final class ClusterDisks {
                 .map(cause -> "the disk of node " + config.self() + " is " + usedPermille / 10 + " % full; " + cause);
     }
 
-    /// Returns a message with the disk usage of pending delayed messages and the remedy, or empty if they are
-    /// within their budget.
+    /// Returns an explanation and a remedy if pending delayed messages exceed their share of the disk; otherwise
+    /// empty.
     public Optional<String> delayedCause() {
         if (!exceedsDelayedBudget()) return Optional.empty();
         return Optional.of("pending delayed messages and retries take " + sum(minDelayedPermille) / 10
@@ -59,9 +59,9 @@ public final class ClusterDisks {
                 + " free up space, enlarge the disk, or lower retention or retention-size");
     }
 
-    /// Returns whether due delayed messages may be delivered although the disk is too full for sends. This applies
-    /// if delayed messages have filled the disk, because only delivering them makes their space reclaimable. They
-    /// may use half of the space above the threshold for rejecting sends.
+    /// Returns whether delayed messages may be delivered although the disk is too full for sends. This is allowed
+    /// if they have filled the disk themselves, because their space can be freed only after delivery. Deliveries
+    /// may use half of the space that remains when sends are rejected.
     public boolean mayDeliverOnFullDisk() {
         return exceedsDelayedBudget()
                 && usedPermille < 5 * (100 + config.settings().retention().rejectPercent());
@@ -76,7 +76,8 @@ public final class ClusterDisks {
         return IntStream.range(0, config.shards().size()).map(permille::get).sum();
     }
 
-    /// Returns this node's disk state, excluding pending delayed messages so that they cause no early deletion.
+    /// Returns this node's disk usage. Pending delayed messages are not counted, so that other messages are never
+    /// deleted early to make room for them.
     DiskState own() {
         return new DiskState(
                 Math.max(0, usedPermille - sum(maxDelayedPermille)),

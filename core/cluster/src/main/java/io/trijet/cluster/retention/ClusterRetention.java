@@ -102,8 +102,8 @@ public final class ClusterRetention {
         agreement = agreementWith(table);
     }
 
-    /// Returns the change that brings the `FileSettings` recorded in `latest` up to date, or empty if they are
-    /// current.
+    /// Compares the retention settings that the nodes report with those recorded in the log, `latest`. Returns the
+    /// change that updates the log, or empty if they match.
     public Optional<SettingsChange> unrecorded(StoredSettings latest) {
         var recorded = latest.of(FILES_SCOPE);
         var changed = new TreeMap<String, String>();
@@ -149,8 +149,9 @@ public final class ClusterRetention {
                 : reports.fresh(node).map(NodeReport::settings);
     }
 
-    /// Returns the retention settings that apply from a node's configuration file. An increase applies as soon as
-    /// the node reports it, a decrease only once it is recorded in the log.
+    /// Returns the retention settings from a node's configuration file. If the values that the node reports differ
+    /// from those recorded in the cluster's log, the larger ones apply. A shorter retention therefore takes effect
+    /// only once it is recorded.
     private Optional<FileSettings> file(NodeId node, StoredSettings settings) {
         var recorded =
                 Optional.ofNullable(settings.of(FILES_SCOPE).get(node.name())).flatMap(FileSettings::decode);

@@ -10,8 +10,8 @@ import java.util.List;
 /// Early deletion loses acknowledged messages on every replica. It is therefore allowed only if the shard cannot
 /// continue with the replicas that have space, and can continue once the deletion has relieved the others.
 final class DiskPressureRule {
-    /// The fraction of the disk, in thousandths, that the logs may keep even under disk pressure. If other data
-    /// leaves them less, that data is considered the cause, and no segments are deleted early.
+    /// The share of the disk, in thousandths, to which the logs are always entitled. If other files leave less room
+    /// than this, the logs are not to blame for a full disk, and no segments are deleted early.
     private static final int MIN_LOG_PERMILLE = 100;
 
     /// A replica's disk pressure, and whether deleting the shard's log would relieve it.

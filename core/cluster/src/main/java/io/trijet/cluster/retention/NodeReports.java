@@ -14,10 +14,11 @@ import java.util.concurrent.ConcurrentHashMap;
 final class NodeReports {
     /// The age at which a report becomes stale and may describe a terminated process. Reports arrive every second.
     private static final long FRESH_NANOS = Duration.ofSeconds(10).toNanos();
-    /// The time without reports after which a node counts as silent. It is longer than a restart takes, so a
-    /// restart never causes early deletion on other replicas.
+    /// The time without reports after which a node is no longer assumed to have free disk space. It is longer than
+    /// a restart takes, so a restart never makes the other replicas delete segments early.
     private static final long BRIEF_SILENCE_NANOS = Duration.ofMinutes(5).toNanos();
-    /// How long a node with unknown settings must be down before retention stops waiting for it.
+    /// How long a node with unknown retention settings must be down before the others resume deleting old messages
+    /// without it.
     private static final long LONG_ABSENCE_NANOS = Duration.ofHours(24).toNanos();
 
     private final Clock clock;

@@ -30,7 +30,8 @@ public final class RetentionAgreement {
     public static final String NODES_DIFFER = "nodes differ in ";
 
     private final SortedMap<NodeId, NodeValues> nodes;
-    /// The largest known value of each setting. Precomputed, because the log's indexes read it after every commit.
+    /// The largest value of each setting among the nodes whose value is known. Precomputed, because it is read
+    /// after every commit.
     private final Map<ComparedSetting, Long> largestKnown = new EnumMap<>(ComparedSetting.class);
 
     /// The values in effect on one node. Unknown values are absent.

@@ -79,7 +79,8 @@ public final class FirstUser implements Feature {
         machine.propose(new StateChange.UserPut(new User(first.user(), sealed, true, true)), AppendListener.NOBODY);
     }
 
-    /// Warns if `first-user-file` has no effect, because an operator who edits it expects one.
+    /// Warns if the credentials in `first-user-file` differ from the existing super user's. The file is then
+    /// ignored, which may surprise an operator who has edited it.
     private void reportUnused(AccessTable table, Credentials first) {
         var user = table.user(first.user());
         var reason = "";

@@ -54,7 +54,8 @@ public final class SecretRotations implements Feature {
     private final Parts parts;
     private final AccessSettings settings;
     private boolean isReporting;
-    /// The access table at the last expiry scan. None of its previous secrets expires before `nextEndMillis`.
+    /// The access table that was last scanned for expired secrets. Unless it changes, no scan is needed before
+    /// `nextEndMillis`.
     private @Nullable AccessTable examined;
     private long nextEndMillis;
 

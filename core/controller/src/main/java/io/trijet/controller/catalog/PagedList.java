@@ -26,8 +26,9 @@ public final class PagedList<T> {
     private @Nullable Origin origin;
     private List<T> all = List.of();
 
-    /// Returns up to `size` entries starting at `first`, or all remaining ones if `size` is empty. `list` supplies
-    /// the entries of `scope` in the current catalog, `now`.
+    /// Returns up to `size` entries starting at index `first`, or all remaining ones if `size` is empty. The full
+    /// list is cached between pages. It is fetched from `list` for the first page, and again if the scope or the
+    /// catalog has changed.
     public Page<T> page(Object scope, Catalog now, Supplier<Collection<T>> list, int first, OptionalInt size) {
         if (first <= 0 || origin == null || !origin.isSame(scope, now)) all = List.copyOf(list.get());
         int total = all.size();

@@ -11,7 +11,8 @@ record EditContext(NodeConfig config, BrokerState state, FeatureLevel level, Pur
     /// Why edits are planned.
     enum Purpose {
         APPLY,
-        /// Never compares secrets, so that a preview cannot be used to guess one.
+        /// A dry run. Secrets are not compared with the stored ones, so that a preview cannot be used to guess
+        /// a secret.
         PREVIEW,
         /// A send or a heartbeat auto-creates a topic or group. The caller has already checked names and limits.
         AUTO_CREATE

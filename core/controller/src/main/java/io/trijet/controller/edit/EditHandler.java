@@ -51,7 +51,8 @@ public final class EditHandler implements Feature {
         handlers.on(EditRequest.ApplyEdits.class, this::apply);
     }
 
-    /// Applies edits unconditionally, and responds as RocketMQ does.
+    /// Applies edits that were translated from a RocketMQ admin request, and responds in RocketMQ's format. Does
+    /// not check for concurrent changes.
     public void applyTranslated(List<Edit> edits, Exchange exchange) {
         var context = context(EditContext.Purpose.APPLY);
         switch (EditPlanner.plan(context, edits, ExpectedState.ANY)) {
@@ -61,8 +62,9 @@ public final class EditHandler implements Feature {
         }
     }
 
-    /// Returns the response to translated edits. Below feature level 5, it stops the router from repeating a
-    /// deletion on the other shards, which would reject it if a client has created the topic or group again.
+    /// Returns the success response to a RocketMQ admin request. Below feature level 5, the request router would
+    /// repeat a deletion on each other shard, so the response marks it as complete. A repeated deletion would fail
+    /// if a client had recreated the topic or group.
     private Response success(List<Edit> edits) {
         boolean deletes = edits.stream().anyMatch(edit -> edit instanceof Edit.Delete<?>);
         return deletes && log.level().current() < FeatureLevel.ACCOUNTS

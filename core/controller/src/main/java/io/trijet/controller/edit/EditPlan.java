@@ -8,8 +8,9 @@ import java.util.List;
 
 /// The result of planning a list of edits.
 sealed interface EditPlan {
-    /// A valid plan. `records` are appended in order, and each prefix leaves a valid state. `events` are the
-    /// changes that the history shows. There is one difference for each edited resource.
+    /// A valid plan. `records` must be appended in order, and each prefix of them leaves a valid state. `events`
+    /// are the entries for the operator's event history. `differences` describes the change of each edited
+    /// resource.
     record Accepted(List<StateChange> records, List<StateChange> events, List<Difference> differences)
             implements EditPlan {}
 

@@ -57,7 +57,7 @@ public final class EditPlanner {
         };
     }
 
-    /// Returns the edit that names every field of `config`, as RocketMQ's requests do.
+    /// Returns an edit that sets every field of the config, as RocketMQ's update requests do.
     public static Edit wholeConfig(NamedConfig<?> config, Edit.Mode mode, BrokerSelection brokers) {
         return switch (config) {
             case TopicConfig topic -> new Edit.PutTopic(topic.defaults(), ConfigPatch.allOf(topic), mode, brokers);

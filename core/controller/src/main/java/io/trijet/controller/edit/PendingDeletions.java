@@ -35,7 +35,7 @@ public final class PendingDeletions {
         return groups.containsKey(name);
     }
 
-    /// Runs `task` when the next deletion of the topic ends, or immediately if none is in progress.
+    /// Runs `task` as soon as a request that is deleting the topic completes, or immediately if there is none.
     public void afterTopic(String name, Runnable task) {
         var pending = topics.get(name);
         if (pending == null) task.run();
@@ -52,7 +52,7 @@ public final class PendingDeletions {
         exchange.whenEnded(() -> releases.forEach(Runnable::run));
     }
 
-    /// Counts one more deletion of the name, and returns the task that ends it.
+    /// Registers a deletion in progress for the topic or group, and returns a task that unregisters it.
     private Runnable add(Map<String, Pending> table, String name) {
         var pending = table.computeIfAbsent(name, _ -> new Pending());
         pending.requestCount++;

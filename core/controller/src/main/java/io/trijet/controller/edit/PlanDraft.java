@@ -35,7 +35,7 @@ final class PlanDraft {
         append(List.of(record), record);
     }
 
-    /// Appends records that the history shows as one `event`.
+    /// Adds records to the plan. The operator's event history shows them as a single entry, `event`.
     void append(List<StateChange> more, StateChange event) {
         appendWithoutEvent(more);
         events.add(event);

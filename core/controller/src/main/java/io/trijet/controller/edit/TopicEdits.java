@@ -58,8 +58,8 @@ final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
         return Optional.of(Rejections.limitReached("there would be " + count + " topics; max-topics is " + max));
     }
 
-    /// Combines a topic's per-shard configs into the one to store. A config that all open shards have in common
-    /// also applies to shards that are being added, except for a FIFO topic.
+    /// Merges a topic's per-shard configs into the form that is stored. If all shards in service have the same
+    /// config, shards that are still being added inherit it, unless the topic is FIFO.
     private TopicConfig joined(SortedMap<String, TopicConfig> each) {
         var brokers = TopicConfig.isAnyFifo(each.values()) ? config.shards() : context.brokers();
         return PerBroker.join(brokers, each).orElseThrow();

@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 ///
 /// Owned by the first shard's lane.
 final class ForeignBroker {
-    /// The estimated heap sizes of a topic and a process, excluding the text of topic names and addresses. A
-    /// process's size includes its broker name.
+    /// The estimated heap overhead per topic and per broker process. Topic names and addresses are counted
+    /// separately.
     private static final int TOPIC_BYTES = 104, PROCESS_BYTES = 1024;
 
     /// A registered master or slave process. It expires at `aliveUntilNanos` unless it contacts this node again.
@@ -53,8 +53,8 @@ final class ForeignBroker {
         return new BrokerAddresses(cluster, name, addresses);
     }
 
-    /// Returns whether the registering process defines the topic list: it is the master, or the lowest-numbered
-    /// slave and may act as master.
+    /// Returns whether this registration may update the broker's topic list. It must come from the master, or from
+    /// the lowest-numbered slave if that may act as master.
     boolean isDecisive(RegisterBroker request) {
         long id = request.replica().id();
         return id == 0 || (request.mayActForMaster() && processes.firstKey() == id);

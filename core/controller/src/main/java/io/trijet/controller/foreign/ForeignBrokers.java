@@ -52,7 +52,8 @@ public final class ForeignBrokers {
         memory = environment.memory().open(MemoryShare.CLIENTS);
     }
 
-    /// Returns whether the wait for the expected brokers is over. Until then, no routes are served.
+    /// Returns whether the previously known brokers have all registered again, or have timed out. Until then, no
+    /// routes are served.
     public boolean areComplete() {
         boolean isOn = config.settings().nameServer().foreignBrokers();
         return !isOn || expected.areBack(brokers.keySet());
@@ -224,8 +225,7 @@ public final class ForeignBrokers {
         return lost;
     }
 
-    /// Sets the queues that brokers offer for a topic, as reported by a third party. Unregistered brokers are
-    /// ignored.
+    /// Sets a topic's queues on several brokers at once. Unregistered brokers are ignored.
     void setQueues(String topic, List<QueueCounts> queues) {
         for (var counts : queues) {
             var broker = brokers.get(counts.brokerName());

@@ -84,8 +84,9 @@ public final class SubscriptionGroups {
         return known == null && isImplied(group) ? GroupConfig.named(group) : known;
     }
 
-    /// Returns whether a group may consume without a stored config. Its name is stored with its offsets, so it must
-    /// be within the length limit, unless the group already has offsets from an earlier version.
+    /// Returns whether a group may consume although it has not been created. Its name must be within the length
+    /// limit, because it is stored with each offset. Groups that already have offsets from an earlier version are
+    /// exempt from that limit.
     private boolean isImplied(String group) {
         if (!mayCreate()) return group.equals(Names.TOOLS_GROUP);
         return group.length() <= config.settings().protocol().groupChars()
@@ -146,9 +147,9 @@ public final class SubscriptionGroups {
         return missing.isEmpty() || NewGroupRule.mayCreate(config, catalog.get(), missing.size()) ? missing : List.of();
     }
 
-    /// Returns whether to create the group as ordered. A group in use keeps its mode, because becoming ordered
-    /// redelivers acknowledged messages. Earlier versions served groups without storing them, so having offsets
-    /// counts as use.
+    /// Returns whether to create the group as ordered. A group that is already in use keeps its mode, because
+    /// switching to ordered consumption would redeliver acknowledged messages. That includes a group with offsets
+    /// but no config, as earlier versions allowed.
     private boolean isOrdered(GroupConfig wanted) {
         var name = wanted.name();
         if (isKnown(name)) return config(name).orderly();

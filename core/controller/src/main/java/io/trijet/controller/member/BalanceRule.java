@@ -29,8 +29,8 @@ final class BalanceRule {
     /// A move or swap of replicas between two nodes. `before` and `after` are the used fraction of the fuller disk.
     private record Step(NodeId from, NodeId to, List<Integer> shards, double before, double after) {}
 
-    /// Creates the rule. No replica moves unless every voter has reported its disk, because a silent node's
-    /// replicas may need the other nodes' free space.
+    /// Creates the rule. No replica is moved unless every voter has reported its disk usage: a silent node may have
+    /// failed, and the free space may be needed to rebuild its replicas.
     BalanceRule(NodeList list, DiskUsage usage) {
         this.list = list;
         this.usage = usage;

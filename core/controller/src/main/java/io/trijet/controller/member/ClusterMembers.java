@@ -78,7 +78,8 @@ public final class ClusterMembers implements Feature {
         else forward(next, whenKnown);
     }
 
-    /// Makes a change that no operator waits for. A rejection is logged, and the caller decides again later.
+    /// Proposes an automatic change of the node list, and logs its reason. A rejection is only logged; the caller
+    /// is expected to try again later.
     void changeBecause(String reason, NodeList next) {
         LOG.info("nodes=\"{}\" because {}", next, reason);
         change(next, rejection -> rejection.ifPresent(why -> LOG.warn("node list not changed why=\"{}\"", why)));
@@ -139,8 +140,8 @@ public final class ClusterMembers implements Feature {
                 : Optional.of(parts.leadership().rejection());
     }
 
-    /// Validates a change to the node list `next` against this node's view, without applying it. Returns the reason
-    /// for rejecting it, or empty.
+    /// Validates a new node list against this node's view, without applying it. Returns the reason for rejecting
+    /// it, or empty.
     public Optional<String> objection(NodeList next) {
         var config = context.config();
         if (!config.electsLeaders())

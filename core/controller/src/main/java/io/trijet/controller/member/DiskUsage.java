@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 /// No replica may fill a disk beyond `maxPercent`, where retention starts to delete messages early. A node without a
 /// report passes every check.
 record DiskUsage(SortedMap<NodeId, DiskReport> reports, int maxPercent) {
-    /// The fraction of a disk below which data still to be copied is ignored, because replicas always differ
-    /// slightly.
+    /// The amount of missing replica data, as a fraction of the disk, that the free space check ignores. Even
+    /// replicas that are in sync differ slightly in size.
     private static final double NEGLIGIBLE = 0.01;
 
     private static final double MIB = 1 << 20, GIB = 1 << 30;

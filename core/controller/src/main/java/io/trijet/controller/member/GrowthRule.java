@@ -19,9 +19,9 @@ public final class GrowthRule {
 
     private GrowthRule() {}
 
-    /// Returns the default replication factor for this number of voters. A cluster that grows beyond three nodes
-    /// stays at three replicas. One that already has more keeps its setting, since it was meant to tolerate more
-    /// failures.
+    /// Returns the default replication factor after the number of voters changes. A cluster that grows beyond three
+    /// nodes stays at three replicas. A cluster that already had more than three nodes keeps its setting, since it
+    /// was meant to tolerate more failures.
     public static int replicationFactor(NodeList before, int voters) {
         int replicationFactor = before.placement().replicationFactor();
         boolean outgrows =
@@ -29,9 +29,8 @@ public final class GrowthRule {
         return replicationFactor == 0 && outgrows ? DEFAULT_REPLICATION_FACTOR : replicationFactor;
     }
 
-    /// Returns the names of the shards to add to `present`, avoiding those in `taken`. Besides the first shard,
-    /// which every node replicates, there should be one per node: then each node leads one, and the replicas divide
-    /// evenly.
+    /// Returns names for the shards that a grown cluster should add, avoiding the names in `present` and `taken`.
+    /// The goal is one shard per node in addition to the first shard, so that leaders and replicas divide evenly.
     static List<String> shards(NodeList list, List<String> present, Set<String> taken) {
         int voters = list.with(Role.VOTER).size();
         int replicationFactor = list.placement().replicationFactor();

@@ -19,8 +19,8 @@ import java.util.TreeSet;
 final class JoinRule {
     private JoinRule() {}
 
-    /// The result of the rule. `next` is the node list with the admitted nodes, or empty if none is admitted.
-    /// `rejections` gives the reasons for the others.
+    /// The decision on the join requests. `next` is the node list that includes the accepted nodes, or empty if
+    /// there are none. `rejections` gives the reasons for the others.
     record Decision(Optional<NodeList> next, SortedMap<NodeId, String> rejections) {}
 
     /// Decides on the nodes in `applicants`, which maps each to the address at which members reach it. Nodes that

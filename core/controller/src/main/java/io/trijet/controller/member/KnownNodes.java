@@ -67,8 +67,8 @@ public final class KnownNodes {
         };
     }
 
-    /// Records a shard's voters and recovery state. The voters count as unknown while there is no leader, because
-    /// an uncommitted change may be pending. Called on that shard's lane.
+    /// Records a shard's voters, and whether a forced recovery is in progress. Without a leader the voters are
+    /// treated as unknown, because a membership change may be uncommitted. Called on that shard's lane.
     public void report(int shard, ReplicationView now) {
         if (now.leader().isPresent()) voters.put(shard, now.voters());
         else voters.remove(shard);
@@ -112,8 +112,8 @@ public final class KnownNodes {
         connect(NodeList.AS_FORMED, list);
     }
 
-    /// Adds a listener that runs on the first shard's lane when nodes join or leave. Must be called before the node
-    /// starts.
+    /// Adds a listener that runs on the first shard's lane whenever the node list changes. Must be called before
+    /// the node starts.
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }
@@ -123,7 +123,8 @@ public final class KnownNodes {
         return trouble.isEmpty() ? Optional.empty() : Optional.of(trouble);
     }
 
-    /// Returns true once this node has learned that exactly this list removed it. It receives nothing after that.
+    /// Returns true if the given node list is the one that removed this node from the cluster. A removed node is
+    /// disconnected, so it receives no other confirmation.
     public boolean hasLeftBy(NodeList list) {
         return leftBy.equals(Optional.of(list));
     }
@@ -160,8 +161,8 @@ public final class KnownNodes {
         connect(before, list);
     }
 
-    /// Restarts the process after a forced recovery has replaced its node list. Sends the new list to all known
-    /// members first, because the next process will not know the nodes that are only in the abandoned list.
+    /// Restarts the process, because a forced recovery has replaced the node list with an incompatible one. First
+    /// sends the new list to all members of the old one, since some of them may be unknown after the restart.
     private void restartWith(NodeList list) {
         reject("a forced recovery has replaced this node's list of nodes: restarting");
         for (var member : config.memberIds())
@@ -172,8 +173,8 @@ public final class KnownNodes {
         });
     }
 
-    /// Handles this node's removal: saves the list, so that a restart is rejected too, and disconnects from all
-    /// nodes. This node must not contact any member, nor a node that was removed with it and asks to rejoin.
+    /// Handles this node's removal from the cluster. Saves the list, so that the node refuses to start again. Then
+    /// disconnects from all nodes, including other removed ones, which might ask it to let them rejoin.
     private void leave(NodeList list) {
         leftBy = Optional.of(list);
         persist(list);
@@ -201,7 +202,8 @@ public final class KnownNodes {
         return true;
     }
 
-    /// Saves the list to disk. If that fails, the node restarts with an older list and receives this one again.
+    /// Saves the list to disk. A failure is only logged, because the node would receive the list again after a
+    /// restart.
     private void persist(NodeList list) {
         try {
             StoredNodes.write(environment.disk(), list);

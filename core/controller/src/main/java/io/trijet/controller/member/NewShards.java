@@ -119,8 +119,8 @@ public final class NewShards implements Feature {
         machine.propose(change, AppendListener.NOBODY);
     }
 
-    /// Returns a topic's or group's config adjusted for the new shards, or empty if it is unchanged. The new shards
-    /// get it only if `mayExtend` is set and all existing shards have it.
+    /// Extends a topic's or group's config to the new shards if `mayExtend` is set and all existing shards have it.
+    /// Otherwise excludes the new shards from it. Returns the new config, or empty if nothing changes.
     private <C extends NamedConfig<C>> Optional<C> with(
             List<String> coming, SortedMap<String, C> each, boolean mayExtend) {
         var shards = context.config().shards();

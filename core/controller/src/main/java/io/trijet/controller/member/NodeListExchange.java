@@ -48,8 +48,9 @@ public final class NodeListExchange implements Feature {
         network.send(member, CHANNEL, HeapBytes.of(list.toString()), MemorySegment.NULL);
     }
 
-    /// Returns whether the list conflicts with this node's list, although neither comes from a later forced
-    /// recovery. Version numbers cannot resolve such a conflict, because the operator may keep either side.
+    /// Returns whether a received node list conflicts with this node's own, as after independent forced recoveries
+    /// on both sides of a partition. Such a list is ignored even if its version is higher, because only the
+    /// operator can choose which side to keep.
     private boolean isRival(NodeList list) {
         var own = context.config().nodes().list();
         return list.generation() == own.generation() && !list.continues(own);

@@ -22,8 +22,9 @@ public final class NodeListRule {
 
     private NodeListRule() {}
 
-    /// Returns the reason, with a remedy, why `next` may not follow `before`; empty if it may. `configured` lists
-    /// the nodes by number, and is used if the membership has never changed.
+    /// Validates a change from one node list to the next. Returns an error with a remedy, or empty if the change is
+    /// valid. If the membership has never changed, the current nodes are taken from `configured`, in order of their
+    /// numbers.
     static Optional<String> objection(NodeList before, List<NodeId> configured, NodeList next) {
         if (next.number() != before.number() + 1)
             return Optional.of("the node list was changed concurrently: check it, and try again");
@@ -72,7 +73,8 @@ public final class NodeListRule {
         return Optional.empty();
     }
 
-    /// Validates the shards that `next` adds to those `present`. Returns the error, or empty.
+    /// Validates the names and the number of the shards that the new node list adds. `present` lists the existing
+    /// shards. Returns the error, or empty.
     static Optional<String> newShards(NodeList before, NodeList next, List<String> present) {
         var names = new HashSet<>(present);
         for (var shard : before.added()) names.add(shard.name());
@@ -131,9 +133,9 @@ public final class NodeListRule {
                 : Optional.empty();
     }
 
-    /// Returns an error if an operator's change depends on a node that is `down`: the change could not complete
-    /// without it, or a shard in which it votes would tolerate fewer failures than now. `before` must list its
-    /// nodes explicitly.
+    /// Returns an error if a membership change would rely on a node that is down. That is the case if the node
+    /// would become a shard's voter, or remain one while the shard loses fault tolerance. The old list, `before`,
+    /// must name its nodes explicitly.
     public static Optional<String> needsDown(NodeList before, NodeList next, List<String> shards, Set<NodeId> down) {
         for (int shard = 0; shard < shards.size(); shard++) {
             var was = before.votersOf(shard);

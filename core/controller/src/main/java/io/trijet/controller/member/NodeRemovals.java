@@ -12,9 +12,10 @@ import java.util.function.Predicate;
 
 /// Completes node removals that the operator did not wait for. Owned by the first shard's lane; its leader decides.
 public final class NodeRemovals implements Feature {
-    /// The delay before a node's removal is completed automatically, which lets clients learn the new routes. It
-    /// exceeds the 120 s after which the operator's command completes the removal itself. The command must act
-    /// first, because it may be connected to the departing node, which is cut off once removed.
+    /// The delay before a node's removal is completed automatically, which lets clients learn the new routes.
+    ///
+    /// The operator's command completes the removal itself after 120 s. This delay is longer, so that a command
+    /// connected to the departing node is not cut off.
     private static final long GRACE_NANOS = Duration.ofSeconds(150).toNanos();
 
     private final ShardContext context;

@@ -15,9 +15,9 @@ import java.util.function.ToLongFunction;
 final class RepairRule {
     private RepairRule() {}
 
-    /// Returns the node list that readmits a node that is back up or replaces a failed one, or empty if no change
-    /// is due. `silentNanos` gives how long a node has been unreachable, or 0 if it is alive. A readmission that
-    /// `isAllowed` rejects is skipped, and does not block other repairs.
+    /// Returns the node list for the next repair, or empty if none is due. A repair either restores a node that has
+    /// come back, or replaces one that has been down for `afterNanos`. Returning nodes are skipped if `isAllowed`
+    /// rejects the change. `silentNanos` gives a node's downtime, or 0 if it is alive.
     static Optional<NodeList> next(
             NodeList list, ToLongFunction<NodeId> silentNanos, long afterNanos, Predicate<NodeList> isAllowed) {
         return list.with(Role.AWAY).stream()

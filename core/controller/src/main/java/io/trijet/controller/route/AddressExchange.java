@@ -30,8 +30,8 @@ public final class AddressExchange implements Feature {
 
     private static final long RETRY_NANOS = 500_000_000L;
     private static final int MAX_REQUESTS = 10;
-    /// The time allowed for a member to report its gRPC port after it starts or learns that the upgrade is
-    /// finished.
+    /// How long a member may report no gRPC port before its old address is dropped. Members report the port with
+    /// some delay after a restart or an upgrade.
     private static final long PORT_NANOS = 10_000_000_000L;
 
     private final ShardContext context;
@@ -45,7 +45,7 @@ public final class AddressExchange implements Feature {
 
     /// The time since which each member has reported no gRPC port.
     private final Map<NodeId, Long> portlessNanos = new TreeMap<>();
-    /// The gRPC address in this node's messages.
+    /// The gRPC address that this node currently advertises to the other members.
     private Optional<Address> advertised = Optional.empty();
 
     public AddressExchange(ShardContext context, ClientAddresses addresses, GrpcAddresses grpc, FeatureLevel level) {
@@ -67,8 +67,8 @@ public final class AddressExchange implements Feature {
         connected.forEach(this::restartRequests);
     }
 
-    /// Advertises this node's gRPC address once the port is open, which happens after startup, and the upgrade is
-    /// finished. Members of earlier versions cannot parse the address.
+    /// Advertises this node's gRPC address once the port is open. Waits until the cluster's upgrade is finished,
+    /// because members of earlier versions cannot parse the address.
     @Override
     public void everySecond() {
         forgetClosedPorts();

@@ -80,8 +80,8 @@ final class BrokerRoutes {
         return new TopicRoute(brokers, queues, order.filter(conf -> OrderedQueues.fits(conf, queues)));
     }
 
-    /// Builds the route of a FIFO topic whose queues in this cluster are `own`. Producers keep all queues even
-    /// while a shard has no leader.
+    /// Builds the route of a FIFO topic from its queues in this cluster (`own`) and in others (`elsewhere`). The
+    /// route keeps the queues of a leaderless shard, so that producers do not remap their keys.
     TopicRoute ofFifo(List<QueueCounts> own, List<QueueCounts> elsewhere, Set<String> closed, Optional<String> order) {
         var queues = new ArrayList<>(own);
         for (var counts : elsewhere)

@@ -54,9 +54,8 @@ public final class NameServer implements Feature {
     private static final Map<String, String> RESERVED_NAMESPACES = Map.of(
             ClosedBrokers.NAMESPACE, "wipeWritePerm and addWritePerm", FifoQueues.NAMESPACE, "the cluster itself");
 
-    /// The sources from which routes are built: the leaders as known locally and as reported by other members,
-    /// their client addresses, and the brokers of other clusters (`foreign`). `parked` limits the requests that
-    /// wait for a leader.
+    /// The inputs for building routes: the shard leaders, the nodes' client addresses, and the brokers of other
+    /// clusters (`foreign`). `parked` limits the requests that wait for a leader.
     public record Leaders(
             ShardLeaders leads,
             KnownLeaders known,

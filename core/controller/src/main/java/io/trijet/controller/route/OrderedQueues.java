@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 final class OrderedQueues {
     private OrderedQueues() {}
 
-    /// Returns an explicit list of the writable queues, in producers' sort order, if any of their shards has no
-    /// leader. Producers would otherwise drop that shard, and a queue selector would hash every key over fewer
-    /// queues.
+    /// Returns an `orderTopicConf` value that lists all writable queues, or empty if all their shards have leaders.
+    /// Without it, producers would ignore a leaderless shard's queues, and hash keys to different queues. The list
+    /// has the order in which producers sort queues.
     static Optional<String> whileLeaderless(List<QueueCounts> queues, List<BrokerAddresses> brokers) {
         var writable = QueueSet.of(queues);
         boolean areLed = brokers.stream()

@@ -64,8 +64,8 @@ public final class RetentionExchange implements Feature {
         }
     }
 
-    /// Appends the nodes' changed retention settings to the log, on the leader. A single node needs no agreement,
-    /// so it skips this unless settings were recorded earlier.
+    /// Appends changes of the nodes' retention settings to the log, if this node is the leader. A single-node
+    /// cluster skips this, unless its log already has such settings.
     private void record() {
         if (!isUpgraded() || !log.leadership().isHere()) return;
         var table = log.machine().state().catalog().settings();

@@ -34,7 +34,8 @@ import java.util.List;
 ///
 /// Owned by the first shard's lane.
 public final class TopicAdministration implements Feature {
-    /// A Trijet-specific header field of request 17: an existing topic is left unchanged.
+    /// A Trijet-specific header field of `UPDATE_AND_CREATE_TOPIC`. If it is present, an existing topic is left
+    /// unchanged.
     public static final String IF_MISSING = "trijetIfMissing";
 
     private final NodeConfig config;

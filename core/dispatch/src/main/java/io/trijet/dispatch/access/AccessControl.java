@@ -87,13 +87,14 @@ public final class AccessControl implements MessageAccess {
         return catalog.published().access();
     }
 
-    /// Returns the record of which secrets were used on this node by users whose secret is being rotated.
+    /// Returns the tracker of whether clients sign with their old or their new secret during a rotation.
     public RotatedSecrets rotated() {
         return rotated;
     }
 
-    /// Returns the reason why no client can be authenticated and admitted yet, or empty once they can. A new
-    /// cluster creates its first user about a second after it elects its first leader.
+    /// Returns the reason why clients cannot be authenticated yet, or empty once they can. Either this node has not
+    /// loaded the users, or a new cluster has not created its first user, which takes about a second after the
+    /// first election.
     public Optional<String> tooEarly() {
         if (settings.mode() != AccessMode.ENFORCING) return Optional.empty();
         if (!knowsUsers()) return Optional.of(UNKNOWN_USERS);
@@ -106,9 +107,11 @@ public final class AccessControl implements MessageAccess {
                 : Optional.empty();
     }
 
-    /// Returns whether the user table is current enough to use; a node that was offline would otherwise admit
-    /// revoked users. A node need not catch up if the cluster's feature level does not support users yet, unless
-    /// its log is empty, in which case it does not know the level.
+    /// Returns whether this node's user table is up to date, so that it will not accept users who were revoked
+    /// while it was offline.
+    ///
+    /// No catching up is needed if the cluster's feature level does not support users. A node with an empty log
+    /// must always catch up, because it does not know the level.
     private boolean knowsUsers() {
         boolean isAwaited = settings.mode() != AccessMode.DISABLED
                 && (level.rejection("users").isEmpty() || !catalog.hasAnyRecord());
@@ -197,7 +200,7 @@ public final class AccessControl implements MessageAccess {
         return why;
     }
 
-    /// Returns the signer of a request that this node admitted; empty unless authentication is enforced.
+    /// Returns the user and secret that signed an accepted request; empty unless authentication is enforced.
     public Optional<Signer> signer(ArrivedRequest request) {
         if (!isEnforcing()) return Optional.empty();
         var user = Optional.ofNullable(request.user()).map(table()::user);
@@ -213,24 +216,24 @@ public final class AccessControl implements MessageAccess {
         return Optional.of("the credentials of User:" + signer.user() + " were revoked.");
     }
 
-    /// Returns whether the result denies this particular sender, as opposed to an operation that is forbidden for
-    /// everyone.
+    /// Returns whether the result is an authentication or authorization failure. Other `NO_PERMISSION` responses,
+    /// which apply to every user, do not count.
     public static boolean isDenial(Result result) {
         return result instanceof Response answer
                 && answer.code() == ResponseCode.NO_PERMISSION
                 && answer.fields().get(DENIED) != null;
     }
 
-    /// Authorizes a delayed request again if the access table has changed since `before`, and returns the denial,
-    /// if any. Only for requests without a body.
+    /// Rechecks the permissions of a request that has waited, and returns the denial, if any. Skipped if the access
+    /// table is still the one that authorized it, `before`. Only for requests without a body.
     public Optional<Response> revoked(AccessTable before, ArrivedRequest request) {
         if (settings.mode() != AccessMode.ENFORCING || table() == before) return Optional.empty();
         return denial(table(), request.asSigned().withBody(Response.NO_BODY), settings.isAudited());
     }
 
-    /// Authorizes a change of users or policies regardless of the mode, and returns the denial, if any. Called on
-    /// the first shard's leader with the `users` in its log, because the admitting node may run an earlier version,
-    /// which admits everything in permissive mode.
+    /// Authorizes a change of users, policies or settings in any access mode, and returns the denial, if any. The
+    /// first shard's leader repeats this check against the users in its log, because a forwarding node of an
+    /// earlier version accepts everything in permissive mode.
     public Optional<Response> rejectionOfChange(AccessTable users, ArrivedRequest request) {
         if (!isGuarded(users, request.command().code())) return Optional.empty();
         var denial = denial(users, request, false);
@@ -270,9 +273,9 @@ public final class AccessControl implements MessageAccess {
         };
     }
 
-    /// Authorizes access to the actual topic of a message requested by offset, and returns the denial, if any. The
-    /// topic in the request may be missing or false. The request must already have been admitted, by this node or
-    /// the forwarding one.
+    /// Authorizes a lookup by offset against the message's actual topic, and returns the denial, if any. This is
+    /// needed because the topic named in the request may be missing or false. The request must already be
+    /// authenticated, by this node or the forwarding one.
     @Override
     public Optional<Response> rejection(Request.OfMessage request, ArrivedRequest by, String topic) {
         var name = settings.mode() == AccessMode.ENFORCING ? by.user() : null;
@@ -287,7 +290,7 @@ public final class AccessControl implements MessageAccess {
         return why.map(reason -> Response.reject(ResponseCode.NO_PERMISSION, reason));
     }
 
-    /// Returns a filter for the consumer groups whose statistics the sender of an admitted request may read.
+    /// Returns a filter for the consumer groups whose statistics the sender of an authenticated request may read.
     public Predicate<String> visibleGroups(ArrivedRequest by) {
         var name = isEnforcing() ? by.user() : null;
         if (name == null) return _ -> true;
@@ -338,9 +341,8 @@ public final class AccessControl implements MessageAccess {
                 .findFirst();
     }
 
-    /// Authorizes a person whom an identity provider has authenticated with these roles. Returns the reason for a
-    /// denial, or empty. The name is only logged; it cannot match a cluster user, because user names contain no
-    /// colon.
+    /// Authorizes a person with the roles that an identity provider has confirmed. Returns the reason for a denial,
+    /// or empty. The person's name is used only for logging, and is never matched against the cluster's users.
     public Optional<String> rejection(
             String person, Collection<String> roles, OperatorAccess needed, String what, String host) {
         var name = "person:" + person;

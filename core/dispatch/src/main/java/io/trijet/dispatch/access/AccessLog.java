@@ -83,8 +83,8 @@ final class AccessLog {
                 editTypes(request.content()));
     }
 
-    /// Returns a field with the types of a request's edits, or an empty string for other requests. It omits their
-    /// values, which may be secret.
+    /// Formats the types of a request's edits for the audit log, or returns an empty string if it has no edits.
+    /// Values are omitted, because they may be secret.
     static String editTypes(Request request) {
         if (!(request instanceof EditRequest.ApplyEdits apply)) return "";
         return apply.edits().stream()
@@ -93,7 +93,7 @@ final class AccessLog {
                 .collect(Collectors.joining(",", " edits=", ""));
     }
 
-    /// Writes an admitted HTTP request to the audit log.
+    /// Writes an authorized HTTP request to the audit log.
     void admitted(String user, String what, String host) {
         AUDIT.info("user={} request=\"{}\" remote={}", user, what, host);
     }

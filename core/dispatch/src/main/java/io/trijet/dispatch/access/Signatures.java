@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 ///
 /// During a rotation a user has two secrets, and both are valid.
 final class Signatures {
-    /// A user's decrypted secrets. A signature is empty if its secret does not exist or was sealed with another
-    /// key.
+    /// A user's current and previous signing keys. Each is empty if that secret does not exist or cannot be
+    /// decrypted.
     private record Opened(User user, Optional<RequestSignature> newest, Optional<RequestSignature> former) {}
 
     private final UserSecrets secrets;
@@ -31,7 +31,7 @@ final class Signatures {
         this.uses = uses;
     }
 
-    /// Returns false if the user's secret cannot be decrypted because it was sealed with another key.
+    /// Returns false if the user's secret cannot be decrypted, because it was encrypted with another key.
     boolean canOpen(User user) {
         return opened(user).newest.isPresent();
     }

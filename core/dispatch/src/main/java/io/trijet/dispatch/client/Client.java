@@ -89,7 +89,8 @@ public record Client(
                 consumer.group(), consumer.type(), consumer.model(), consumer.from(), subscriptions);
     }
 
-    /// Returns the size that counts toward `max-registered-bytes`: the client's memory use without any sharing.
+    /// Returns the client's estimated heap size, which counts toward `max-registered-bytes`. Data shared with other
+    /// clients is counted in full.
     long roughBytes() {
         long bytes = BYTES_OF_A_RECORD
                 + bytes(id)

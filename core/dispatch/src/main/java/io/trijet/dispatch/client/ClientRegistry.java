@@ -53,7 +53,7 @@ public final class ClientRegistry {
         }
     }
 
-    /// Result of a heartbeat.
+    /// The result of a heartbeat.
     public sealed interface Registration {
         /// An accepted heartbeat, with the consumer groups that it changed. `complete` is false if the client
         /// omitted subscriptions that this node does not know.
@@ -78,7 +78,7 @@ public final class ClientRegistry {
     private long count;
     private final TreeMap<String, Set<Connection>> consumers = new TreeMap<>();
     private final TreeMap<String, Set<Connection>> producers = new TreeMap<>();
-    /// Subscriptions of each group's members by topic: built at the first pull, dropped when the group
+    /// A cache of each group's subscriptions by topic. An entry is built on first use, and dropped when the group
     /// changes.
     private final Map<String, SortedMap<String, Subscription>> subscriptionCache = new HashMap<>();
 
