@@ -71,8 +71,8 @@ public interface Disk {
         /// Reads `target.byteSize()` bytes from `position`. Fails if the file is too short.
         void read(long position, MemorySegment target) throws IOException;
 
-        /// Blocks until everything written before the call is durable (fsync). After a failure the file's content
-        /// is unknown, even if a retried fsync succeeds.
+        /// Blocks until everything written before the call is durable (fsync). After a failure the file's
+        /// content is unknown, even if a retried fsync succeeds.
         void fsync() throws IOException;
 
         /// Asynchronous form of `fsync()`: `fsynced` runs on `lane`. Calls complete in order.
@@ -82,8 +82,8 @@ public interface Disk {
         /// read soon. `window` is the memory-mapped view of the range, which starts at `position`.
         void releaseCache(long position, MemorySegment window) throws IOException;
 
-        /// Maps the first `size` bytes read-only; the file must be at least that long. Later writes are visible.
-        /// The mapping is valid until `arena` is closed.
+        /// Maps the first `size` bytes read-only; the file must be at least that long. Later writes are
+        /// visible. The mapping is valid until `arena` is closed.
         MemorySegment map(long size, Arena arena) throws IOException;
 
         @Override
@@ -102,8 +102,8 @@ public interface Disk {
             void run() throws IOException;
         }
 
-        /// Returns a callback that runs `next` after the fsync. `failed` receives any exception from the fsync or
-        /// from `next`.
+        /// Returns a callback that runs `next` after the fsync. `failed` receives any exception from the fsync
+        /// or from `next`.
         static Fsynced then(Next next, Consumer<IOException> failed) {
             return new Fsynced() {
                 @Override

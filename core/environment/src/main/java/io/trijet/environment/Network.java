@@ -38,7 +38,8 @@ public interface Network {
         /// Called when a connection to the member is established, so that messages can be delivered.
         default void connected(NodeId member) {}
 
-        /// Called when the connection to the member breaks, because its process died or a partition was detected.
+        /// Called when the connection to the member breaks, because its process died or a partition was
+        /// detected.
         default void lost(NodeId member) {}
     }
 }

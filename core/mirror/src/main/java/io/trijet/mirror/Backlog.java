@@ -32,7 +32,8 @@ final class Backlog {
         long before = next.getAsLong();
         var known = parts.source().end(from).thenCompose(end -> {
             long offset = next.getAsLong();
-            // If the offset exceeds the end, the source has lost copied messages and may have reused their offsets.
+            // If the offset exceeds the end, the source has lost copied messages and may have reused their
+            // offsets.
             if (offset < 0 || before > end) return completedFuture(-1L);
             if (offset >= end) {
                 oldestMillis = askedMillis;

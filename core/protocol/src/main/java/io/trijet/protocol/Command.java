@@ -18,7 +18,8 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
     public enum Scope {
         /// The addressed shard's own state: its messages, queues and statistics.
         BROKER,
-        /// The topics and subscription groups of the addressed shard. The first shard stores them for all shards.
+        /// The topics and subscription groups of the addressed shard. The first shard stores them for all
+        /// shards.
         CATALOG,
         /// Like `CATALOG`, but the request also changes the addressed shard's own state.
         CATALOG_AND_BROKER,
@@ -39,8 +40,8 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
         /// commits, because a delayed commit could overwrite a newer one, and consumers repeat their commits
         /// anyway.
         PRESENT_LEADER,
-        /// The leader, once the first record of its term is committed, because the response reveals the log's high
-        /// watermark.
+        /// The leader, once the first record of its term is committed, because the response reveals the log's
+        /// high watermark.
         LEADER_OF_SAFE_TERM
     }
 

@@ -35,8 +35,8 @@ final class CarriedSettings {
         CARRIED,
         /// Copied only with `--replace`, because this cluster has a non-default value.
         IF_REPLACING,
-        /// Left to the operator, because the change needs a restart or would delete messages, or the old brokers
-        /// disagree.
+        /// Left to the operator, because the change needs a restart or would delete messages, or the old
+        /// brokers disagree.
         BY_HAND
     }
 

@@ -119,8 +119,8 @@ public final class ExpirySweep implements Feature {
         if (isAbandoned || mayBeRestarting() || parts.catalog.get().group(group) == null) return 0;
         var queues =
                 new TreeSet<>(QueueKey.ofTopic(parts.queues.ranges(), topic).keySet());
-        // An unused queue needs a watermark before its first message, if that will not have offset 0. The index also
-        // lacks a recreated topic's queue whose messages have all expired.
+        // An unused queue needs a watermark before its first message, if that will not have offset 0. The index
+        // also lacks a recreated topic's queue whose messages have all expired.
         queues.addAll(
                 QueueKey.ofTopic(parts.machine.state().offsetsOf(group), topic).keySet());
         if (!parts.memberships.isBroadcasting(group)) drops.sweep(group, queues);

@@ -69,7 +69,8 @@ final class PopOffsets {
         starts.record(pop.group(), pop.topic());
         var lowest =
                 unstarted(pop).stream().filter(queue -> maySkip(pop, queue)).findFirst();
-        // If starts are not recorded: a pop starts in all queues at once, so a queue without an offset is newer.
+        // If starts are not recorded: a pop starts in all queues at once, so a queue without an offset is
+        // newer.
         boolean areAllAdded = !starts.isEnabled() && starts.hasOffsets(pop.group(), pop.topic());
         if (lowest.isEmpty() || areAllAdded) {
             whenKnown.accept(Optional.of(startOffsets(pop, 0)));

@@ -14,7 +14,8 @@ record EditContext(NodeConfig config, BrokerState state, FeatureLevel level, Pur
         /// A dry run. Secrets are not compared with the stored ones, so that a preview cannot be used to guess
         /// a secret.
         PREVIEW,
-        /// A send or a heartbeat auto-creates a topic or group. The caller has already checked names and limits.
+        /// A send or a heartbeat auto-creates a topic or group. The caller has already checked names and
+        /// limits.
         AUTO_CREATE
     }
 

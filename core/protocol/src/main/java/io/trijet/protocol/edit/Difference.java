@@ -36,7 +36,8 @@ public sealed interface Difference {
         }
     }
 
-    /// The settings of a scope, or the flags, roles and policies of a user or role, by key. Never includes a secret.
+    /// The settings of a scope, or the flags, roles and policies of a user or role, by key. Never includes a
+    /// secret.
     record OfValues(String resource, SortedMap<String, String> before, SortedMap<String, String> after)
             implements Difference {}
 }

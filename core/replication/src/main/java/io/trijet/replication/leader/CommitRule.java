@@ -40,8 +40,8 @@ public sealed interface CommitRule {
             return committed.getAsLong();
         }
 
-        /// Returns the number of followers that form a majority with the leader. If two zones are required, returns
-        /// all followers, since any of them may be the one in a second zone.
+        /// Returns the number of followers that form a majority with the leader. If two zones are required,
+        /// returns all followers, since any of them may be the one in a second zone.
         @Override
         public int needed(int followers) {
             return needsTwoZones.getAsBoolean() ? followers : (followers + 1) / 2;

@@ -43,8 +43,8 @@ public final class PromotionRule {
     public sealed interface Decision {
         record Wait() implements Decision {}
 
-        /// The promotion may proceed. `mayLose` is true if acknowledged messages may be lost, and `isLossAccepted`
-        /// if an operator has accepted that.
+        /// The promotion may proceed. `mayLose` is true if acknowledged messages may be lost, and
+        /// `isLossAccepted` if an operator has accepted that.
         record Go(boolean mayLose, boolean isLossAccepted) implements Decision {}
 
         record Reject(String why) implements Decision {}

@@ -53,8 +53,8 @@ public final class RequestMemory {
             case Request.Send _ -> 0;
             case ConsumerRequest.SendHeartbeat _, ConsumerRequest.LockQueues _, Request.AcknowledgeBatch _ ->
                 RENEWAL_BYTES;
-            // A dropped transaction check would still count as an attempt. The leader limits the rate of checks,
-            // and they never wait.
+            // A dropped transaction check would still count as an attempt. The leader limits the rate of
+            // checks, and they never wait.
             case PushToClient call when call.push().code() == RequestCode.CHECK_TRANSACTION_STATE -> Integer.MAX_VALUE;
             default -> SMALL_BYTES;
         };

@@ -51,7 +51,8 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
                             turn.report.perThousandMessages().get(count.key)));
         }
 
-        /// Returns this metric's value in each of the given benchmark runs, or an empty list if any run lacks it.
+        /// Returns this metric's value in each of the given benchmark runs, or an empty list if any run lacks
+        /// it.
         List<Double> in(List<Turn> turns) {
             var values =
                     turns.stream().flatMap(turn -> value.apply(turn).stream()).toList();

@@ -74,8 +74,8 @@ final class MessageBudget {
         private final SequencedSet<Claim> claims = new LinkedHashSet<>();
         private long heldBytes;
 
-        /// Claims memory for a request. If the claim is queued, `whenGranted` runs when it is granted, and must not
-        /// call back into the budget.
+        /// Claims memory for a request. If the claim is queued, `whenGranted` runs when it is granted, and must
+        /// not call back into the budget.
         Claim claim(long bytes, Runnable whenGranted) {
             var claim = new Claim(this, bytes, whenGranted);
             if (waiting.isEmpty() && fits(bytes) && MessageBudget.this.fits(bytes)) {

@@ -111,7 +111,8 @@ final class LagAges {
                 oldest = oldest.flatMap(others ->
                         oldest(shard.getKey(), shard.getValue(), deadlineNanos).map(others::earlier));
             leftNanos = deadlineNanos - nanos.getAsLong();
-            // An interrupted lookup runs first in the next scrape, unless it already had the whole time limit.
+            // An interrupted lookup runs first in the next scrape, unless it already had the whole time
+            // limit.
             if (leftNanos <= 0) nextTurn = Math.max(firstTurn + 1, oldest.isPresent() ? lagCount : lagCount - 1);
             return oldest.map(stored -> new Known(lag.fingerprint(), stored, begunNanos));
         }
@@ -139,8 +140,8 @@ final class LagAges {
                     .orElse(sampled);
         }
 
-        /// Ends the scrape after all consumer groups and topics were visited, and evicts the cache entries of those
-        /// that no longer lag.
+        /// Ends the scrape after all consumer groups and topics were visited, and evicts the cache entries of
+        /// those that no longer lag.
         void end() {
             known.values().removeIf(one -> one.seenNanos - begunNanos < 0);
             passedCount = nextTurn < lagCount ? nextTurn : 0;

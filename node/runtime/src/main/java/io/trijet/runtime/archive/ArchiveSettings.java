@@ -52,9 +52,9 @@ public sealed interface ArchiveSettings {
             }
         }
 
-        /// Credentials from environment variables or the user's AWS files. If `ofMachine` is true, they may also
-        /// come from the role of the service account, container or virtual machine, which is fetched over the
-        /// network.
+        /// Credentials from environment variables or the user's AWS files. If `ofMachine` is true, they may
+        /// also come from the role of the service account, container or virtual machine, which is fetched over
+        /// the network.
         record Environment(boolean ofMachine) implements Access {}
     }
 }
