@@ -126,9 +126,12 @@ final class DurableMark implements AutoCloseable {
         file.fsync();
     }
 
-    /// Zeroes a slot's whole page, because an unreadable page cannot be partially overwritten.
+    /// Overwrites a damaged slot's whole page, because an unreadable page cannot be partially overwritten. The slot
+    /// gets a wrong magic number and stays invalid: a page of zeros could be read as a mark at position 0.
     private static void clear(DiskFile file, int index) throws IOException {
-        file.write((long) index * SLOT_DISTANCE, MemorySegment.ofArray(new byte[SLOT_DISTANCE]));
+        var bytes = MemorySegment.ofArray(new byte[SLOT_DISTANCE]);
+        bytes.set(INT, 0, ~MAGIC);
+        file.write((long) index * SLOT_DISTANCE, bytes);
         file.fsync();
     }
 

@@ -111,6 +111,19 @@ final class DurableMarkTest {
         assertThatThrownBy(() -> reopen(fixture)).hasMessageContaining("both slots of durable-mark are damaged");
     }
 
+    @Test
+    void a_damaged_second_slot_does_not_become_a_mark_at_position_zero() throws IOException {
+        var fixture = new LogFixture(1);
+        var mark = open(fixture);
+        fixture.on(() -> mark.setDurably(at(8)));
+        fixture.on(() -> mark.setDurably(at(16)));
+        mark.close();
+        fixture.shard().rot(DurableMark.NAME, 4096 + 20, 3);
+        reopen(fixture).close();
+        fixture.shard().rot(DurableMark.NAME, 20, 3);
+        assertThatThrownBy(() -> reopen(fixture)).hasMessageContaining("both slots of durable-mark are damaged");
+    }
+
     /// After a failed force the page cache shows a mark that the disk does not have.
     @Test
     void a_mark_that_a_start_found_is_there_after_a_power_cut() throws IOException {
