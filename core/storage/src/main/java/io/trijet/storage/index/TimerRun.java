@@ -105,8 +105,12 @@ final class TimerRun {
     }
 
     /// Fills `target` with the entries from `slot` on.
-    void read(long slot, MemorySegment target) throws IOException {
-        file.read(slot * BYTES, target);
+    void read(long slot, MemorySegment target) throws DamagedRunException {
+        try {
+            file.read(slot * BYTES, target);
+        } catch (IOException e) {
+            throw new DamagedRunException(file, "timer index file " + file.name() + " is damaged (" + e + ")");
+        }
     }
 
     /// Verifies and decodes the entry at byte offset `at` in a buffer filled by `read`.

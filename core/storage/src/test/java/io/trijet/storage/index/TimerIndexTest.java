@@ -289,6 +289,30 @@ final class TimerIndexTest {
     }
 
     @Test
+    void a_run_with_an_unreadable_sector_is_rebuilt_from_the_log() throws IOException {
+        var config = new IndexConfig(10_000, 1 << 20);
+        var log = log(9, 2_000).stream().filter(step -> !step.isDone).toList();
+        var index = open(config);
+        // Newer files follow, so that a start does not verify the first one.
+        for (int left = RunFiles.MAX_UNSYNCED; left >= 0; left--) {
+            feed(index, log, log.size() - left);
+            index.flush();
+        }
+        index.close();
+        var directory = node.disk().directory("group-0").directory("timers");
+        directory.makeUnreadable(directory.names().getFirst(), 10_000);
+
+        var damaged = open(config);
+        assertThatThrownBy(() -> takeAll(damaged)).isInstanceOf(IOException.class);
+        damaged.close();
+
+        var again = open(config);
+        assertThat(again.position()).isZero();
+        feed(again, log, log.size());
+        assertHolds(again, log, log.size());
+    }
+
+    @Test
     void a_scan_below_a_position_includes_timers_that_are_only_in_memory() throws IOException {
         var log = log(5, 90);
         var index = open(new IndexConfig(1_000, 1 << 20));
