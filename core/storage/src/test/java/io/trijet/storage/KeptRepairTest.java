@@ -12,6 +12,7 @@ import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.world.NodeDied;
 import io.trijet.world.SimulatedDisk;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -196,6 +197,20 @@ final class KeptRepairTest {
         assertThat(damaged(test)).isEmpty();
         assertThat(test.fixture.meter().count(StorageMetric.KEPT_RECORDS_DAMAGED))
                 .isZero();
+    }
+
+    @Test
+    void a_file_that_a_newer_one_splits_counts_once() throws IOException {
+        var whole = new KeptFixture(2, 8L * SEGMENT_BYTES);
+        whole.write(200);
+        whole.deleteSegments(SEGMENTS);
+        assertThat(files(whole).names()).hasSize(1);
+        long wholeBytes = whole.kept.bytes();
+        var middle = files(test).bytes(files(test).names().get(1));
+        files(whole).replace(String.format("%020d", 9), MemorySegment.ofArray(middle));
+        whole.fixture.powerCut();
+        whole.open();
+        assertThat(whole.kept.bytes()).isEqualTo(wholeBytes + middle.length);
     }
 
     @Test

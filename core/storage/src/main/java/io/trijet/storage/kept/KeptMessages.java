@@ -18,6 +18,7 @@ import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -371,7 +372,10 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     private void measure() {
         bytes = 0;
         long archived = 0;
+        var trimmedNames = new HashSet<String>();
         for (var file : files) {
+            // A split file is listed once for each part.
+            if (file.isTrimmed() && !trimmedNames.add(file.name())) continue;
             bytes += file.bytes();
             if (file.isArchived()) archived += file.dataBytes();
         }
