@@ -97,6 +97,27 @@ final class AbandonedRepairTest {
         assertThat(ConsumerWorld.bodies(pull(damaged, topic))).containsExactly("owed");
     }
 
+    @Test
+    void it_gives_the_range_up_while_the_last_of_its_peers_is_down() {
+        var damaged = world.node(world.node(0).leads() ? 1 : 0);
+        world.send("T", 0, "the oldest message");
+        fill(18);
+        world.network.isolate(damaged.config.self());
+        damaged.rot("the oldest message");
+        pull(damaged, "T");
+        fill(7);
+
+        world.node(2).kill();
+        world.network.healAll();
+        world.world.runFor(180 * SECOND);
+
+        assertThat(damaged.machine.meter().count(ReplicationMetric.RANGES_GIVEN_UP))
+                .isOne();
+        assertThat(world.node(0).leads() || world.node(1).leads())
+                .as("a leader")
+                .isTrue();
+    }
+
     private void fill(int count) {
         for (int i = 0; i < count; i++) world.send("T", 0, "x".repeat(100_000));
         world.world.runFor(10 * SECOND);

@@ -138,11 +138,11 @@ public final class RangeRepair {
         else sendRequest(wanted, nowNanos);
     }
 
-    /// Tries the next member immediately. After the last member, backs off and starts again with the first.
+    /// Tries the next reachable member immediately. If none is left, backs off and starts again with the first.
     private void nextMember(CorruptRange corruptRange, long nowNanos) throws IOException {
         fetching = null;
         turn++;
-        if (turn < membership.others().size()) {
+        if (nextReachable() != null) {
             begin(List.of(corruptRange), nowNanos);
             return;
         }
