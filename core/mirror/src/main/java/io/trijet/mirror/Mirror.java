@@ -9,6 +9,7 @@ import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.name.Names;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -190,9 +191,16 @@ public final class Mirror {
     /// previous offset is invalid.
     private CompletableFuture<Void> saveBookmarks() {
         var all = new TreeMap<MessageQueue, Optional<Bookmark>>();
-        for (var topic : pairing.topics())
-            topic.copiers().forEach((queue, copier) -> all.put(queue, copier.bookmark()));
-        return Steps.all(copiers(), QueueCopier::commit).thenCompose(_ -> bookmarks.save(all));
+        var byQueue = pairing.topics().stream()
+                .flatMap(topic -> topic.copiers().entrySet().stream())
+                .map(Map.Entry::copyOf)
+                .toList();
+        return Steps.all(
+                        byQueue,
+                        entry -> entry.getValue()
+                                .commitBookmark()
+                                .thenAccept(bookmark -> all.put(entry.getKey(), bookmark)))
+                .thenCompose(_ -> bookmarks.save(all));
     }
 
     private List<QueueCopier> copiers() {

@@ -275,6 +275,13 @@ final class QueueCopier {
                 .thenAccept(offset -> committedOffset = offset);
     }
 
+    /// Commits the offset of the current bookmark, and returns that bookmark. Returns empty if the bookmark is
+    /// unknown or the commit fails.
+    CompletableFuture<Optional<Bookmark>> commitBookmark() {
+        var current = bookmark();
+        return commit().thenApply(_ -> current.filter(known -> known.nextOffset() == committedOffset));
+    }
+
     CompletableFuture<QueueStatus> status() {
         return backlog.measure(this::copiedTo)
                 .thenApply(lag -> new QueueStatus(

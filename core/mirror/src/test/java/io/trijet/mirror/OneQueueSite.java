@@ -40,8 +40,10 @@ final class OneQueueSite {
     final MessageQueue queue;
     final List<StoredMessage> messages = new ArrayList<>();
     final Map<String, String> pairs = new TreeMap<>();
+    final List<String> writtenNamespaces = new ArrayList<>();
     long minOffset;
     long committed;
+    boolean rejectsCommits;
     boolean hasTopic = true;
     int topicUpdateCount;
     int groupsQueryCode = ResponseCode.NO_PERMISSION;
@@ -100,6 +102,7 @@ final class OneQueueSite {
             case RequestCode.QUERY_CONSUMER_OFFSET ->
                 committed < 0 && minOffset > 0 ? notFound() : success("offset", Math.max(0, committed));
             case RequestCode.UPDATE_CONSUMER_OFFSET -> {
+                if (rejectsCommits) yield frame(ResponseCode.SYSTEM_ERROR, Fields.NONE, Response.NO_BODY);
                 committed = number(call, "commitOffset");
                 yield success(Response.NO_BODY);
             }
@@ -116,10 +119,13 @@ final class OneQueueSite {
                 PairRegistry.NAMESPACE.equals(call.fields().get("namespace"))
                         ? success(new KvTable(pairs).encode())
                         : notFound();
-            case RequestCode.GET_ACCOUNTS ->
+            case RequestCode.GET_ACCOUNTS, RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG ->
                 frame(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, Fields.NONE, Response.NO_BODY);
             case RequestCode.QUERY_TOPIC_CONSUME_BY_WHO -> frame(groupsQueryCode, Fields.NONE, Response.NO_BODY);
-            case RequestCode.PUT_KV_CONFIG -> success(Response.NO_BODY);
+            case RequestCode.PUT_KV_CONFIG -> {
+                writtenNamespaces.add(String.valueOf(call.fields().get("namespace")));
+                yield success(Response.NO_BODY);
+            }
             default -> throw new AssertionError(call);
         };
     }
