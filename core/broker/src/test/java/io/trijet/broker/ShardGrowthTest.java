@@ -7,6 +7,9 @@ import io.trijet.cluster.config.AddedShard.Stage;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
 import java.time.Duration;
@@ -28,9 +31,7 @@ final class ShardGrowthTest {
         return cluster.node(4).broker().nodeList();
     }
 
-    @Test
-    @Tag("long")
-    void each_node_leads_one_and_all_keep_equally_many_although_the_node_that_decides_dies() {
+    private NodeList startWithThreeCopies() {
         cluster.opener = ReplicationFactory::open;
         cluster.start();
         var members = new LinkedHashMap<NodeId, Address>();
@@ -40,6 +41,36 @@ final class ShardGrowthTest {
                 .after(members.keySet(), new TreeMap<>(), Set.of())
                 .withReplicationFactor(3, 3);
         cluster.node(0).broker().changeNodes(placed, _ -> {});
+        return placed;
+    }
+
+    @Test
+    @Tag("long")
+    void a_deletion_on_a_broker_name_that_is_being_added_leaves_the_others_alone() {
+        startWithThreeCopies();
+        cluster.pass(Duration.ofSeconds(25));
+        var node = cluster.node(0);
+        var client = new TestClient(cluster, node);
+        var topic = Fields.of("topic", "T", "readQueueNums", "1", "writeQueueNums", "1", "perm", "6");
+        assertThat(client.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, topic).code())
+                .isZero();
+        cluster.until(() -> node.broker().config().shards().contains("broker-d"));
+        assertThat(node.broker().config().added().open()).doesNotContain("broker-d");
+
+        var fields = Fields.of("topic", "T", "groupName", "G", "bname", "broker-d");
+        var ofTopic = client.ask(RequestCode.DELETE_TOPIC_IN_BROKER, fields);
+        var ofGroup = client.ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, fields);
+
+        assertThat(client.ask(RequestCode.GET_TOPIC_CONFIG, topic).code())
+                .as("the topic on broker-a")
+                .isZero();
+        assertThat(List.of(ofTopic.code(), ofGroup.code())).containsOnly(ResponseCode.INVALID_PARAMETER);
+    }
+
+    @Test
+    @Tag("long")
+    void each_node_leads_one_and_all_keep_equally_many_although_the_node_that_decides_dies() {
+        var placed = startWithThreeCopies();
         cluster.pass(Duration.ofSeconds(25));
         assertThat(listed()).isEqualTo(placed);
 

@@ -27,7 +27,6 @@ import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.StateMachine;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Supplier;
 
 /// Handles requests to create, update, list and delete subscription groups, each on the requested shard.
 ///
@@ -39,7 +38,6 @@ public final class GroupAdministration implements Feature {
     private final EditHandler edits;
     private final PagedList<GroupConfig> pages = new PagedList<>();
     private final ListResponses lists;
-    private final Supplier<List<String>> brokers;
 
     public GroupAdministration(
             ShardContext context, StateMachine machine, EditHandler edits, SubscriptionGroups groups) {
@@ -48,7 +46,6 @@ public final class GroupAdministration implements Feature {
         this.machine = machine;
         this.edits = edits;
         this.groups = groups;
-        brokers = () -> config.added().openAfter(machine.state().nodes(config.clusterId()));
     }
 
     @Override
@@ -96,7 +93,7 @@ public final class GroupAdministration implements Feature {
     }
 
     private void describe(CatalogRequest.DescribeGroup request, Exchange exchange) {
-        var scope = BrokerScope.of(exchange, brokers.get());
+        var scope = BrokerScope.of(exchange, config, machine.state());
         var config = groups.find(request.group(), scope);
         if (config == null) {
             exchange.reject(
@@ -108,7 +105,7 @@ public final class GroupAdministration implements Feature {
 
     /// Responds with one page of groups, starting at `firstIndex`. The field `totalGroupNum` has the total count.
     private void list(CatalogRequest.AllGroupConfigs request, Exchange exchange) {
-        var scope = BrokerScope.of(exchange, brokers.get());
+        var scope = BrokerScope.of(exchange, config, machine.state());
         lists.respond(exchange, () -> {
             var now = catalog();
             var page = pages.page(scope, now, () -> scope.view(now).groups(), request.firstIndex(), request.pageSize());
@@ -124,6 +121,6 @@ public final class GroupAdministration implements Feature {
     }
 
     private BrokerSelection selection(Exchange exchange) {
-        return BrokerScope.of(exchange, brokers.get()).selection();
+        return BrokerScope.of(exchange, config, machine.state()).selection();
     }
 }

@@ -86,7 +86,7 @@ public final class TopicAdministration implements Feature {
     }
 
     private BrokerScope scope(Exchange exchange) {
-        return BrokerScope.of(exchange, openBrokers());
+        return BrokerScope.of(exchange, config, machine.state());
     }
 
     private void create(CatalogRequest.CreateTopic request, Exchange exchange) {

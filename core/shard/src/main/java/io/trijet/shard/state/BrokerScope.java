@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.protocol.edit.BrokerSelection;
 import io.trijet.shard.request.Exchange;
 import java.util.List;
@@ -17,6 +18,17 @@ public record BrokerScope(List<String> names, boolean isAll) {
         return number < 0 || brokers.size() == 1
                 ? new BrokerScope(brokers, true)
                 : new BrokerScope(List.of(brokers.get(number)), false);
+    }
+
+    /// Returns the scope of a request to the controller; `state` is the first shard's. A shard that is still being
+    /// added is in scope only if the request names it, and then no other shard is.
+    public static BrokerScope of(Exchange exchange, NodeConfig config, BrokerState state) {
+        var logged = state.nodes(config.clusterId());
+        var open = config.added().openAfter(logged);
+        var name = exchange.request().fields().get(FIELD);
+        for (var added : logged.added())
+            if (added.name().equals(name)) return new BrokerScope(List.of(added.name()), false);
+        return of(exchange, open);
     }
 
     /// Returns the topic and group metadata of the shard in scope, or of the whole cluster if several shards are in

@@ -42,7 +42,9 @@ public final class ClusterTopics {
 
     /// Returns the topics of the shard in scope, or of all shards if several are in scope, sorted by name.
     public Collection<TopicConfig> all(BrokerScope scope) {
-        return scope.names().size() == 1 ? of(scope.names().getFirst()).all() : all();
+        return scope.names().size() == 1
+                ? BrokerTopics.of(config, scope.names().getFirst(), catalog).all()
+                : all();
     }
 
     /// Returns the topics of all shards, sorted by name. Each has the config of the first shard that has the topic.
