@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Optional;
 
 /// The file in a node's data directory through which anyone with write access to it can give the cluster a super user.
 record SuperUserRequest(Path data) {
@@ -23,13 +24,14 @@ record SuperUserRequest(Path data) {
     boolean submit(Credentials user) throws Failure, InterruptedException {
         var file = data.resolve(SuperUserFile.NAME);
         try {
-            if (read(file) instanceof SuperUserFile.Taken)
+            if (read(file).orElse(null) instanceof SuperUserFile.Taken)
                 throw new Failure(ExitCode.TRY_AGAIN, "the node is busy with another such request", "wait a moment");
             write(file, new SuperUserFile.Requested(user).text());
             long end = System.nanoTime() + TIMEOUT.toNanos();
             while (System.nanoTime() < end) {
-                if (!Files.exists(file)) return true;
-                if (read(file) instanceof SuperUserFile.Rejected(var why)) {
+                var content = read(file);
+                if (content.isEmpty()) return true;
+                if (content.get() instanceof SuperUserFile.Rejected(var why)) {
                     Files.delete(file);
                     throw new Failure(
                             ExitCode.REJECTED,
@@ -48,11 +50,12 @@ record SuperUserRequest(Path data) {
         }
     }
 
-    private static SuperUserFile read(Path file) throws IOException {
+    /// Returns the content, or empty if the file does not exist. The node deletes it to report success.
+    private static Optional<SuperUserFile> read(Path file) throws IOException {
         try {
-            return SuperUserFile.parse(Files.readString(file));
+            return Optional.of(SuperUserFile.parse(Files.readString(file)));
         } catch (NoSuchFileException _) {
-            return new SuperUserFile.Rejected("the request file does not exist");
+            return Optional.empty();
         }
     }
 

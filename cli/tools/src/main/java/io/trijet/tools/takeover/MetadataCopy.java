@@ -188,7 +188,10 @@ public final class MetadataCopy {
         for (var topic : wanted.values())
             if (broadcast.contains(topic.name())
                     && known.containsKey(topic.name())
-                    && topic.permission() == Permission.READ)
+                    && topic.permission() == Permission.READ
+                    && old.brokers().stream()
+                            .map(broker -> broker.topics().get(topic.name()))
+                            .anyMatch(there -> there != null && Permission.isWritable(there.permission())))
                 progress.accept(
                         "topic " + topic.name() + " is closed to producers here: trijet takeover back --undo opens it");
         put(

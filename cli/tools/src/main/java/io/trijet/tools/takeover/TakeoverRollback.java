@@ -71,11 +71,12 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
                         && Names.groupOf(name).isEmpty());
     }
 
-    /// Undoes a rollback: makes every read-only topic that also exists on an old broker writable again in the
+    /// Undoes a rollback: makes every read-only topic that is writable on an old broker writable again in the
     /// Trijet cluster. Returns the names of those topics.
     public List<String> undo() throws Failure, InterruptedException {
         var there = new HashSet<String>();
-        for (var broker : old.oldLeaders().values()) for (var topic : old.topics(broker)) there.add(topic.name());
+        for (var broker : old.oldLeaders().values())
+            for (var topic : old.topics(broker)) if (Permission.isWritable(topic.permission())) there.add(topic.name());
         var closed = topics(Permission.READ, there);
         change(Permission.READ_WRITE, closed);
         return closed.stream().map(TopicConfig::name).toList();

@@ -137,6 +137,19 @@ final class OrderedMoveTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {Permission.READ, Permission.READ_WRITE})
+    void undoing_a_rollback_opens_only_topics_that_are_writable_on_an_old_broker(int permission) throws Exception {
+        there = permission;
+        here = Permission.READ;
+        try (var old = new AnsweringBroker(this::answerOfOld);
+                var own = new AnsweringBroker(this::answerOfOwn)) {
+            var reader = new InventoryReader(cluster(old), Set.copyOf(OURS));
+            new TakeoverRollback(reader, cluster(own), Duration.ZERO).undo();
+        }
+        assertThat(here).isEqualTo(permission);
+    }
+
     private static RemoteCluster cluster(AnsweringBroker server) {
         return new RemoteCluster(List.of(Address.parse(server.address())), CallerIdentity.ANONYMOUS);
     }
