@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 public final class LivenessProbe implements AutoCloseable {
     private final HttpClient client = HttpClient.newBuilder()
             .connectTimeout(Duration.ofMillis(300))
-            .sslContext(AcceptAllTrustManager.context())
+            .sslContext(AcceptAllCertificates.context())
             .build();
 
     /// Returns whether the node reports in time that it is alive. `live` is the URL of its `/health/live`.

@@ -11,11 +11,11 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /// A trust manager that accepts every certificate. A watchdog probes its own node on the same machine, and must not
 /// kill it because its certificate has expired.
-final class AcceptAllTrustManager extends X509ExtendedTrustManager {
+final class AcceptAllCertificates extends X509ExtendedTrustManager {
     static SSLContext context() {
         try {
             var context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new AcceptAllTrustManager()}, null);
+            context.init(null, new TrustManager[] {new AcceptAllCertificates()}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java platform has TLS", e);
