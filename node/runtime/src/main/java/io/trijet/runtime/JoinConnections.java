@@ -47,9 +47,9 @@ final class JoinConnections {
     }
 
     /// Registers an authenticated connection, replacing any older one to the same peer. Closes it instead if there
-    /// are too many peers; the limit `maxUnauthenticated` is reused for this.
+    /// are too many peers; the limit `unproven` is reused for this.
     void established(MemberConnection connection, NodeId peer) {
-        boolean isRoom = links.containsKey(peer) || links.size() < limits.maxUnauthenticated();
+        boolean isRoom = links.containsKey(peer) || links.size() < limits.unproven();
         if (!isRoom) {
             connection.close();
             return;

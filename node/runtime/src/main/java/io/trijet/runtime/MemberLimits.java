@@ -6,14 +6,14 @@ import java.time.Duration;
 /// Limits of the network between members.
 ///
 /// A connection is closed if a handshake message exceeds `handshakeBytes`, the handshake does not complete within
-/// `handshakeDeadline`, there are already `maxUnauthenticated` unauthenticated connections, or a frame exceeds
+/// `handshakeDeadline`, there are already `unproven` unauthenticated connections, or a frame exceeds
 /// `frameBytes`. A message is dropped if more than `outboundBytes` would be queued for a member, or half as many wait
 /// for a lane. A member that sends nothing for `silence` is considered down. Reconnection uses exponential backoff from
 /// `initialBackoff` to `maxBackoff`.
 public record MemberLimits(
         int handshakeBytes,
         Duration handshakeDeadline,
-        int maxUnauthenticated,
+        int unproven,
         int frameBytes,
         long outboundBytes,
         Duration silence,

@@ -249,7 +249,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     }
 
     private void accept(Channel channel) {
-        if (unauthenticated >= limits.maxUnauthenticated()) {
+        if (unauthenticated >= limits.unproven()) {
             meter.add(ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
             rejections.rejected(
                     "member connection rejected", channel.remoteAddress(), "too many unauthenticated connections");
