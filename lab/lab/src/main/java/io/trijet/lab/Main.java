@@ -221,15 +221,15 @@ public final class Main {
         private static Map<String, String> start(Lab lab, ClusterPlan plan)
                 throws ClusterException, InterruptedException {
             try (var line = StartLine.onError()) {
-                var patience = WaitPolicy.endless(line);
-                lab.startAll(plan, patience);
-                return leaders(lab, patience);
+                var waitPolicy = WaitPolicy.endless(line);
+                lab.startAll(plan, waitPolicy);
+                return leaders(lab, waitPolicy);
             }
         }
 
-        private static Map<String, String> leaders(Lab lab, WaitPolicy patience) throws InterruptedException {
+        private static Map<String, String> leaders(Lab lab, WaitPolicy waitPolicy) throws InterruptedException {
             try {
-                lab.awaitLeader(patience);
+                lab.awaitLeader(waitPolicy);
                 return lab.leaders();
             } catch (ClusterException e) {
                 System.err.println("trijet: " + e.getMessage() + "\n  " + e.hint());

@@ -38,9 +38,9 @@ final class MirroredSiteLoss implements BackupLink.Conditions {
         var links = lost.members().stream()
                 .map(member -> new BackupLink(member, world, this))
                 .toList();
-        var patience = new FailoverSource.WaitPolicy(
+        var waitPolicy = new FailoverSource.WaitPolicy(
                 Duration.ofMinutes(1), machine.clock(), time -> world.runFor(time.toNanos()), _ -> {});
-        var source = new FailoverSource(links, patience, true);
+        var source = new FailoverSource(links, waitPolicy, true);
         var began = Instant.EPOCH.plusNanos(world.nanos());
         run(machine, (_, thread) -> new BackupRun(source, machine.disk(), thread, BackupProgress.NONE).run(began));
         backup = Optional.of(machine.disk());

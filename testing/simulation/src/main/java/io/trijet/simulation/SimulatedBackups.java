@@ -124,9 +124,9 @@ final class SimulatedBackups {
         var nodes = new ArrayList<BackupLink>();
         for (var member : cluster.members())
             nodes.add(chance.nextInt(nodes.size() + 1), new BackupLink(member, world, links));
-        var patience =
+        var waitPolicy =
                 new FailoverSource.WaitPolicy(TIMEOUT, machine.clock(), time -> links.pause(time.toNanos()), _ -> {});
-        var source = new FailoverSource(nodes, patience, true);
+        var source = new FailoverSource(nodes, waitPolicy, true);
         boolean isComplete = false;
         try {
             isComplete = SimulatedCommand.run(

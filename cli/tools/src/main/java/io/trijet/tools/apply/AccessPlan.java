@@ -96,9 +96,9 @@ record AccessPlan(
 
     private void create(String name, WantedUser user, FileErrors faults) {
         if (user.secret().isEmpty()) {
-            var why = user.secretTrouble().isEmpty()
+            var why = user.secretError().isEmpty()
                     ? "'secret: ${NAME}' reads one from the environment, 'secret-file: FILE' from a file"
-                    : user.secretTrouble();
+                    : user.secretError();
             faults.add(user.place(), "user " + name + " is new and needs a secret: " + why);
             return;
         }
@@ -125,7 +125,7 @@ record AccessPlan(
         if (isNewSecret) details.add(new Detail("secret", "", ""));
         var reason = user.secret().isPresent() && before.password().isEmpty()
                 ? "only a super user can compare secrets"
-                : user.secretTrouble();
+                : user.secretError();
         if (!reason.isEmpty()) notes.add("user " + name + " keeps its secret: " + reason);
         compare(UserReader.SUPER, before.isSuper().orElse(false), user.isSuper(), details);
         compare(UserReader.ENABLED, before.isEnabled().orElse(true), user.isEnabled(), details);

@@ -83,8 +83,8 @@ record ConfigPlan<C extends NamedConfig<C>>(
         initial.putAll(values);
         var patch = settings.patch(values, known.isEmpty() ? List.of(defaults) : known);
         boolean hasFixedPlacement = known.stream()
-                .anyMatch(config ->
-                        settings.staysPut().test(config) || settings.staysPut().test(patch.applyTo(config)));
+                .anyMatch(config -> settings.hasFixedPlacement().test(config)
+                        || settings.hasFixedPlacement().test(patch.applyTo(config)));
         return settings.edits()
                 .put(
                         settings.with(initial, defaults),

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 record SecretSource(Map<String, String> environment) {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
 
-    /// The result of resolving a secret. `trouble` explains why a referenced secret is missing.
-    record Found(Optional<String> secret, String trouble) {
+    /// The result of resolving a secret. `error` explains why a referenced secret is missing.
+    record Found(Optional<String> secret, String error) {
         static final Found NONE = new Found(Optional.empty(), "");
 
         private static Found of(String text, String error) {

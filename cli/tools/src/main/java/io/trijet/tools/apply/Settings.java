@@ -23,12 +23,12 @@ import java.util.function.Predicate;
 /// The keys that a file can have for each topic, or for each consumer group. Settings that a file omits stay unchanged.
 ///
 /// `usual` supplies the default config, and `initial` the values that a new topic or group gets unless the file
-/// overrides them. An existing topic that matches `staysPut` is not created on the shards that lack it.
+/// overrides them. An existing topic that matches `hasFixedPlacement` is not created on the shards that lack it.
 record Settings<C extends NamedConfig<C>>(
         String what,
         Function<String, C> usual,
         Function<String, Map<String, String>> initial,
-        Predicate<C> staysPut,
+        Predicate<C> hasFixedPlacement,
         EditFactory<C> edits,
         List<Setting<C>> all) {
     /// The constructor of `Edit.PutTopic` or `Edit.PutGroup`.
@@ -93,7 +93,7 @@ record Settings<C extends NamedConfig<C>>(
             "dead-letter topic",
             OF_TOPIC.usual,
             OF_TOPIC.initial,
-            OF_TOPIC.staysPut,
+            OF_TOPIC.hasFixedPlacement,
             OF_TOPIC.edits,
             OF_TOPIC.all.stream()
                     .filter(setting -> setting.key().startsWith("retention"))

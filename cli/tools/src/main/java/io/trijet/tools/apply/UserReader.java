@@ -41,7 +41,7 @@ record UserReader(SecretSource secrets, PolicyReader policyReader, FileErrors fa
         return new WantedUser(
                 user.place(),
                 found.secret(),
-                found.trouble(),
+                found.error(),
                 isSuper,
                 isEnabled,
                 roles,

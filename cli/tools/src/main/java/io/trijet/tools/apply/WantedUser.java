@@ -4,12 +4,12 @@ package io.trijet.tools.apply;
 import java.util.List;
 import java.util.Optional;
 
-/// The desired state of a user, from a file. Empty fields stay unchanged. `secretTrouble` says why there is no secret
+/// The desired state of a user, from a file. Empty fields stay unchanged. `secretError` says why there is no secret
 /// although the file references one.
 record WantedUser(
         Place place,
         Optional<String> secret,
-        String secretTrouble,
+        String secretError,
         Optional<Boolean> isSuper,
         Optional<Boolean> isEnabled,
         Optional<List<String>> roles,

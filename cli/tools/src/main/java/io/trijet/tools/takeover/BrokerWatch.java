@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// Keeps an old broker closed to producers while it drains, or watches a broker name of this cluster (`isOwn`) drain
-/// during a rollback. `routesLast` is how long producers may use an old route.
+/// during a rollback. `routeTtl` is how long producers may use an old route.
 public record BrokerWatch(
-        BrokerGate gate, InventoryReader reader, boolean isOwn, Set<String> ignored, Duration routesLast) {
+        BrokerGate gate, InventoryReader reader, boolean isOwn, Set<String> ignored, Duration routeTtl) {
     /// The maximum number of topics whose routes are checked in each poll, to detect that the broker has reopened
     /// to producers. A random sample suffices, because a reopening either affects all topics or lasts for many
     /// polls.
@@ -78,7 +78,7 @@ public record BrokerWatch(
             }
             long now = System.nanoTime();
             if (empty.isEmpty()) emptySince = now;
-            else if (isSettled && now - emptySince >= routesLast.toNanos()) return empty.get();
+            else if (isSettled && now - emptySince >= routeTtl.toNanos()) return empty.get();
             Thread.sleep(POLL_INTERVAL);
         }
     }

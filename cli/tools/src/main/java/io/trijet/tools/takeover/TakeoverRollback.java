@@ -19,15 +19,15 @@ import java.util.stream.Collectors;
 /// The rollback of a takeover: directs producers of the old cluster's topics to the old brokers only, while consumers
 /// keep reading from this cluster.
 ///
-/// An ordered topic that has moved stays where it is, because another switch would break its order. `routesLast` is how
+/// An ordered topic that has moved stays where it is, because another switch would break its order. `routeTtl` is how
 /// long producers may use an old route.
-public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration routesLast) {
+public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration routeTtl) {
     /// Closes the topics to producers in this cluster, and returns their names. Where possible, first changes the
     /// routes on the old name servers and waits for producers to follow, so that no send fails.
     public List<String> begin() throws Failure, InterruptedException {
         var there = openThere();
         var open = topics(Permission.READ_WRITE, there);
-        if (!open.isEmpty() && closeRoutes(open)) Thread.sleep(routesLast);
+        if (!open.isEmpty() && closeRoutes(open)) Thread.sleep(routeTtl);
         change(Permission.READ, open);
         return open.stream().map(TopicConfig::name).toList();
     }

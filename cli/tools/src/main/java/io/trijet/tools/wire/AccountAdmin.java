@@ -28,7 +28,7 @@ public record AccountAdmin(ClusterAdmin cluster, SortedMap<String, Address> lead
         for (var group : groups) found.put(group, new TreeMap<>());
         for (var leader : leaders.entrySet()) {
             try (var client =
-                    RemotingClient.connect(leader.getValue(), cluster.requests().patience(), cluster.caller())) {
+                    RemotingClient.connect(leader.getValue(), cluster.requests().timeout(), cluster.caller())) {
                 addAll(client, leader.getKey(), found);
             } catch (IOException e) {
                 throw new Failure(

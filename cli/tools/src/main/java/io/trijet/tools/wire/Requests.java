@@ -25,7 +25,7 @@ import java.util.List;
 /// for each request, and a `Failure` with an exit code for anything but success.
 ///
 /// `tries` is the number of attempts for an address that times out; more than one only if all requests are idempotent.
-public record Requests(CallerIdentity caller, Duration patience, int tries) {
+public record Requests(CallerIdentity caller, Duration timeout, int tries) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     static final String USERS_HINT = "trijet user list shows the users";
@@ -58,7 +58,7 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
         boolean wasSent = false;
         for (var address : addresses) {
             for (int i = 0; i < tries; i++) {
-                try (var client = RemotingClient.connect(address, patience, caller)) {
+                try (var client = RemotingClient.connect(address, timeout, caller)) {
                     wasSent = true;
                     return client.call(code, fields, body);
                 } catch (IOException e) {

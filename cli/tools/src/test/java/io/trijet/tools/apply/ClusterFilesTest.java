@@ -171,7 +171,7 @@ final class ClusterFilesTest {
         var users = read(file).users();
         assertThat(user(users, "a").secret()).contains("in-a-file");
         assertThat(user(users, "b").secret()).isEmpty();
-        assertThat(user(users, "b").secretTrouble()).contains("file not found");
+        assertThat(user(users, "b").secretError()).contains("file not found");
         assertThat(user(users, "a").toString()).doesNotContain("in-a-file");
     }
 

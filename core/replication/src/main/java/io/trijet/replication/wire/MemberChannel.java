@@ -154,14 +154,14 @@ public final class MemberChannel {
             try {
                 var reader = new BigEndianReader(bytes);
                 var header = MemberCodec.header(reader);
-                if (isOfOtherGeneration(header)) estranged(from);
+                if (isOfOtherGeneration(header)) onOtherGeneration(from);
                 else if (fits(from, sender, header)) dispatch(from, MemberCodec.decode(header, reader));
             } catch (MalformedMemberMessageException e) {
                 reject(from, ReplicationMetric.MALFORMED, "malformed message: " + e.getMessage());
             }
         }
 
-        private void estranged(NodeId from) {
+        private void onOtherGeneration(NodeId from) {
             meter.add(ReplicationMetric.OTHER_GENERATION, 1);
             receiver.generationMismatch(from);
         }

@@ -46,7 +46,7 @@ public final class ActiveFaults implements AutoCloseable {
         private static final Effect NONE = new Effect(() -> true, () -> {});
     }
 
-    private record Active(Fault fault, FaultRequest wish, Effect effect) {}
+    private record Active(Fault fault, FaultRequest request, Effect effect) {}
 
     /// A kind of fault as offered to callers. If it is not `available`, `why` gives the reason.
     public record Choice(
@@ -119,7 +119,7 @@ public final class ActiveFaults implements AutoCloseable {
         if (request.kind().place() != LabFaultKind.Place.DISK) return;
         var once = request.kind() == LabFaultKind.WIPE ? LabFaultKind.FULL_DISK : request.kind();
         for (var one : known)
-            if (one.wish().kind() == once && one.wish().node().equals(request.node()))
+            if (one.request().kind() == once && one.request().node().equals(request.node()))
                 throw LabProblem.conflict(
                         one.fault().text(),
                         "heal that fault first: DELETE /v1/faults/"
@@ -154,7 +154,7 @@ public final class ActiveFaults implements AutoCloseable {
     /// Returns the combined effect of all active faults on the traffic between members.
     Relays.Settings links() {
         return Relays.Settings.worst(
-                known.stream().<Relays.Settings>map(one -> one.wish()::on).toList());
+                known.stream().<Relays.Settings>map(one -> one.request()::on).toList());
     }
 
     /// Heals the fault with the given id. Throws `LabProblem` if it is not active.
@@ -171,7 +171,7 @@ public final class ActiveFaults implements AutoCloseable {
     public synchronized int healAll() throws ClusterException, InterruptedException {
         active();
         var all = new ArrayList<>(known);
-        all.sort(Comparator.comparing(one -> one.wish().kind().place()));
+        all.sort(Comparator.comparing(one -> one.request().kind().place()));
         for (var one : all) heal(one);
         return all.size();
     }

@@ -19,8 +19,7 @@ import java.util.concurrent.TimeUnit;
 ///
 /// A disconnect can only be detected by writing. So while there is no output, a space is sent twice a second: JSON
 /// allows white space before a value, so it affects neither line readers nor JSON parsers.
-public record StreamedOperation(Operations operations, String kind, String text, StreamingWork errand)
-        implements Reply {
+public record StreamedOperation(Operations operations, String kind, String text, StreamingWork work) implements Reply {
     static final int MAX_WAITING = 1_024;
     private static final Duration BEAT = Duration.ofMillis(500);
 
@@ -39,7 +38,7 @@ public record StreamedOperation(Operations operations, String kind, String text,
         var lines = new LinkedBlockingQueue<Optional<String>>();
         var begun = operations.start(kind, text, progress -> {
             try {
-                return errand.run(progress, line -> put(lines, line));
+                return work.run(progress, line -> put(lines, line));
             } finally {
                 lines.add(Optional.empty());
             }

@@ -102,9 +102,9 @@ public final class BackupCommand implements Callable<Integer> {
         var nodes = urls(new BackupAddresses(access, OWN_NODES)).stream()
                 .map(url -> new NodeHttp(url, RESPONSE_TIMEOUT, access))
                 .toList();
-        var patience = new FailoverSource.WaitPolicy(
+        var waitPolicy = new FailoverSource.WaitPolicy(
                 longestWait, new SystemClock(), BackupCommand::pause, BackupCommand::report);
-        var source = new FailoverSource(nodes.stream().map(HttpNode::new).toList(), patience, !isLeaderless);
+        var source = new FailoverSource(nodes.stream().map(HttpNode::new).toList(), waitPolicy, !isLeaderless);
         try (var thread = LogThreads.start()) {
             // Contact the cluster first, so that no directory is created if it does not respond.
             source.cluster();

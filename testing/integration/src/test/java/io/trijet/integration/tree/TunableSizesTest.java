@@ -32,7 +32,7 @@ final class TunableSizesTest {
             "RunWriter.PIECE_BYTES",
             "StorageConfig.CACHE_BYTES",
             // These affect one loop or array, which no fault can interrupt.
-            "BodyDecompressor.AT_ONCE",
+            "BodyDecompressor.CHUNK_BYTES",
             "GrowingBytes.FIRST_BYTES",
             "KeptKeysDraft.FIRST_KEYS",
             "KeyRegion.BATCH",
