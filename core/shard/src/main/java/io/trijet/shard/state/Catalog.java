@@ -68,12 +68,6 @@ public record Catalog(
         return groupTable.onEach(brokerNames, name);
     }
 
-    /// Returns the cluster-wide config that adds the group to every shard that lacks it, and leaves the other
-    /// shards unchanged. `brokers` lists the names of all shards.
-    public GroupConfig everywhere(Collection<String> brokers, GroupConfig group) {
-        return groupTable.everywhere(brokers, group);
-    }
-
     /// Returns the number of topics in the whole cluster.
     public int topicCount() {
         return topicTable.stored().size();
