@@ -38,6 +38,7 @@ final class RecreationTest {
             BrokerSelection.ALL);
     private static final Edit GROUP =
             new Edit.PutGroup(GroupConfig.named("G"), ConfigPatch.NONE, Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL);
+    private static final Duration STALL = Duration.ofSeconds(6);
     private static final Fields QUEUE = Fields.of("topic", "T", "queueId", "0");
 
     private final TestCluster cluster = new TestCluster(
@@ -78,6 +79,30 @@ final class RecreationTest {
         cluster.pass(Duration.ofSeconds(3));
 
         assertThat(cluster.node(2).shard(2).state().offsetsOf("G")).isNotEmpty();
+    }
+
+    @Test
+    void a_shard_keeps_its_messages_if_it_gets_no_read_index() {
+        deleteLate(leader(0), new Edit.DeleteTopic("T", BrokerSelection.ALL));
+        stallFirstShard();
+        cluster.pass(STALL.multipliedBy(2));
+
+        assertThat(cluster.node(0).shard(0).state().catalog().topic("T")).isNull();
+        apply(TOPIC);
+        assertThat(firstOffset()).isZero();
+    }
+
+    @Test
+    void a_send_is_abandoned_and_never_stored_if_the_creation_of_its_topic_gets_no_response() {
+        var producer = leader(2);
+        stallFirstShard();
+        int send = producer.sendMessage("U", 0, "abandoned", MessageProperties.NONE);
+        cluster.pass(STALL.multipliedBy(2));
+
+        assertThat(producer.isClosed).isTrue();
+        assertThat(producer.isAnswered(send)).isFalse();
+        assertThat(TestClient.field(leader(2).sendMessage("U", "next"), "queueOffset"))
+                .isEqualTo("0");
     }
 
     @Test
@@ -221,6 +246,12 @@ final class RecreationTest {
     private void delayCleanup() {
         var lane = cluster.node(0).machine.lane("broker-c");
         lane.stallUntil(cluster.world.nanos() + Duration.ofMillis(800).toNanos());
+    }
+
+    /// Stalls a majority of the first shard's replicas for longer than the request timeout.
+    private void stallFirstShard() {
+        for (int node = 0; node < 2; node++)
+            cluster.node(node).machine.lane("broker-a").stallUntil(cluster.world.nanos() + STALL.toNanos());
     }
 
     private void apply(Edit edit) {

@@ -11,7 +11,9 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.BrokerAddresses;
 import io.trijet.protocol.body.ClusterInfo;
+import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.NamedConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.json.Json;
@@ -21,6 +23,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntFunction;
@@ -41,6 +44,12 @@ final class CatalogSite {
 
     /// The response code for a write of the topic.
     ToIntFunction<Fields> topicWriteCode = _ -> ResponseCode.SUCCESS;
+
+    /// The response code for a write of a group or a query of its progress, by group name.
+    ToIntFunction<String> groupCode = _ -> ResponseCode.SUCCESS;
+
+    /// The progress that every group has.
+    final SortedMap<MessageQueue, ConsumeStats.Progress> progress = new TreeMap<>();
 
     /// The header fields of the cluster's description, which may advertise edits.
     Fields clusterFields = Fields.NONE;
@@ -82,9 +91,17 @@ final class CatalogSite {
             case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG -> list("subscriptionGroupTable", groups, broker);
             case RequestCode.UPDATE_AND_CREATE_TOPIC -> frame(putTopic(broker, call.fields()), Response.NO_BODY);
             case RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP -> {
-                if (fixedGroups.isEmpty()) groups.put(broker, GroupConfig.fromJson(Json.read(call.body())));
-                yield frame(ResponseCode.SUCCESS, Response.NO_BODY);
+                var group = GroupConfig.fromJson(Json.read(call.body()));
+                int code = groupCode.applyAsInt(group.name());
+                if (code == ResponseCode.SUCCESS
+                        && fixedGroups.stream().noneMatch(fixed -> fixed.name().equals(group.name())))
+                    groups.put(broker, group);
+                yield frame(code, Response.NO_BODY);
             }
+            case RequestCode.GET_CONSUME_STATS ->
+                frame(
+                        groupCode.applyAsInt(String.valueOf(call.fields().get("consumerGroup"))),
+                        new ConsumeStats(progress, 0).encode());
             case RequestCode.GET_CONSUMER_LIST_BY_GROUP -> frame(ResponseCode.CONSUMER_NOT_ONLINE, Response.NO_BODY);
             case RequestCode.GET_KVLIST_BY_NAMESPACE -> frame(ResponseCode.QUERY_NOT_FOUND, Response.NO_BODY);
             case RequestCode.PUT_KV_CONFIG -> frame(ResponseCode.SUCCESS, Response.NO_BODY);

@@ -171,6 +171,24 @@ final class LossBetweenCallsTest {
     }
 
     @Test
+    void dead_letters_are_copied_only_after_their_missing_topic_is_created() {
+        var old = new OneQueueSite("%DLQ%billing");
+        var own = new OneQueueSite("%DLQ%billing");
+        old.store();
+        own.hasTopic = false;
+        var finishCreation = own.delayNext(RequestCode.UPDATE_AND_CREATE_TOPIC);
+
+        var copied =
+                new DeadLetterCopier(old.connect(), own.connect(), Set.of(), timer, _ -> {}, Tuning.STANDARD).run();
+        assertThat(own.topicUpdateCount).isOne();
+        assertThat(own.messages).isEmpty();
+        finishCreation.run();
+
+        assertThat(copied.resultNow()).containsEntry("billing", 1L);
+        assertThat(own.messages).hasSize(1);
+    }
+
+    @Test
     void dead_letters_are_copied_if_an_earlier_pass_found_their_queue_lost_and_empty() {
         var old = new OneQueueSite("%DLQ%billing");
         var own = new OneQueueSite("%DLQ%billing");

@@ -22,6 +22,7 @@ import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.edit.EditResult;
 import io.trijet.protocol.edit.ExpectedState;
 import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.MalformedJsonException;
 import io.trijet.protocol.name.SettingScope;
 import java.util.Collections;
 import java.util.List;
@@ -112,6 +113,27 @@ final class EditRequestTest {
                 .hasMessageContaining("roles is missing");
         var none = new Edit.SetRoles("ann", List.of());
         assertThat(EditJson.read(EditJson.write(none))).isEqualTo(none);
+    }
+
+    @Test
+    void an_invalid_pattern_or_scope_is_malformed() {
+        assertThatThrownBy(
+                        () -> EditJson.read(Json.read("{\"type\":\"deleteAcl\",\"name\":\"ann\",\"pattern\":\"x\"}")))
+                .isInstanceOf(MalformedJsonException.class)
+                .hasMessageContaining("invalid resource 'x'");
+        assertThatThrownBy(() -> EditJson.read(Json.read("{\"type\":\"alterSettings\",\"name\":\"x\"}")))
+                .isInstanceOf(MalformedJsonException.class)
+                .hasMessageContaining("'x' is not a valid scope");
+    }
+
+    @Test
+    void failures_without_a_type_field_keep_their_meaning() {
+        var request = new EditRequest.PreviewEdits(EDITS);
+        assertThat(EditResponses.read(request, new Result.Unknown("r")))
+                .isEqualTo(new EditResult.Unknown(ResponseCode.SERVICE_NOT_AVAILABLE, "r"));
+        for (int code : List.of(ResponseCode.TOPIC_NOT_EXIST, ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST))
+            assertThat(EditResponses.read(request, Response.reject(code, "r")))
+                    .isEqualTo(new EditRejection.NotFound(code, "r"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.trijet.protocol.Permission;
 import io.trijet.protocol.Previews;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.RoleName;
+import io.trijet.protocol.access.UserRules;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
@@ -40,6 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Plans edits against a catalog with three broker names, and applies the records.
@@ -193,6 +195,39 @@ final class EditPlannerTest {
         assertInvalid(topic("T", NONE), topic("U", NONE), topic("V", NONE), group(NONE));
         assertThat(apply(topic("T", NONE), topic("U", NONE), topic("V", NONE), topic("V", NONE)))
                 .hasSize(1);
+    }
+
+    @Test
+    void retry_queues_are_limited() {
+        apply(group(NONE.with("retryQueueNums", 64)));
+        assertInvalid(group(NONE.with("retryQueueNums", 65)));
+        assertInvalid(group(NONE.with("retryQueueNums", -1)));
+    }
+
+    private static Edit role(String name, int entryCount) {
+        var entries = IntStream.range(0, entryCount)
+                .mapToObj(i -> AclInfo.entry("Topic:T" + i, List.of("Pub"), List.of(), "Allow"))
+                .toList();
+        return new Edit.PutAcl(new Acl(RoleName.asUser(name), entries, List.of()));
+    }
+
+    @Test
+    void roles_are_limited_in_the_cluster_and_for_each_user() {
+        var names = IntStream.range(0, UserRules.MAX_ROLES)
+                .mapToObj(i -> "role" + i)
+                .toList();
+        for (var name : names) apply(role(name, 1));
+        assertInvalid(role("more", 1));
+        assertThat(apply(role(names.getFirst(), 2))).hasSize(1);
+
+        apply(new Edit.CreateUser(ann("s")), new Edit.SetRoles("ann", names.subList(0, UserRules.MAX_ROLES_OF_USER)));
+        assertInvalid(new Edit.SetRoles("ann", names.subList(0, UserRules.MAX_ROLES_OF_USER + 1)));
+    }
+
+    @Test
+    void policy_entries_are_limited() {
+        apply(role("dev", UserRules.MAX_POLICY_ENTRIES));
+        assertInvalid(role("dev", UserRules.MAX_POLICY_ENTRIES + 1));
     }
 
     @Test

@@ -133,6 +133,28 @@ final class EditClientTest {
     }
 
     @Test
+    void a_previewed_deletion_removes_a_group_only_if_it_is_unchanged() {
+        var edit = new Edit.DeleteGroup("g", true, BrokerSelection.ALL);
+        cluster.groups.put("a/g", GroupConfig.named("g"));
+        var stale = preview(edit);
+        cluster.groups.put("b/g", GroupConfig.named("g"));
+
+        assertThat(client.apply(List.of(edit), stale).join()).isInstanceOf(EditRejection.Conflict.class);
+        assertThat(cluster.writes).isEmpty();
+        assertThat(client.apply(List.of(edit), preview(edit)).join()).isInstanceOf(EditResult.Applied.class);
+        assertThat(cluster.groups).isEmpty();
+    }
+
+    @Test
+    void an_edit_of_a_user_falls_back_if_the_controller_does_not_support_it() {
+        cluster.dialect = AdminDialect.EDITS;
+
+        assertThat(apply(new Edit.DeleteUser("u"))).isInstanceOf(EditResult.Applied.class);
+        assertThat(cluster.codes).startsWith(RequestCode.APPLY_GUARDED_EDITS);
+        assertThat(cluster.writes).containsExactly(new UserRequest.DeleteUser("u"));
+    }
+
+    @Test
     void a_repeated_edit_is_no_conflict() {
         var edit = topic("t", WIDER);
         var expected = preview(edit);
