@@ -121,7 +121,7 @@ public final class ClusterRetention {
 
     private void settingsChanged() {
         var shown = stored.settings();
-        if (shown == table) return;
+        if (shown.equals(table)) return;
         table = shown;
         parsed.clear();
         agreement = agreementWith(shown);

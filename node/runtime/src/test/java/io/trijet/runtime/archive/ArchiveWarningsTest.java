@@ -3,7 +3,7 @@ package io.trijet.runtime.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.environment.ObjectStorage.Callback;
+import io.trijet.environment.ObjectStorage;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.archive.ArchiveHealth.Operation;
@@ -45,9 +45,9 @@ final class ArchiveWarningsTest {
         }
     }
 
-    private static <T> boolean succeeds(Consumer<Callback<T>> call) {
+    private static <T> boolean succeeds(Consumer<ObjectStorage.Callback<T>> call) {
         var outcome = new CompletableFuture<Boolean>();
-        call.accept(new Callback<>() {
+        call.accept(new ObjectStorage.Callback<>() {
             @Override
             public void completed(T result) {
                 outcome.complete(true);
