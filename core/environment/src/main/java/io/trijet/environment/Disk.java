@@ -11,6 +11,8 @@ import java.util.function.Consumer;
 ///
 /// A name is a plain file name without separators. Data that was not fsynced may be lost or corrupted by a power
 /// failure. That includes file names: they are durable only after `fsyncNames` (POSIX: fsync of the directory).
+///
+/// `open` and the `read` methods wait for data that is not in the page cache, except within `CachedReads.attempt`.
 public interface Disk {
     /// Creates a new file of `size` zero bytes. Fails if the name exists. Neither size nor name is durable
     /// yet.
@@ -35,6 +37,10 @@ public interface Disk {
 
     /// Deletes a file if it exists. Durable after `fsyncNames`.
     void delete(String name) throws IOException;
+
+    /// Deletes a file on an I/O thread, then runs `deleted` or `failed` on `lane`. The deletions of a directory
+    /// complete in order. Until then the file may still exist, so its name must not be used again.
+    void delete(String name, Lane lane, Runnable deleted, Consumer<IOException> failed);
 
     /// Fsyncs the directory, which makes every earlier creation, rename and deletion durable.
     void fsyncNames() throws IOException;

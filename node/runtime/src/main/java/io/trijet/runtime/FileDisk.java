@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// The files of one directory, as a `Disk`.
 ///
@@ -143,6 +144,11 @@ public final class FileDisk implements Disk, AutoCloseable {
     @Override
     public void delete(String name) throws IOException {
         Files.deleteIfExists(file(name));
+    }
+
+    @Override
+    public void delete(String name, Lane lane, Runnable deleted, Consumer<IOException> failed) {
+        flusher.fsync(() -> delete(name), lane, Fsynced.then(deleted::run, failed));
     }
 
     @Override

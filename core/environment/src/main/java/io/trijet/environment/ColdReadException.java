@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.environment;
+
+import java.util.List;
+
+/// Thrown by `CachedReads.attempt` if data is not in the page cache. This is no error: the caller loads the data, and
+/// repeats its step afterwards.
+public final class ColdReadException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final transient List<ColdRange> ranges;
+
+    ColdReadException(List<ColdRange> ranges) {
+        super("not in the page cache", null, false, false);
+        assert !ranges.isEmpty() : "nothing to load";
+        this.ranges = ranges;
+    }
+
+    /// Combines one or more cold reads, so that they are loaded in parallel.
+    public static ColdReadException of(List<ColdReadException> reads) {
+        return new ColdReadException(
+                reads.stream().flatMap(read -> read.ranges.stream()).toList());
+    }
+
+    /// Loads the missing data in parallel, then runs `retry` once, in a later task of `lane`.
+    ///
+    /// Anything may happen meanwhile: a truncation, a deletion, a leader change, a shutdown. `retry` must therefore
+    /// check its preconditions again, and it may meet another cold read.
+    public void load(Lane lane, ReadPriority priority, Runnable retry) {
+        load(lane, priority, 0, retry);
+    }
+
+    /// Loads the missing data for a sequential reader, with `readAheadBytes` after each range.
+    public void load(Lane lane, ReadPriority priority, long readAheadBytes, Runnable retry) {
+        var countdown = new Runnable() {
+            private int remaining = ranges.size();
+
+            @Override
+            public void run() {
+                if (--remaining == 0) retry.run();
+            }
+        };
+        for (var range : ranges) range.load(priority, readAheadBytes, lane, countdown);
+    }
+}
