@@ -27,6 +27,9 @@ final class FileImage {
     private final BitSet allocated = new BitSet();
     // Sectors that cannot be read until they are written as a whole.
     private final BitSet unreadable = new BitSet();
+    // Sectors that a read must fetch from the medium (`SimulatedPageCache`).
+    private final BitSet cold = new BitSet();
+    private boolean isMetadataCold;
     // Earlier cache buffers that the file has outgrown, but that memory mappings still refer to.
     private final List<MemorySegment> outgrown = new ArrayList<>();
     private final List<Snapshot> fsyncing = new ArrayList<>();
@@ -78,6 +81,34 @@ final class FileImage {
         return size == 0 || bad < 0 || bad >= sectorOf(position + size + SECTOR - 1);
     }
 
+    boolean isCold(long position, long size) {
+        int first = cold.nextSetBit(sectorOf(position));
+        return size > 0 && first >= 0 && first < sectorOf(position + size + SECTOR - 1);
+    }
+
+    boolean isMetadataCold() {
+        return isMetadataCold;
+    }
+
+    /// Marks the clean sectors as uncached, and also the metadata if the whole file is clean.
+    void makeCold() {
+        makeCold(0, length);
+        isMetadataCold = !isUnsynced();
+    }
+
+    /// Marks the clean sectors of a range as uncached.
+    void makeCold(long position, long size) {
+        cold.set(sectorOf(position), sectorOf(position + size + SECTOR - 1));
+        cold.andNot(dirty);
+        for (var snapshot : fsyncing) for (int sector : snapshot.sectors) cold.clear(sector);
+    }
+
+    /// Marks a range and the metadata as cached.
+    void makeWarm(long position, long size) {
+        cold.clear(sectorOf(position), sectorOf(position + size + SECTOR - 1));
+        isMetadataCold = false;
+    }
+
     /// Returns whether the range can be written. A partially written sector must be readable, because it is read
     /// first.
     boolean canWrite(long position, long size) {
@@ -91,6 +122,7 @@ final class FileImage {
         if (size == 0) return;
         unreadable.clear(sectorOf(position), sectorOf(position + size + SECTOR - 1));
         reserve(position + size);
+        makeWarm(position, size);
         MemorySegment.copy(bytes, 0, cached, position, size);
         for (var image : outgrown) {
             long shown = Math.min(size, image.byteSize() - position);

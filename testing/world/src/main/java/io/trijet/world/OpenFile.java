@@ -60,6 +60,7 @@ final class OpenFile implements DiskFile {
     @Override
     public void read(long position, MemorySegment target) throws IOException {
         check();
+        medium.pageCache().read(path, file, position, target.byteSize());
         medium.read(path, target.byteSize());
         if (medium.faults().failsRead(path)) throw new IOException(path + ": Input/output error");
         if (position + target.byteSize() > file.length())
@@ -93,7 +94,7 @@ final class OpenFile implements DiskFile {
         boolean fails = medium.faults().failsFsync(path);
         var snapshot = file.beginFsync();
         lastFsyncEndNanos = Math.max(lastFsyncEndNanos + 1, medium.fsyncEndNanos());
-        medium.endFsyncAt(lastFsyncEndNanos, () -> {
+        medium.completeAt(lastFsyncEndNanos, () -> {
             if (fails) {
                 file.failFsync(snapshot, medium.random());
                 lane.post(() -> fsynced.failed(new IOException(path + ": Input/output error")));
@@ -108,6 +109,7 @@ final class OpenFile implements DiskFile {
     public void releaseCache(long position, MemorySegment window) throws IOException {
         check();
         file.evictClean(position, window.byteSize());
+        file.makeCold(position, window.byteSize());
     }
 
     @Override

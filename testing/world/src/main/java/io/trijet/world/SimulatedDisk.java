@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /// A simulated disk: fsynced data survives, the rest may not.
@@ -60,6 +61,7 @@ public final class SimulatedDisk implements Disk {
     public DiskFile open(String name) throws IOException {
         check(name);
         medium.touch(path + name);
+        medium.pageCache().lookUp("open", path + name, file(name));
         return new OpenFile(medium, path + name, file(name));
     }
 
@@ -97,6 +99,7 @@ public final class SimulatedDisk implements Disk {
     public MemorySegment read(String name) throws IOException {
         medium.touch(path + name);
         var file = file(name);
+        medium.pageCache().read(path + name, file, 0, file.length());
         if (medium.faults().failsRead(path + name) || !file.canRead(0, file.length()))
             throw new IOException(path + name + ": Input/output error");
         return MemorySegment.ofArray(file.cachedBytes());
@@ -116,8 +119,24 @@ public final class SimulatedDisk implements Disk {
     public void delete(String name) {
         boolean dies = medium.change(path + name, 0);
         if (dies && medium.random().nextBoolean()) throw medium.die("delete " + path + name);
+        table.file(name).ifPresent(file -> medium.pageCache().lookUp("delete", path + name, file));
         if (exists(name)) table.drop(name);
         if (dies) throw medium.die("delete " + path + name);
+    }
+
+    @Override
+    public void delete(String name, Lane lane, Runnable deleted, Consumer<IOException> failed) {
+        if (medium.change(path + name, 0)) throw medium.die("delete " + path + name);
+        long process = medium.process();
+        medium.completeAt(medium.pageCache().nextDeletionNanos(), () -> {
+            if (process != medium.process()) return;
+            if (medium.faults().failsWrite(path + name)) {
+                lane.post(() -> failed.accept(new IOException(path + name + ": Input/output error")));
+            } else {
+                if (exists(name)) table.drop(name);
+                lane.post(deleted);
+            }
+        });
     }
 
     @Override
@@ -133,7 +152,7 @@ public final class SimulatedDisk implements Disk {
         if (medium.change(path, 0)) throw medium.die("force names of " + path);
         boolean fails = medium.faults().failsFsync(path);
         long changes = table.changes();
-        medium.endFsyncAt(medium.fsyncEndNanos(), () -> {
+        medium.completeAt(medium.fsyncEndNanos(), () -> {
             if (fails) {
                 lane.post(() -> fsynced.failed(new IOException(path + ": Input/output error")));
             } else {
@@ -179,6 +198,10 @@ public final class SimulatedDisk implements Disk {
         file.write(0, MemorySegment.ofArray(holder.getBytes(StandardCharsets.UTF_8)));
         table.put(name, file);
         return true;
+    }
+
+    public SimulatedPageCache pageCache() {
+        return medium.pageCache();
     }
 
     /// Returns the faults that tests can turn on.

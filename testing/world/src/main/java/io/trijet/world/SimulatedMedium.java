@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.world;
 
+import io.trijet.environment.CachedReads;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 
@@ -18,6 +20,7 @@ final class SimulatedMedium {
     private final DiskFaults faults = new DiskFaults(this::stallMoved);
     private final RandomGenerator random;
     private final RandomGenerator latency;
+    private final SimulatedPageCache pageCache;
     private final List<NameTable> directories = new ArrayList<>();
     private final List<Pending> pending = new ArrayList<>();
     private long capacity = DEFAULT_CAPACITY;
@@ -36,13 +39,22 @@ final class SimulatedMedium {
     private long maxFsyncNanos = 400 * MICRO;
     private long readNanosPerKib;
 
-    /// An fsync in progress.
+    /// An fsync, load or deletion in progress.
     private record Pending(long dueNanos, Runnable end) {}
 
     SimulatedMedium(World world, String name) {
         this.world = world;
         random = world.random("disk " + name);
         latency = world.random("disk latency " + name);
+        pageCache = new SimulatedPageCache(this, world.random("cold reads " + name));
+    }
+
+    SimulatedPageCache pageCache() {
+        return pageCache;
+    }
+
+    void forEachFile(Consumer<FileImage> action) {
+        for (var directory : directories) directory.files().forEach(action);
     }
 
     DiskFaults faults() {
@@ -98,6 +110,7 @@ final class SimulatedMedium {
     /// Accounts for a mutating call. Returns true if the process must crash in it; the caller then does part of its
     /// work and calls `die`.
     boolean change(String what, long bytes) {
+        assert CachedReads.mode() != CachedReads.Mode.ABORT : what + " is changed within an attempt to read";
         touch(what);
         hang();
         calls++;
@@ -145,10 +158,11 @@ final class SimulatedMedium {
         world.spend(end - world.nanos());
     }
 
-    /// Schedules an fsync's completion for `dueNanos`. A disk stall delays it, and a power cut cancels it.
-    void endFsyncAt(long dueNanos, Runnable end) {
+    /// Schedules an asynchronous call's completion for `dueNanos`. A disk stall delays it, and a power cut cancels
+    /// it.
+    void completeAt(long dueNanos, Runnable end) {
         pending.add(new Pending(dueNanos, end));
-        world.at(dueNanos, this::endFsyncs);
+        world.at(dueNanos, this::completeDue);
     }
 
     void capacity(long bytes) {
@@ -214,6 +228,7 @@ final class SimulatedMedium {
             for (var file : directory.allFiles()) lostSectors += file.losePower(random, survival);
             lostNames += directory.losePower(random, survival);
         }
+        pageCache.evictAll();
         powerCuts++;
         world.trace(lostSectors + powerCuts);
     }
@@ -225,10 +240,10 @@ final class SimulatedMedium {
     }
 
     private void stallMoved() {
-        world.at(faults.stalledUntilNanos(), this::endFsyncs);
+        world.at(faults.stalledUntilNanos(), this::completeDue);
     }
 
-    private void endFsyncs() {
+    private void completeDue() {
         if (world.nanos() < faults.stalledUntilNanos()) return;
         List<Pending> ended = new ArrayList<>();
         for (Iterator<Pending> each = pending.iterator(); each.hasNext(); ) {
