@@ -8,6 +8,10 @@ final class ExceptionText {
     private ExceptionText() {}
 
     static String of(Throwable why) {
+        return of(why, MAX_FRAMES);
+    }
+
+    static String of(Throwable why, int maxFrames) {
         var text = new StringBuilder();
         for (var cause = why; cause != null; cause = cause.getCause()) {
             if (!text.isEmpty()) text.append(" <- ");
@@ -15,7 +19,7 @@ final class ExceptionText {
             int frames = 0;
             for (var frame : cause.getStackTrace()) {
                 if (!frame.getClassName().startsWith("io.trijet")) continue;
-                if (frames++ == MAX_FRAMES) break;
+                if (frames++ == maxFrames) break;
                 text.append(" at ").append(frame.getFileName()).append(':').append(frame.getLineNumber());
             }
         }

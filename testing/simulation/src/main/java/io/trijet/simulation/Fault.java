@@ -95,6 +95,8 @@ enum Fault {
     LOST_MAJORITY,
     /// The nodes have several event loops, and one of them at a time gets no processor while the others run.
     LOOPS,
+    /// Uncached reads are slow, and the page cache is evicted again and again (`ColdDisk`).
+    COLD_DISK,
     /// A producer has more than a thousand sends in flight at once.
     BURST,
     /// The nodes have small heaps of different sizes, and clients fill the shares of their memory budgets.
@@ -186,6 +188,7 @@ enum Fault {
                     PAUSE,
                     STARVE,
                     LOOPS,
+                    COLD_DISK,
                     DISK_STALL,
                     DISK_HANG,
                     CLOCK_JUMP,

@@ -22,6 +22,7 @@ final class FaultMix {
             Map.entry(Fault.BACKUP, 33),
             Map.entry(Fault.BURST, 17),
             Map.entry(Fault.CHANGE_VOTERS, 33),
+            Map.entry(Fault.COLD_DISK, 50),
             Map.entry(Fault.DAYS, 7),
             Map.entry(Fault.DRILLS, 10),
             Map.entry(Fault.EDIT_SETTINGS, 33),
@@ -45,6 +46,7 @@ final class FaultMix {
     private static final Set<Fault> DOMINANT = Set.of(
             Fault.APPLICATIONS,
             Fault.BURST,
+            Fault.COLD_DISK,
             Fault.DAYS,
             Fault.DRILLS,
             Fault.FAILING_CONSUMERS,

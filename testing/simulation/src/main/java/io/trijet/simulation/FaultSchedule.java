@@ -97,6 +97,7 @@ final class FaultSchedule extends FaultSource {
                     LOST_MAJORITY,
                     BURST,
                     SMALL_HEAPS,
+                    COLD_DISK,
                     SMALL_SIZES,
                     LOW_LIMITS,
                     FAILING_CONSUMERS,

@@ -47,6 +47,7 @@ final class MirrorRun {
             Fault.DISK_FULL,
             Fault.DISK_STALL,
             Fault.SLOW,
+            Fault.COLD_DISK,
             Fault.SMALL_SIZES,
             Fault.LOW_LIMITS,
             Fault.ADD_SHARD);

@@ -36,7 +36,7 @@ final class ScenarioRun {
 
     /// Returns the kinds of faults allowed in the given scenario.
     static Set<Fault> faultsOf(Fault scenario) {
-        var kinds = EnumSet.of(scenario, Fault.LOOPS, Fault.KILL, Fault.POWER_CUT, Fault.BLACKOUT);
+        var kinds = EnumSet.of(scenario, Fault.LOOPS, Fault.COLD_DISK, Fault.KILL, Fault.POWER_CUT, Fault.BLACKOUT);
         if (scenario == Fault.FLOOD)
             kinds.addAll(Set.of(Fault.LEAVE, Fault.PAUSE, Fault.CUT, Fault.RESET, Fault.PROMOTE));
         if (scenario == Fault.DRILLS) kinds.addAll(Set.of(Fault.WIPE, Fault.USERS));

@@ -8,6 +8,7 @@ import io.trijet.cluster.forming.InitialMembers;
 import io.trijet.controller.member.JoinRequests;
 import io.trijet.controller.member.NodesRenumberedException;
 import io.trijet.environment.Address;
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
@@ -92,6 +93,7 @@ final class SimulatedCluster {
             var machine = new SimulatedNode(world, network, id, clock);
             machine.disk().fsyncTakes(20_000L << clocks.nextInt(4), 200_000L << clocks.nextInt(5));
             machine.disk().readTakes(readNanosPerKib);
+            if (plan.faults().contains(Fault.COLD_DISK)) new ColdDisk(world, machine, situations, violated).start();
             machine.tuning(sizes.tuning(id));
             machine.laneCapacity((int) sizes.limit(id, "lane-limit", 16, SimulatedLane.DEFAULT_CAPACITY));
             if (plan.faults().contains(Fault.LOOPS))
@@ -390,9 +392,10 @@ final class SimulatedCluster {
         T get() throws IOException;
     }
 
+    /// Runs disk work of the simulator itself, which may block but must not fail.
     static <T> T orFail(Work<T> work) {
         try {
-            return work.get();
+            return CachedReads.blocking(work::get);
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -9,6 +9,8 @@ import io.trijet.cluster.forming.StoredNodes;
 import io.trijet.controller.member.ClusterJoining;
 import io.trijet.controller.member.JoinRequests;
 import io.trijet.environment.Address;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationView;
@@ -283,12 +285,7 @@ final class SimulatedMember {
         var environment = isOld ? OlderMember.of(started, Set.copyOf(config.shards())) : started;
         lane().post(() -> {
             try {
-                if (isFormatDue && DataDirectory.identity(environment.disk()).isEmpty())
-                    BrokerNode.format(config, environment);
-                isFormatDue = false;
-                boolean isNew = !environment.disk().exists(StoredNodes.FILE) && !nodes.isAsFormed();
-                if (isNew) StoredNodes.write(environment.disk(), nodes);
-                var begun = new BrokerNode(config, environment);
+                var begun = CachedReads.blocking(() -> open(environment));
                 begun.start();
                 begun.onAdmission(this::onAdmissionChanged);
                 var joining = machine.lane(JOINING);
@@ -303,11 +300,21 @@ final class SimulatedMember {
         });
     }
 
+    /// Opens the data directory. This may block, because a server does it before its event loops serve anybody.
+    private BrokerNode open(Environment environment) throws IOException {
+        if (isFormatDue && DataDirectory.identity(environment.disk()).isEmpty()) BrokerNode.format(config, environment);
+        isFormatDue = false;
+        boolean isNew = !environment.disk().exists(StoredNodes.FILE) && !nodes.isAsFormed();
+        if (isNew) StoredNodes.write(environment.disk(), nodes);
+        return new BrokerNode(config, environment);
+    }
+
     /// Opens new shards some time after learning of them, as the server's dedicated thread does.
     private void openNewShards(ShardOpener opener) {
         var lane = machine.lane(OPENING);
         var clock = machine.environment().clock();
-        Runnable open = () -> opener.next().ifPresent(shard -> opener.open(shard, _ -> {}));
+        Runnable open =
+                () -> opener.next().ifPresent(shard -> CachedReads.blockingStep(() -> opener.open(shard, _ -> {})));
         opener.onDue(() -> lane.post(() -> lane.at(clock.nanos() + opening.nextLong(MAX_OPENING_NANOS), open)));
     }
 
@@ -334,7 +341,7 @@ final class SimulatedMember {
         var errors = new ArrayList<String>();
         machine.lane(config.shards().getFirst()).run(() -> {
             try {
-                var begun = new BrokerNode(other, environment);
+                var begun = CachedReads.blocking(() -> new BrokerNode(other, environment));
                 whenEnded.accept(this, new IllegalStateException("started with an old configuration: " + begun.view()));
             } catch (IOException | NodeDied e) {
                 errors.add(String.valueOf(e.getMessage()));

@@ -22,6 +22,8 @@ enum Situation {
     RETIRE_REFUSED(In.RAFT),
     POWER_CUT,
     CRASHED_IN_CALL,
+    /// A read missed the page cache, and its task continued after an I/O thread had loaded the data.
+    COLD_READ_LOADED,
     PROCESS_ENDED_BY_ITSELF,
     PAUSED,
     STARVED,
