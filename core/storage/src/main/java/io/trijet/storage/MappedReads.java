@@ -20,7 +20,8 @@ import java.util.zip.CRC32C;
 /// after they were read and checked; if such a page becomes unreadable in between, the kernel reports it as an
 /// error of the connection.
 ///
-/// `writtenEnd` is published after the bytes below it are in the file.
+/// `writtenEnd` is published after the bytes below it are in the file. Every read may be aborted by
+/// `CachedReads.attempt`.
 final class MappedReads {
     /// The minimum size of a read that is served from the mapping. Smaller messages are copied on their way to a
     /// socket anyway.
@@ -92,7 +93,7 @@ final class MappedReads {
     private LogView records(Segment segment, long position, long room, long maxBytes) throws CorruptRecordException {
         long wanted = Math.min(room, Math.max(maxBytes, RecordLayout.HEADER_BYTES));
         var buffer = buffers.take(wanted);
-        long readable = SectorSalvage.readUntilUnreadable(segment::read, position, buffer.asSlice(0, wanted));
+        long readable = fill(buffer, segment, position, wanted);
         boolean hasHeader = readable >= Math.min(wanted, RecordLayout.HEADER_BYTES);
         long whole = hasHeader ? wholeRecords(buffer, room, Math.min(readable, maxBytes)) : Long.MAX_VALUE;
         if (whole <= readable) return new View(buffer.asSlice(0, whole), () -> buffers.release(buffer));
@@ -100,6 +101,17 @@ final class MappedReads {
         if (readable < wanted) throw new CorruptRecordException(position, UNREADABLE);
         // The first record exceeds `maxBytes`, so read again with its full size.
         return records(segment, position, room, whole);
+    }
+
+    /// Reads up to `bytes` into a pooled buffer, and returns how many were readable. Releases the buffer if the
+    /// read is aborted.
+    private long fill(MemorySegment buffer, Segment segment, long position, long bytes) {
+        try {
+            return SectorSalvage.readUntilUnreadable(segment::read, position, buffer.asSlice(0, bytes));
+        } catch (RuntimeException aborted) {
+            buffers.release(buffer);
+            throw aborted;
+        }
     }
 
     /// Returns the total size of the leading whole records that fit into `maxBytes`, or the size of the first
@@ -168,7 +180,7 @@ final class MappedReads {
         var segment = at(position, writtenEnd);
         long wanted = Math.min(Math.min(writtenEnd, segment.end()) - position, maxBytes);
         var buffer = buffers.take(wanted);
-        long readable = SectorSalvage.readUntilUnreadable(segment::read, position, buffer.asSlice(0, wanted));
+        long readable = fill(buffer, segment, position, wanted);
         return new View(buffer.asSlice(0, readable), () -> buffers.release(buffer));
     }
 
