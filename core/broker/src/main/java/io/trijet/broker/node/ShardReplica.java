@@ -14,6 +14,7 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.log.TopicRetention;
+import io.trijet.shard.request.PausedRequests;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.state.SharedCatalog;
 import io.trijet.shard.state.StateMachine;
@@ -50,6 +51,7 @@ final class ShardReplica implements Replication.Listener {
     private final DerivedState derived;
     private final ShardPublisher publisher;
     private final RequestGuard guard;
+    private final PausedRequests paused;
     private final RequestProcessor requests;
     private final ViewPublisher views;
     private Leadership leadership = new Leadership.Following(0, Optional.empty());
@@ -71,6 +73,7 @@ final class ShardReplica implements Replication.Listener {
         derived = new DerivedState(parts);
         publisher = new ShardPublisher(parts);
         guard = new RequestGuard(context.lane(), appender::appendCount);
+        paused = new PausedRequests(context, services.storage().log(), services.leadership(), this::isServing);
         requests = new RequestProcessor(
                 context,
                 services.leadership(),
@@ -80,6 +83,7 @@ final class ShardReplica implements Replication.Listener {
                         services.node().requests().parkingRoom()),
                 parts.handlers(),
                 guard,
+                paused,
                 this::isServing,
                 parts.indexer()::position,
                 new ReplicaOffsets(
@@ -93,6 +97,10 @@ final class ShardReplica implements Replication.Listener {
 
     RequestGuard guard() {
         return guard;
+    }
+
+    PausedRequests paused() {
+        return paused;
     }
 
     private void catalogChanged() {

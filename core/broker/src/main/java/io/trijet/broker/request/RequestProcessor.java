@@ -23,6 +23,7 @@ import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
+import io.trijet.shard.request.PausedRequests;
 import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.request.RequestHandlers;
@@ -58,6 +59,7 @@ public final class RequestProcessor {
     private final Elsewhere elsewhere;
     private final RequestHandlers handlers;
     private final RequestGuard guard;
+    private final PausedRequests paused;
     private final ResponseWriter answers;
     private final Consumer<ArrivedRequest> again = this::serve;
     private final PendingRequests pendingRequests;
@@ -81,12 +83,14 @@ public final class RequestProcessor {
             Elsewhere elsewhere,
             RequestHandlers handlers,
             RequestGuard guard,
+            PausedRequests paused,
             BooleanSupplier isServing,
             LongSupplier indexedEnd,
             ReplicaOffsets offsets) {
         this.offsets = offsets;
         this.indexedEnd = indexedEnd;
         this.guard = guard;
+        this.paused = paused;
         this.context = context;
         this.leadership = leadership;
         this.elsewhere = elsewhere;
@@ -237,7 +241,7 @@ public final class RequestProcessor {
             rejectForMemory(request);
             return;
         }
-        var exchange = new Exchange(request, answers, again, guard);
+        var exchange = new Exchange(request, answers, again, guard, paused);
         if (changesReplication(request)) dispatch(exchange);
         else exchange.guard(() -> dispatch(exchange));
         // Polls are counted in their own memory share.

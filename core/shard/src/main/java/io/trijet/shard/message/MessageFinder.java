@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
 /// Finds a message by the physical offset that a client supplies. The offset is untrusted input: the bytes there count
 /// as a message only if that message's consume queue entry points back to them.
 ///
-/// Owned by the shard's lane.
+/// Owned by the shard's lane. Every lookup reads the log, so call it within `CachedReads.attempt`; `RequestSteps`
+/// repeats it for a request.
 public final class MessageFinder {
     private static final Logger logger = LoggerFactory.getLogger(MessageFinder.class);
 

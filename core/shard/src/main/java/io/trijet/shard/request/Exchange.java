@@ -21,6 +21,7 @@ public final class Exchange {
     private final ResponseWriter responses;
     private final Consumer<ArrivedRequest> resubmit;
     private final RequestGuard guard;
+    private final PausedRequests paused;
     private boolean answered;
     /// True once the response has been sent, or the request has been abandoned or rerouted.
     private boolean isComplete;
@@ -35,7 +36,12 @@ public final class Exchange {
 
     /// Creates an exchange. `resubmit` resubmits the request to this node.
     public Exchange(
-            ArrivedRequest request, ResponseWriter responses, Consumer<ArrivedRequest> resubmit, RequestGuard guard) {
+            ArrivedRequest request,
+            ResponseWriter responses,
+            Consumer<ArrivedRequest> resubmit,
+            RequestGuard guard,
+            PausedRequests paused) {
+        this.paused = paused;
         this.guard = guard;
         this.request = request;
         this.responses = responses;
@@ -50,9 +56,20 @@ public final class Exchange {
         return isDone;
     }
 
-    /// Charges the request to `account` until the response is sent. Does nothing if it has already been sent.
+    /// Returns a new sequence of steps that may wait for the disk. The request must not have had any effect before
+    /// its last read, because it may be routed again.
+    public RequestSteps steps() {
+        return paused.stepsOf(this);
+    }
+
+    boolean isHeld() {
+        return memory != null;
+    }
+
+    /// Charges the request to `account` until the response is sent. Does nothing if it has already been sent, or if
+    /// the request is already charged.
     public void holdIn(RequestMemory account) {
-        if (answered) return;
+        if (answered || isHeld()) return;
         memory = account;
         account.hold(request);
     }
