@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -399,6 +400,11 @@ public final class ConsumeQueues extends RunIndex {
     /// Marks the damaged index file and all later ones to be rebuilt at the next startup. Preserves each queue's
     /// end offset as of the start of that file, because offsets must never be reused.
     private IOException discard(DamagedRunException damage) throws IOException {
+        // The node stops after this, so it may wait for the disk.
+        return CachedReads.blocking(() -> discardNow(damage));
+    }
+
+    private IOException discardNow(DamagedRunException damage) throws IOException {
         LOG.error("{}", damage.getMessage());
         merger.abort();
         var lines = new ArrayList<QueueTable.Line>();

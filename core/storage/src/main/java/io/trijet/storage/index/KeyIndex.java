@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
-import io.trijet.environment.Meter;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,12 +34,11 @@ public final class KeyIndex extends RunIndex {
             return hit.storeMillis() >= beginMillis && hit.storeMillis() <= endMillis && hit.record() >= startPosition;
         }
 
-        private Query from(long position) {
+        Query from(long position) {
             return position <= startPosition ? this : new Query(hash, maxCount, beginMillis, endMillis, position);
         }
     }
 
-    private final Meter meter;
     private final ArrayList<KeyRun> runs = new ArrayList<>();
     private final RowBlocks blocks = new RowBlocks(KeyEntries.WORDS, tuning);
     /// The entries that have not been written to an index file yet.
@@ -58,7 +56,6 @@ public final class KeyIndex extends RunIndex {
             Consumer<IOException> failed)
             throws IOException {
         super(context, files, config, memory, KeyEntries.BYTES, failed);
-        this.meter = context.meter();
         for (var file : files.runs()) runs.add(new KeyRun(file, tuning));
     }
 
@@ -118,10 +115,12 @@ public final class KeyIndex extends RunIndex {
     }
 
     /// Returns at most `maxCount` hits with a store time in `[beginMillis, endMillis]`, newest first.
+    ///
+    /// It may read every index file, and starts over after a cold read. A `search` does neither in one step.
     public List<Hit> query(String key, int maxCount, long beginMillis, long endMillis) throws IOException {
-        var found = new ArrayList<Hit>();
-        query(new Query(hash(key), maxCount, beginMillis, endMillis, 0), found);
-        return found;
+        var search = search(key, maxCount, beginMillis, endMillis, startPosition);
+        search.searchLog(Integer.MAX_VALUE);
+        return search.found();
     }
 
     /// Sets the key index of the messages retained in separate files below the log's start.
@@ -135,14 +134,24 @@ public final class KeyIndex extends RunIndex {
         return new KeySearch(this, older, new Query(hash(key), maxCount, beginMillis, endMillis, start));
     }
 
-    /// Adds the hits in the log to `found`, and returns the log's start position.
-    long query(Query wanted, List<Hit> found) throws IOException {
-        var query = wanted.from(startPosition);
-        for (int i = pending.count() - 1; i >= 0 && found.size() < query.maxCount(); i--)
-            if (pending.hash(i) == query.hash() && query.wants(pending.hit(i))) found.add(pending.hit(i));
-        for (int i = runs.size() - 1; i >= 0 && found.size() < query.maxCount(); i--)
-            runs.get(i).query(query, found, meter);
+    long startPosition() {
         return startPosition;
+    }
+
+    /// Adds the in-memory hits in records below the position `below` to `found`.
+    void queryPending(Query query, long below, List<Hit> found) {
+        for (int i = pending.count() - 1; i >= 0 && found.size() < query.maxCount(); i--)
+            if (pending.hash(i) == query.hash() && pending.record(i) < below && query.wants(pending.hit(i)))
+                found.add(pending.hit(i));
+    }
+
+    /// Returns the newest `maxCount` index files that may have hits below the position `below`, newest first.
+    List<KeyRun> runsFor(Query query, long below, int maxCount) {
+        return runs.reversed().stream()
+                .filter(run ->
+                        run.file().from() < below && run.file().to() > query.startPosition() && run.mayMatch(query))
+                .limit(maxCount)
+                .toList();
     }
 
     @Override

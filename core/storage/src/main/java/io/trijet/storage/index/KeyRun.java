@@ -7,9 +7,11 @@ import io.trijet.environment.Tuning;
 import io.trijet.storage.StorageMetric;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// One run of the key index: entries in buckets by hash, within a bucket in insertion order.
 ///
@@ -110,26 +112,46 @@ final class KeyRun {
         return entriesAt(buckets) + (long) slot * KeyEntries.BYTES;
     }
 
-    /// Adds hits to `found`, newest first, until it holds `maxCount`.
-    void query(KeyIndex.Query query, List<KeyIndex.Hit> found, Meter meter) {
-        if (count == 0 || maxMillis < query.beginMillis() || minMillis > query.endMillis()) return;
-        try {
-            var slots = slots(bucket(query.hash(), buckets));
-            for (int end = slots[1]; end > slots[0] && found.size() < query.maxCount(); end -= pieceEntries)
-                query(query, found, entries(Math.max(slots[0], end - pieceEntries), end), meter);
-        } catch (IOException _) {
-            // Unreadable entries count as damaged.
-            meter.add(StorageMetric.INDEX_ENTRIES_IGNORED, 1);
-        }
+    /// Returns true if the file has entries with store times in the query's range.
+    boolean mayMatch(KeyIndex.Query query) {
+        return count > 0 && maxMillis >= query.beginMillis() && minMillis <= query.endMillis();
     }
 
-    private static void query(KeyIndex.Query query, List<KeyIndex.Hit> found, MemorySegment entries, Meter meter) {
-        for (long slot = entries.byteSize() / KeyEntries.BYTES - 1; slot >= 0; slot--) {
-            if (found.size() == query.maxCount()) return;
-            if (KeyEntries.hash(entries, slot) != query.hash()) continue;
-            var hit = KeyEntries.hit(entries, slot);
-            if (!KeyEntries.isSound(entries, slot)) meter.add(StorageMetric.INDEX_ENTRIES_IGNORED, 1);
-            else if (query.wants(hit)) found.add(hit);
+    /// A search of this file for the records below a position. After a cold read it continues where it stopped.
+    final class Lookup {
+        private final KeyIndex.Query query;
+        private final long below;
+        private final List<KeyIndex.Hit> hits = new ArrayList<>();
+        /// The bucket's entries that remain to be read, as returned by `slots`.
+        private int @Nullable [] unread;
+
+        Lookup(KeyIndex.Query query, long below) {
+            this.query = query;
+            this.below = below;
+        }
+
+        /// Returns up to `maxCount` hits, newest first.
+        List<KeyIndex.Hit> find(int maxCount, Meter meter) {
+            try {
+                if (unread == null) unread = slots(bucket(query.hash(), buckets));
+                for (; unread[1] > unread[0] && hits.size() < maxCount; unread[1] -= pieceEntries)
+                    collect(entries(Math.max(unread[0], unread[1] - pieceEntries), unread[1]), meter);
+            } catch (IOException _) {
+                // Unreadable entries count as damaged.
+                meter.add(StorageMetric.INDEX_ENTRIES_IGNORED, 1);
+                unread = new int[2];
+            }
+            return hits.subList(0, Math.min(maxCount, hits.size()));
+        }
+
+        private void collect(MemorySegment entries, Meter meter) {
+            for (long slot = entries.byteSize() / KeyEntries.BYTES - 1; slot >= 0; slot--) {
+                if (hits.size() == query.maxCount()) return;
+                if (KeyEntries.hash(entries, slot) != query.hash()) continue;
+                var hit = KeyEntries.hit(entries, slot);
+                if (!KeyEntries.isSound(entries, slot)) meter.add(StorageMetric.INDEX_ENTRIES_IGNORED, 1);
+                else if (query.wants(hit) && hit.record() < below) hits.add(hit);
+            }
         }
     }
 

@@ -25,16 +25,16 @@ public final class QueueCursor implements Comparable<QueueCursor> {
     public QueueCursor(ConsumeQueues queues, QueueKey queue, long offset, long to) throws IOException {
         this.queues = queues;
         this.queue = queue;
-        this.offset = offset;
         this.to = to;
-        readAhead();
+        readAhead(offset);
     }
 
-    private void readAhead() throws IOException {
-        at = 0;
+    private void readAhead(long from) throws IOException {
         // Skip messages that have expired in the meantime.
-        offset = Math.max(offset, queues.minOffset(queue));
-        read = queues.get(queue, offset, ahead);
+        long first = Math.max(from, queues.minOffset(queue));
+        read = queues.get(queue, first, ahead);
+        offset = first;
+        at = 0;
         ahead = Math.min(queues.tuning.get(MAX_AHEAD), 4 * ahead);
         boolean isDamaged = read.isEmpty() && offset < queues.maxOffset(queue);
         if (isDamaged) throw new CorruptRecordException(-1, "no entry of queue " + queue + " at offset " + offset);
@@ -57,10 +57,14 @@ public final class QueueCursor implements Comparable<QueueCursor> {
         return read.get(at);
     }
 
+    /// Moves to the next message. After a cold read, the cursor has not moved.
     public void advance() throws IOException {
-        offset++;
-        at++;
-        if (at == read.size()) readAhead();
+        if (at + 1 == read.size()) {
+            readAhead(offset + 1);
+        } else {
+            offset++;
+            at++;
+        }
     }
 
     @Override

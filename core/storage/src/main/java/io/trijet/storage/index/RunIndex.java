@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 abstract class RunIndex implements LogIndex {
     private static final Logger LOG = LoggerFactory.getLogger(RunIndex.class);
 
+    final StorageContext context;
     final RunFiles files;
     final RunMerger merger;
     final PendingRun next;
@@ -34,6 +35,7 @@ abstract class RunIndex implements LogIndex {
             IndexMemory memory,
             int entryBytes,
             Consumer<IOException> failed) {
+        this.context = context;
         this.files = files;
         this.config = config;
         this.tuning = context.tuning();

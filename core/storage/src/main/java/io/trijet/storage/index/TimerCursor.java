@@ -31,7 +31,7 @@ public final class TimerCursor {
     }
 
     /// Advances by one index entry, and returns it if it is a pending timer. Must not be called once `isOver` is
-    /// true.
+    /// true. After a cold read, the cursor has not moved.
     public Optional<TimerKey> next() throws IOException {
         assert !isOver() : "advanced past " + passed;
         try {
@@ -48,7 +48,7 @@ public final class TimerCursor {
 
     /// Returns the reader of the index files, recreating it if files were written, merged or deleted since the last
     /// step.
-    private TimerMerge files() throws IOException {
+    private TimerMerge files() {
         if (merge != null && runs.equals(index.runs())) return merge;
         runs = List.copyOf(index.runs());
         inFiles = TimerKey.FIRST;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.index.TimerRun.Summary;
@@ -48,6 +51,7 @@ public final class TimerIndex extends RunIndex {
     private long begin;
     private long keptFrom;
     private long pending;
+    private boolean isLoading;
     /// The scan position in the index files: every stored timer below this key is completed or being delivered.
     private TimerKey passed = TimerKey.FIRST;
 
@@ -161,12 +165,22 @@ public final class TimerIndex extends RunIndex {
     public void fedTo(long fed) throws IOException {
         assert fed >= position : fed + " below " + position;
         position = fed;
-        findFirstWaiting(tuning.get(STEP_ENTRIES));
+        if (first == null && !isLoading) skipCompleted();
         if (isRunDue()) {
             flush();
             merger.maybeMerge();
         }
         account();
+    }
+
+    /// Moves the scan position past completed timers, so that a new leader need not. Nothing waits for this.
+    private void skipCompleted() throws IOException {
+        try {
+            CachedReads.attemptStep(() -> findFirstWaiting(tuning.get(STEP_ENTRIES)));
+        } catch (ColdReadException cold) {
+            isLoading = true;
+            cold.load(context.lane(), ReadPriority.BACKGROUND, () -> isLoading = false);
+        }
     }
 
     @Override
@@ -253,9 +267,12 @@ public final class TimerIndex extends RunIndex {
     }
 
     /// Takes up to `maxCount` due timers for delivery, in order. More may be due even if fewer are returned; see
-    /// `nextDueMillis`.
+    /// `nextDueMillis`. A cold read aborts the call only if it has taken nothing.
     public List<TimerKey> take(long nowMillis, int maxCount) throws IOException {
-        var due = new ArrayList<TimerKey>();
+        return NestedReads.untilCold(due -> take(nowMillis, maxCount, due));
+    }
+
+    private void take(long nowMillis, int maxCount, List<TimerKey> due) throws IOException {
         while (due.size() < maxCount && findFirstWaiting(tuning.get(STEP_ENTRIES))) {
             var next = next();
             if (next == null || next.dueMillis() > nowMillis) break;
@@ -264,7 +281,6 @@ public final class TimerIndex extends RunIndex {
             taken.add(next);
             due.add(next);
         }
-        return due;
     }
 
     /// Takes the given timer for delivery, whether or not it is due. Returns false if it is done or already taken.
@@ -286,7 +302,9 @@ public final class TimerIndex extends RunIndex {
 
     private boolean isLeftInFiles(TimerKey key) throws IOException {
         try {
-            var found = new TimerMerge(runs, key, tuning);
+            // Neither the timer nor its mark can be in a file that ends before its message.
+            int oldest = Bisection.first(runs, run -> run.file().to() > key.position());
+            var found = new TimerMerge(runs.subList(oldest, runs.size()), key, tuning);
             return found.next() && found.key().equals(key) && isWaiting(found);
         } catch (DamagedRunException e) {
             throw discard(e);
@@ -405,7 +423,7 @@ public final class TimerIndex extends RunIndex {
     /// Marks the damaged index file and all later ones to be rebuilt from the log at the next startup.
     IOException discard(DamagedRunException damage) throws IOException {
         LOG.error("{}", damage.getMessage());
-        merger.abort();
+        CachedReads.blockingStep(merger::abort);
         var before = new Summary(0, begin, TimerKey.FIRST);
         for (var run : runs) {
             if (run.file().equals(damage.run())) break;

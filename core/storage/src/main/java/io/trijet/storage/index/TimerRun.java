@@ -124,18 +124,4 @@ final class TimerRun {
     static boolean isMark(MemorySegment entries, long at) {
         return entries.get(RunFile.LONG, at + POSITION) < 0;
     }
-
-    /// Returns the slot of the first entry that is not below `key`.
-    long firstSlot(TimerKey key) throws IOException {
-        long from = 0;
-        long end = count;
-        var entry = MemorySegment.ofArray(new byte[BYTES]);
-        while (from < end) {
-            long middle = (from + end) >>> 1;
-            read(middle, entry);
-            if (key(entry, 0).compareTo(key) < 0) from = middle + 1;
-            else end = middle;
-        }
-        return from;
-    }
 }

@@ -2,7 +2,6 @@
 package io.trijet.storage.index;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +27,13 @@ public final class TimerScan {
     }
 
     /// Examines the next `maxEntries` index entries, and returns the pending, unclaimed timers whose messages lie
-    /// below the log position `limit`. The first call also examines all in-memory timers.
+    /// below the log position `limit`. The first call also examines all in-memory timers. A cold read ends the step
+    /// early, or aborts it if nothing was found.
     public List<TimerKey> next(int maxEntries) throws IOException {
-        var found = new ArrayList<TimerKey>();
+        return NestedReads.untilCold(found -> scan(maxEntries, found));
+    }
+
+    private void scan(int maxEntries, List<TimerKey> found) throws IOException {
         if (!hasScannedMemory) found.addAll(index.inMemoryBelow(limit));
         hasScannedMemory = true;
         try {
@@ -46,7 +49,6 @@ public final class TimerScan {
         } catch (DamagedRunException e) {
             throw index.discard(e);
         }
-        return found;
     }
 
     /// Claims a timer that `next` returned. Returns false if the timer has since been completed or claimed.
@@ -56,7 +58,7 @@ public final class TimerScan {
 
     /// Returns the merging reader of the index runs (sorted index files), recreating it if they have changed since
     /// the last call.
-    private TimerMerge reader() throws IOException {
+    private TimerMerge reader() {
         var known = merge;
         if (known != null && runs.equals(index.runs())) return known;
         runs = List.copyOf(index.runs());
