@@ -278,3 +278,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations: {summary: "a has given up transactions that no producer decided"}
+  - interval: 1m
+    input_series:
+      - {series: 'trijet_server_longest_task_seconds{instance="a"}', values: '0.3x12'}
+      - {series: 'trijet_server_longest_task_seconds{instance="b"}', values: '0.01x9 2x2'}
+    alert_rule_test:
+      - eval_time: 11m
+        alertname: TrijetLongTasks
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "an event loop of a pauses for more than 250 ms every minute"}

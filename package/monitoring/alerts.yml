@@ -70,6 +70,11 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "the p99 fsync latency of {{ $labels.instance }} is {{ $value | humanizeDuration }}"}
+      - alert: TrijetLongTasks
+        expr: trijet_server_longest_task_seconds > 0.25
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "an event loop of {{ $labels.instance }} pauses for more than 250 ms every minute"}
       - alert: TrijetNodeSlow
         expr: trijet_replication_node_slow > 0
         for: 1m

@@ -113,7 +113,7 @@ public final class EventLoopLane implements Lane {
         assert isCurrent() : "entered from outside lane " + name;
         if (failed) return;
         try {
-            task.run();
+            passEnd.runTimed(task);
         } catch (Throwable e) {
             failed = true;
             // This is expected during shutdown, when the loops terminate one after another.

@@ -18,10 +18,14 @@ final class EventLoopPass {
     private ArrayList<Runnable> running = new ArrayList<>();
     private final ArrayList<Runnable> writes = new ArrayList<>();
     private final YieldedTasks yielded;
+    private final Clock clock;
+    private final LongestTask longestTask;
     private boolean armed;
     private boolean ending;
 
-    EventLoopPass(SingleThreadEventLoop loop, Clock clock) {
+    EventLoopPass(SingleThreadEventLoop loop, Clock clock, LongestTask longestTask) {
+        this.clock = clock;
+        this.longestTask = longestTask;
         this.loop = loop;
         this.yielded = new YieldedTasks(clock);
     }
@@ -48,6 +52,13 @@ final class EventLoopPass {
         arm();
     }
 
+    /// Runs `task` now, and records its duration.
+    void runTimed(Runnable task) {
+        long startNanos = clock.nanos();
+        task.run();
+        longestTask.record(clock.nanos() - startNanos);
+    }
+
     private void arm() {
         if (armed || ending) return;
         armed = true;
@@ -61,7 +72,7 @@ final class EventLoopPass {
             runDeferred();
             // A write may free space and so cause another one. They are few, and each adds at most itself
             // again.
-            for (int i = 0; i < writes.size(); i++) writes.get(i).run();
+            for (int i = 0; i < writes.size(); i++) runTimed(writes.get(i));
         } finally {
             writes.clear();
             ending = false;

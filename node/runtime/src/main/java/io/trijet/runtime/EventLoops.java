@@ -17,6 +17,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
+import io.trijet.environment.Meter;
 import io.trijet.runtime.EventLoopLane.LoopAndPassEnd;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class EventLoops implements AutoCloseable {
     private final int laneLimit;
     private final Consumer<Throwable> whenFailed;
     private final FailedRequests failedRequests;
+    private final LongestTask longestTask = new LongestTask();
     private int spreadLanes;
 
     public EventLoops(int count, Clock clock, int laneLimit, Consumer<Throwable> whenFailed) {
@@ -57,7 +59,7 @@ public final class EventLoops implements AutoCloseable {
         this.failedRequests = new FailedRequests(clock);
         for (var executor : group) {
             var loop = (SingleThreadEventLoop) executor;
-            passEnds.put(loop, new EventLoopPass(loop, clock));
+            passEnds.put(loop, new EventLoopPass(loop, clock, longestTask));
         }
     }
 
@@ -117,6 +119,14 @@ public final class EventLoops implements AutoCloseable {
     /// Returns the first loop, which runs all work that is not spread over the loops.
     SingleThreadEventLoop first() {
         return passEnds.keySet().iterator().next();
+    }
+
+    /// Starts recording failed requests and the longest task in the given meter.
+    public void countIn(Meter meter) {
+        failedRequests.countIn(meter);
+        longestTask.reportTo(meter);
+        long periodNanos = LongestTask.PERIOD.toNanos();
+        var _ = first().scheduleWithFixedDelay(longestTask::advance, periodNanos, periodNanos, TimeUnit.NANOSECONDS);
     }
 
     /// Returns the reporter for exceptions that fail a single request without stopping the node.

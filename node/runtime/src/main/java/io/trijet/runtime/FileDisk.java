@@ -3,6 +3,9 @@ package io.trijet.runtime;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Lane;
+import io.trijet.runtime.pagecache.CleanupThread;
+import io.trijet.runtime.pagecache.ColdReads;
+import io.trijet.runtime.pagecache.SharedChannel;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -37,6 +40,7 @@ public final class FileDisk implements Disk, AutoCloseable {
     private final Path directory;
     private final FileStore store;
     private final NewFiles newFiles;
+    private final ColdReads coldReads;
     private final FsyncThread flusher;
     private final FsyncThread.Syncable names = this::fsyncNames;
 
@@ -51,6 +55,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         this.directory = directory;
         this.access = access;
         this.store = Files.getFileStore(directory);
+        this.coldReads = new ColdReads(store.type());
         this.newFiles = NewFiles.in(directory);
         this.flusher = new FsyncThread(directory.getFileName().toString());
     }
@@ -87,7 +92,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         try {
             newFiles.assignOwner(path);
             if (size > 0) channel.write(ByteBuffer.allocate(1), size - 1);
-            return new RealFile(path, channel, flusher);
+            return wrap(path, channel);
         } catch (IOException e) {
             channel.close();
             throw e;
@@ -97,8 +102,12 @@ public final class FileDisk implements Disk, AutoCloseable {
     @Override
     public DiskFile open(String name) throws IOException {
         var path = file(name);
-        var channel = FileChannel.open(path, access);
-        return new RealFile(path, channel, flusher);
+        coldReads.checkLookup(path);
+        return wrap(path, FileChannel.open(path, access));
+    }
+
+    private RealFile wrap(Path path, FileChannel channel) {
+        return new RealFile(new SharedChannel(path, channel, store), coldReads, flusher);
     }
 
     @Override
@@ -127,28 +136,44 @@ public final class FileDisk implements Disk, AutoCloseable {
             while (source.hasRemaining()) channel.write(source);
             channel.force(true);
         }
-        Files.move(replacing, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        move(replacing, target);
         fsyncNames();
     }
 
     @Override
     public MemorySegment read(String name) throws IOException {
-        return MemorySegment.ofArray(Files.readAllBytes(file(name)));
+        var path = file(name);
+        if (!coldReads.isAttempt()) return MemorySegment.ofArray(Files.readAllBytes(path));
+        coldReads.checkLookup(path);
+        try (var whole = wrap(path, FileChannel.open(path))) {
+            var content = MemorySegment.ofArray(new byte[Math.toIntExact(whole.size())]);
+            whole.read(0, content);
+            return content;
+        }
     }
 
     @Override
     public void rename(String from, String to) throws IOException {
-        Files.move(file(from), file(to), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        move(file(from), file(to));
+    }
+
+    private void move(Path from, Path to) throws IOException {
+        try (var _ = CleanupThread.hold(to, store)) {
+            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        }
     }
 
     @Override
     public void delete(String name) throws IOException {
-        Files.deleteIfExists(file(name));
+        var path = file(name);
+        try (var _ = CleanupThread.hold(path, store)) {
+            Files.deleteIfExists(path);
+        }
     }
 
     @Override
     public void delete(String name, Lane lane, Runnable deleted, Consumer<IOException> failed) {
-        flusher.fsync(() -> delete(name), lane, Fsynced.then(deleted::run, failed));
+        CleanupThread.delete(file(name), lane, deleted, failed);
     }
 
     @Override

@@ -39,7 +39,7 @@ final class SocketWriterTest {
         var response = new byte[bytes];
         new Random(bytes).nextBytes(response);
         var expected = new ByteArrayOutputStream();
-        var writer = new SocketWriter(channel, new EventLoopPass(loop, new SystemClock()), loop);
+        var writer = new SocketWriter(channel, new EventLoopPass(loop, new SystemClock(), new LongestTask()), loop);
 
         loop.submit(() -> {
                     for (int i = 0; i < RESPONSES; i++) {
@@ -65,7 +65,7 @@ final class SocketWriterTest {
 
     @Test
     void a_task_that_fails_within_a_frame_closes_the_connection() throws Exception {
-        var writer = new SocketWriter(channel, new EventLoopPass(loop, new SystemClock()), loop);
+        var writer = new SocketWriter(channel, new EventLoopPass(loop, new SystemClock(), new LongestTask()), loop);
         writer.onLoop(() -> {
             writer.add(MemorySegment.ofArray(new byte[3]));
             throw new IllegalStateException("the rest of the frame cannot be read");

@@ -35,6 +35,7 @@ import io.trijet.runtime.OpenFiles;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.TcpNetwork;
 import io.trijet.runtime.archive.Archive;
+import io.trijet.runtime.pagecache.ColdReads;
 import io.trijet.runtime.tls.NodeTls;
 import io.trijet.server.registration.Registrations;
 import io.trijet.watchdog.LivenessSocket;
@@ -148,7 +149,8 @@ public final class Node implements AutoCloseable {
         report.readLastFailure(meter);
         var tls = tls(config, meter);
         var loops = new EventLoops(config.loops().count(), clock, config.loops().laneLimit(), whenFailed);
-        loops.failedRequests().countIn(meter);
+        loops.countIn(meter);
+        ColdReads.start(meter);
         List.of(FailureDetector.CHANNEL, NodeConfig.FORWARD_CHANNEL).forEach(loops::laneBesideNetwork);
         config.node().shards().forEach(loops::lane);
         var network = new TcpNetwork(

@@ -6,7 +6,8 @@ import io.netty.channel.DefaultEventLoop;
 
 /// Creates socket writers for channels without an event loop.
 public final class Outboxes {
-    private static final EventLoopPass NEVER_ENDS = new EventLoopPass(new DefaultEventLoop(), new SystemClock());
+    private static final EventLoopPass NEVER_ENDS =
+            new EventLoopPass(new DefaultEventLoop(), new SystemClock(), new LongestTask());
 
     private Outboxes() {}
 

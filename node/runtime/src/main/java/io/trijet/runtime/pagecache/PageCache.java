@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.pagecache;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.ref.Reference;
+import java.nio.file.Path;
+
+/// The system calls that query and advise the kernel's page cache. If one fails only speed is lost, so none throws.
+/// Thread-safe.
+final class PageCache {
+    static final int PAGE_BYTES = Math.max(4096, Libc.GETPAGESIZE.callInt());
+    static final long MAP_FAILED = -1;
+
+    private static final int AT_FDCWD = -100;
+    private static final int O_RDONLY = 0;
+    private static final int O_CLOEXEC = 0x80000;
+    private static final int O_PATH = 0x200000;
+    private static final int RESOLVE_CACHED = 0x20;
+    private static final int SYS_OPENAT2 = 437;
+    private static final int PROT_READ = 1;
+    private static final int MAP_SHARED = 1;
+    private static final int MADV_DONTNEED = 4;
+    private static final int POSIX_FADV_RANDOM = 1;
+    private static final int POSIX_FADV_DONTNEED = 4;
+    private static final int RWF_NOWAIT = 8;
+
+    private static final int IOVEC_BYTES = 2 * Long.BYTES;
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    /// Native memory for arguments and results: a buffer, followed by a `struct iovec`.
+    private static final ThreadLocal<MemorySegment> SCRATCH =
+            ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(BUFFER_BYTES + IOVEC_BYTES, Long.BYTES));
+
+    private PageCache() {}
+
+    /// Whether all pages of a range are in the page cache. A page that is still being read is not.
+    enum Residency {
+        CACHED,
+        COLD,
+        UNKNOWN
+    }
+
+    static long pageStart(long position) {
+        return position & -PAGE_BYTES;
+    }
+
+    static long pageEnd(long position) {
+        return pageStart(position + PAGE_BYTES - 1);
+    }
+
+    /// Maps the start of a file read-only, and returns the address or `MAP_FAILED`. The file may be shorter.
+    static long map(int descriptor, long bytes) {
+        return Libc.MMAP.call(0, bytes, PROT_READ, MAP_SHARED, descriptor, 0);
+    }
+
+    static void unmap(long address, long bytes) {
+        Libc.MUNMAP.callInt(address, bytes);
+    }
+
+    /// Looks up a range of a mapped file, without starting any I/O.
+    static Residency residency(long address, long bytes) {
+        var flags = SCRATCH.get();
+        long end = pageEnd(address + bytes);
+        for (long at = pageStart(address); at < end; at += (long) BUFFER_BYTES * PAGE_BYTES) {
+            long pageCount = Math.min(BUFFER_BYTES, (end - at) / PAGE_BYTES);
+            if (Libc.MINCORE.callInt(at, pageCount * PAGE_BYTES, flags.address()) != 0) return Residency.UNKNOWN;
+            for (int page = 0; page < pageCount; page++)
+                if ((flags.get(ValueLayout.JAVA_BYTE, page) & 1) == 0) return Residency.COLD;
+        }
+        return Residency.CACHED;
+    }
+
+    /// Returns whether `readWithoutWaiting` accepts the target.
+    static boolean canReadInto(MemorySegment target) {
+        return target.isNative() ? !target.isReadOnly() && target.scope().isAlive() : target.byteSize() <= BUFFER_BYTES;
+    }
+
+    /// Fills `target` from the page cache. Returns false if the range is cold, or if the call fails for any other
+    /// reason.
+    static boolean readWithoutWaiting(int descriptor, long position, MemorySegment target) {
+        assert position >= 0 : "negative position " + position;
+        var scratch = SCRATCH.get();
+        scratch.set(ValueLayout.JAVA_LONG, BUFFER_BYTES, target.isNative() ? target.address() : scratch.address());
+        scratch.set(ValueLayout.JAVA_LONG, BUFFER_BYTES + Long.BYTES, target.byteSize());
+        try {
+            long read = Libc.PREADV2.call(descriptor, scratch.address() + BUFFER_BYTES, 1, position, RWF_NOWAIT);
+            if (read != target.byteSize()) return false;
+            if (!target.isNative()) MemorySegment.copy(scratch, 0, target, 0, read);
+            return true;
+        } finally {
+            Reference.reachabilityFence(target);
+        }
+    }
+
+    /// Returns true if the file exists and can be opened without I/O. Always returns false before Linux 5.12.
+    static boolean hasMetadata(Path file) {
+        try (var arena = Arena.ofConfined()) {
+            var name = arena.allocateFrom(file.toString());
+            var how = arena.allocateFrom(ValueLayout.JAVA_LONG, O_PATH | O_CLOEXEC, 0, RESOLVE_CACHED);
+            int descriptor = Libc.SYSCALL.callInt(SYS_OPENAT2, AT_FDCWD, name.address(), how.address(), how.byteSize());
+            if (descriptor >= 0) Libc.CLOSE.callInt(descriptor);
+            return descriptor >= 0;
+        }
+    }
+
+    /// Makes the kernel read only the requested pages through this descriptor.
+    static void disableReadAhead(int descriptor) {
+        Libc.FADVISE.callInt(descriptor, 0, 0, POSIX_FADV_RANDOM);
+    }
+
+    /// Removes a mapped range from the page tables, because `evict` skips pages that are in use there.
+    static void detach(MemorySegment window) {
+        assert window.isNative() && window.isReadOnly() && window.scope().isAlive() : "not a mapping: " + window;
+        Libc.MADVISE.callInt(window.address(), window.byteSize(), MADV_DONTNEED);
+    }
+
+    /// Evicts the clean pages of a range.
+    static void evict(Path file, long position, long bytes) {
+        try (var arena = Arena.ofConfined()) {
+            int descriptor =
+                    Libc.OPEN.callInt(arena.allocateFrom(file.toString()).address(), O_RDONLY | O_CLOEXEC);
+            if (descriptor < 0) return;
+            Libc.FADVISE.callInt(descriptor, position, bytes, POSIX_FADV_DONTNEED);
+            Libc.CLOSE.callInt(descriptor);
+        }
+    }
+}

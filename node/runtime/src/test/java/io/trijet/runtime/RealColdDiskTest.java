@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.Disk;
+import io.trijet.environment.Lane;
+import io.trijet.environment.ReadPriority;
+import io.trijet.runtime.metrics.CountingMeter;
+import io.trijet.runtime.metrics.ServerMetric;
+import io.trijet.runtime.pagecache.ColdReads;
+import java.io.EOFException;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RealColdDiskTest extends ColdDiskContract {
+    private final EventLoops loops = new EventLoops(1, new SystemClock(), 1, _ -> {});
+    private final CountingMeter meter = new CountingMeter();
+    private FileDisk disk;
+
+    @BeforeEach
+    void open(@TempDir(factory = OnDisk.class) Path directory) throws IOException {
+        OnDisk.assumePageCache(directory);
+        disk = FileDisk.at(directory);
+        ColdReads.start(meter);
+    }
+
+    @AfterEach
+    void close() {
+        loops.close();
+    }
+
+    @Override
+    Disk disk() {
+        return disk;
+    }
+
+    @Override
+    Lane lane() {
+        return loops.lane("broker-a");
+    }
+
+    @Override
+    void runUntil(BooleanSupplier condition) {
+        await().pollInterval(Duration.ofMillis(2)).atMost(Duration.ofMinutes(1)).until(condition::getAsBoolean);
+    }
+
+    @Test
+    void a_hot_file_is_read_into_heap_and_native_memory() throws Exception {
+        try (var file = cachedFile("f");
+                var arena = Arena.ofConfined()) {
+            for (int position = 0; position < 2000; position++) attemptRead(file, position, 100);
+            attemptRead(file, 7, MIDDLE);
+            var target = arena.allocate(MIDDLE);
+            CachedReads.attemptStep(() -> file.read(3, target));
+            assertThat(target.mismatch(content.asSlice(3, MIDDLE))).isEqualTo(-1);
+            assertThatThrownBy(() -> attemptRead(file, FILE_BYTES - 1, 2)).isInstanceOf(EOFException.class);
+        }
+    }
+
+    @Test
+    void a_range_that_never_stays_cached_is_read_by_the_caller_even_after_reopening() throws Exception {
+        coldFile("f").close();
+        for (int loadCount = 0; loadCount < 3; loadCount++)
+            try (var file = disk.open("f")) {
+                load(miss(file, 0, 10), 0);
+                evict(file);
+            }
+        try (var file = disk.open("f")) {
+            attemptRead(file, 0, 10);
+            var _ = miss(file, MIDDLE, 10);
+        }
+        assertThat(meter.count(ServerMetric.COLD_READS_BLOCKING)).isOne();
+    }
+
+    @Test
+    void a_range_that_is_evicted_after_each_use_is_loaded_every_time() throws Exception {
+        try (var file = coldFile("f")) {
+            for (int round = 0; round < 5; round++) {
+                load(miss(file, 0, 10), 0);
+                attemptRead(file, 0, 10);
+                evict(file);
+            }
+        }
+        assertThat(meter.count(ServerMetric.COLD_READ_CLIENT_NANOS)).isEqualTo(5);
+    }
+
+    @Test
+    void after_a_failed_load_the_caller_reads_the_range_itself() throws Exception {
+        var file = coldFile("f");
+        var cold = miss(file, 0, 10);
+        file.close();
+        disk.rename("f", "aside");
+        var unreadable = Files.createDirectory(disk.path().resolve("f"));
+        load(cold, 0);
+        Files.delete(unreadable);
+        disk.rename("aside", "f");
+        try (var reopened = disk.open("f")) {
+            attemptRead(reopened, 0, 10);
+        }
+    }
+
+    @Test
+    void a_file_can_be_closed_while_it_is_loaded() throws Exception {
+        var file = coldFile("f");
+        var isLoaded = new AtomicBoolean();
+        miss(file, 0, FILE_BYTES).load(lane(), ReadPriority.BACKGROUND, () -> isLoaded.set(true));
+        file.close();
+        assertThatThrownBy(() -> attemptRead(file, 0, 1)).isInstanceOf(ClosedChannelException.class);
+        runUntil(isLoaded::get);
+        try (var reopened = disk.open("f")) {
+            attemptRead(reopened, 0, FILE_BYTES);
+        }
+        assertThat(meter.count(ServerMetric.COLD_READS_BLOCKING)).isZero();
+    }
+
+    @Test
+    void a_deletion_that_fails_is_reported() throws Exception {
+        disk.directory("full").create("f", 1).close();
+        var hasFailed = new AtomicBoolean();
+        disk.delete("full", lane(), () -> {}, _ -> hasFailed.set(true));
+        runUntil(hasFailed::get);
+    }
+}
