@@ -3,6 +3,7 @@ package io.trijet.broker.group;
 
 import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.dispatch.client.SharedMemberships;
+import io.trijet.environment.ColdReadException;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -160,14 +161,26 @@ public final class OffsetHandler implements Feature {
         exchange.reject(ResponseCode.QUERY_NOT_FOUND, "group " + group + " has never consumed " + queue);
     }
 
+    /// Commits an offset. Validating it may wait for the disk; it then must not undo a commit that has overtaken
+    /// it.
     private void update(ConsumerRequest.UpdateConsumerOffset request, Exchange exchange) {
+        var queue = new QueueKey(request.topic(), request.queueId());
+        long before = offsets.committed(request.group(), queue).orElse(-1);
+        exchange.steps().run(() -> {
+            long current = offsets.committed(request.group(), queue).orElse(-1);
+            if (current != before && current > request.queueOffset()) exchange.answer(Response.ok());
+            else commit(request, queue, exchange);
+        });
+    }
+
+    private void commit(ConsumerRequest.UpdateConsumerOffset request, QueueKey queue, Exchange exchange)
+            throws ColdReadException {
         if (groups.find(request.group()) == null) {
             exchange.reject(
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + request.group());
         } else if (request.queueOffset() < 0) {
             exchange.reject(ResponseCode.INVALID_PARAMETER, "offset " + request.queueOffset() + " is negative");
         } else if (requests.exists(request.topic(), request.queueId(), exchange) && !isForTheLeader(exchange)) {
-            var queue = new QueueKey(request.topic(), request.queueId());
             if (isStale(request, queue, exchange)
                     || precedesReset(request, queue, exchange)
                     || isLate(request, queue, exchange)) return;
@@ -182,7 +195,8 @@ public final class OffsetHandler implements Feature {
 
     /// Checks whether the committed offset may count messages that the cluster has lost. If so, discards the
     /// commit, responds to the request, and returns true.
-    private boolean isStale(ConsumerRequest.UpdateConsumerOffset request, QueueKey queue, Exchange exchange) {
+    private boolean isStale(ConsumerRequest.UpdateConsumerOffset request, QueueKey queue, Exchange exchange)
+            throws ColdReadException {
         // Consumers commit one-way; a tool may set any offset.
         boolean isBeyondEnd = exchange.request().isOneWay()
                 && parts.leadership.isHere()

@@ -3,6 +3,8 @@ package io.trijet.broker.group;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Address;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Meter;
@@ -131,7 +133,7 @@ public final class StaleOffsets implements Feature {
     /// Checks a pull's offset after possible data loss. If the offset may count lost messages, returns the earlier
     /// offset at which the consumer must resume; otherwise returns empty. A push consumer may be rewound further,
     /// because a rewind makes it discard its cached messages.
-    public OptionalLong correction(Reader reader, long queueOffset, boolean isPush) {
+    public OptionalLong correction(Reader reader, long queueOffset, boolean isPush) throws ColdReadException {
         var movedTo = validate(reader, queueOffset, isPush);
         if (movedTo.isEmpty()) return movedTo;
         remember(reader, given.getOrDefault(reader, 0L));
@@ -154,13 +156,13 @@ public final class StaleOffsets implements Feature {
                 REMEDY);
     }
 
-    private OptionalLong validate(Reader reader, long queueOffset, boolean isPush) {
+    private OptionalLong validate(Reader reader, long queueOffset, boolean isPush) throws ColdReadException {
         var fork = forkOf(reader);
         if (fork.isEmpty()) return OptionalLong.empty();
         var committed = machine.offset(reader.group, reader.queue);
         long resumed = Math.max(committed.orElse(0), queues.minOffset(reader.queue));
         if (queueOffset <= resumed || wasGiven(reader, queueOffset)) return OptionalLong.empty();
-        long forked = firstFrom(reader.queue, fork.getAsLong());
+        long forked = CachedReads.attempt(() -> firstFrom(reader.queue, fork.getAsLong()));
         // The retries of messages above the committed offset may be lost. A failover must not interrupt every
         // consumer for the few that a lagging replica lacks.
         if (queueOffset <= forked && (committed.isEmpty() || forks.arePromotions())) return OptionalLong.empty();
@@ -183,7 +185,7 @@ public final class StaleOffsets implements Feature {
         return !given.containsKey(reader) && !forks.isRecovering();
     }
 
-    public boolean admitsCommit(Reader reader, long queueOffset) {
+    public boolean admitsCommit(Reader reader, long queueOffset) throws ColdReadException {
         if (validate(reader, queueOffset, false).isEmpty()) return true;
         validated.startOver(reader);
         return false;

@@ -2,6 +2,8 @@
 package io.trijet.broker.pull;
 
 import io.trijet.broker.filter.SqlFilter;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.protocol.message.MessageCodec;
@@ -10,6 +12,7 @@ import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordReader;
 import java.util.List;
+import java.util.Optional;
 
 /// Reads a queue's messages from the log for an SQL filter, in short steps, because their properties are not
 /// indexed. Owned by the shard's lane.
@@ -22,6 +25,7 @@ final class FilteredMessages {
 
     private final Log log;
     private final PullableQueues queues;
+    private final Tuning tuning;
     private final int stepMessages;
     private final int stepBytes;
 
@@ -29,35 +33,45 @@ final class FilteredMessages {
         stepBytes = tuning.get(STEP_BYTES);
         stepMessages = tuning.get(STEP_MESSAGES);
         this.log = log;
+        this.tuning = tuning;
         this.queues = queues;
     }
 
-    /// Runs one step of the scan, starting at `scan.nextOffset()`.
-    void scanStep(PendingPull pulling, SqlFilter filter, long visible, PullScan scan) {
+    /// Runs one step of the scan, starting at `scan.nextOffset()`. The step ends at a cold message; if none has
+    /// matched before it, the result is what must be loaded. Throws if the consume queue is cold.
+    Optional<ColdBatch> scanStep(PendingPull pulling, SqlFilter filter, long visible, PullScan scan)
+            throws ColdReadException {
         var entries = queues.entries(pulling.queue, scan.nextOffset(), visible, stepMessages);
         long left = stepBytes;
         for (int from = 0; from < entries.size() && left > 0 && !scan.isFull(); ) {
             int to = from + 1;
             while (to < entries.size()
                     && entries.get(to).record() == entries.get(from).record()) to++;
-            left -= scanRecord(entries.subList(from, to), filter, scan);
+            try {
+                left -= scanRecord(entries.subList(from, to), filter, scan);
+            } catch (ColdReadException cold) {
+                if (!scan.chosen().isEmpty()) break;
+                return Optional.of(ColdBatch.ofMessages(cold, entries.subList(from, entries.size()), log, tuning));
+            }
             from = to;
         }
+        return Optional.empty();
     }
 
     /// Applies the filter to the messages of one record, and returns the number of bytes processed. An unreadable
     /// message ends the step and is treated as a match, which leaves the error to the code that builds the
     /// response.
-    private long scanRecord(List<QueueEntry> entries, SqlFilter filter, PullScan scan) {
+    private long scanRecord(List<QueueEntry> entries, SqlFilter filter, PullScan scan) throws ColdReadException {
         long record = entries.getFirst().record();
         int length = (int) (entries.getLast().position() + entries.getLast().size() - record);
         long compared = 0;
-        try (var view = log.transientView(record, length)) {
+        try (var view = CachedReads.attempt(() -> log.transientView(record, length))) {
             RecordReader.verifying(view.bytes(), record).next();
             for (var entry : entries) {
                 if (scan.isFull() || compared >= stepBytes) break;
                 var properties = MessageCodec.properties(view.bytes(), entry.position() - record);
-                compared += filter.readBytes(properties);
+                // A long expression is expensive even for a message without properties.
+                compared += filter.readBytes(properties) + filter.evaluationBytes();
                 scan.examine(entry, filter.matches(properties));
             }
             return length + compared;

@@ -4,9 +4,12 @@ package io.trijet.broker.pull;
 import io.trijet.broker.group.StaleOffsets;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Clock;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -19,7 +22,7 @@ import io.trijet.storage.record.ArchivedRecordException;
 import io.trijet.storage.record.CorruptRecordException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Responds to pulls with stored bytes, verified against their records' checksums, or with the offset at which to
@@ -31,14 +34,21 @@ final class PullAnswers {
     private static final int ENTRY_WORK_BYTES = 64;
 
     /// The outcome of trying to read messages for a pull.
-    enum Found {
-        ANSWERED,
+    sealed interface Found {
+        record Answered() implements Found {}
+
         /// No examined message matches the subscription; `PendingPull.scanFrom` has advanced.
-        NONE_MATCHED,
+        record NoneMatched() implements Found {}
+
+        /// The next message or its index entry is not in the page cache. `PendingPull.scanFrom` may have
+        /// advanced.
+        record Cold(ColdBatch batch) implements Found {}
+
         /// The message is stored only in the archive (object storage), and must be downloaded first.
-        ARCHIVED,
+        record Archived(ArchivedRecordException why) implements Found {}
+
         /// The message is stored on this node, but its bytes or its index entry are corrupt.
-        UNREADABLE
+        record Unreadable() implements Found {}
     }
 
     private final Log log;
@@ -52,10 +62,9 @@ final class PullAnswers {
     private final TrafficCounters traffic;
     private final Clock clock;
     private final Meter meter;
+    private final Tuning tuning;
     private final int lookCeiling;
     private long workBytes;
-    /// The exception of the last read if it hit an archived message; otherwise null.
-    private @Nullable ArchivedRecordException archived;
 
     PullAnswers(
             ShardContext context,
@@ -70,7 +79,8 @@ final class PullAnswers {
         this.log = log;
         this.traffic = traffic;
         this.advice = advice;
-        filtered = new FilteredMessages(log, queues, context.tuning());
+        tuning = context.tuning();
+        filtered = new FilteredMessages(log, queues, tuning);
         var limits = context.config().limits();
         maxMessages = limits.count(Limit.MAX_PULL_MESSAGES);
         maxBytes = limits.count(Limit.MAX_PULL_BYTES);
@@ -86,11 +96,12 @@ final class PullAnswers {
     /// Responds with the matching messages, if there are any and the first is readable.
     Found tryMessages(PendingPull pulling) {
         long begunNanos = clock.nanos();
-        var scan = scan(pulling, room(pulling));
+        var scan = new PullScan(pulling.scanFrom, pulling.rules.wanted(), room(pulling));
+        var cold = scan(pulling, scan);
         if (scan.chosen().isEmpty()) {
-            if (scan.nextOffset() == pulling.scanFrom) return Found.UNREADABLE;
+            if (cold.isEmpty() && scan.nextOffset() == pulling.scanFrom) return new Found.Unreadable();
             pulling.scanFrom = scan.nextOffset();
-            return Found.NONE_MATCHED;
+            return cold.isPresent() ? new Found.Cold(cold.get()) : new Found.NoneMatched();
         }
         var views = new ArrayList<LogView>();
         try {
@@ -102,22 +113,35 @@ final class PullAnswers {
         }
     }
 
+    /// Responds with the chosen messages up to the first that is cold, archived or corrupt. A pull thus makes
+    /// progress as soon as one record is cached.
     private Found readAndAnswer(PendingPull pulling, PullScan scan, List<LogView> views, long begunNanos) {
-        archived = null;
-        int read = readInto(views, scan.stretches());
-        if (read == 0) return archived == null ? Found.UNREADABLE : Found.ARCHIVED;
-        if (read < scan.chosen().size()) scan = scan(pulling, new PullScan.Room(read, Integer.MAX_VALUE));
+        var stretches = scan.stretches();
+        try {
+            CachedReads.attemptStep(() -> {
+                for (var each : stretches) views.add(log.read(each.record(), each.position(), each.length()));
+            });
+        } catch (ColdReadException cold) {
+            if (views.isEmpty()) return new Found.Cold(ColdBatch.ofMessages(cold, scan.chosen(), log, tuning));
+        } catch (ArchivedRecordException e) {
+            if (views.isEmpty()) return new Found.Archived(e);
+        } catch (CorruptRecordException _) {
+            // The log has already reported the position.
+            meter.add(BrokerMetric.DAMAGED_READS, 1);
+            if (views.isEmpty()) return new Found.Unreadable();
+        }
+        if (views.size() < stretches.size())
+            scan.truncate(stretches.stream()
+                    .limit(views.size())
+                    .mapToInt(PullScan.Stretch::messages)
+                    .sum());
         answer(pulling, scan, views, begunNanos);
-        return Found.ANSWERED;
+        return new Found.Answered();
     }
 
     /// Returns the cumulative cost, in bytes, of the messages and index entries that pulls have read.
     long workBytes() {
         return workBytes;
-    }
-
-    ArchivedRecordException archived() {
-        return Objects.requireNonNull(archived);
     }
 
     private void answer(PendingPull pulling, PullScan scan, List<LogView> views, long begunNanos) {
@@ -154,6 +178,17 @@ final class PullAnswers {
                                 suggested));
     }
 
+    /// Responds that the queue has messages which are not read yet, so that the consumer pulls again at once.
+    void respondUnread(PendingPull pulling) {
+        long suggested = advice.forReaderAt(log.end(), log.end(), pulling);
+        pulling.exchange.answer(response(
+                pulling,
+                ResponseCode.PULL_RETRY_IMMEDIATELY,
+                "the next messages are not read from disk yet",
+                pulling.scanFrom,
+                suggested));
+    }
+
     /// Responds that the requested offset is invalid, and that the consumer must continue at `offset`.
     void moved(PendingPull pulling, long offset) {
         pulling.exchange.answer(response(
@@ -170,17 +205,23 @@ final class PullAnswers {
                 Math.clamp(pulling.pull.maxBytes(), 1, maxBytes));
     }
 
-    /// Selects the messages for a response. Reads as many index entries as the response can hold, and doubles that
-    /// number while too few match.
-    private PullScan scan(PendingPull pulling, PullScan.Room room) {
+    /// Selects the messages for a response. If a cold read ends the scan, returns what it needs to continue.
+    private Optional<ColdBatch> scan(PendingPull pulling, PullScan scan) {
         long visible = queues.range(pulling.queue).visible();
-        var scan = new PullScan(pulling.scanFrom, pulling.rules.wanted(), room);
-        if (pulling.rules.filter().isPresent()) {
-            filtered.scanStep(pulling, pulling.rules.filter().get(), visible, scan);
-            return scan;
+        var filter = pulling.rules.filter();
+        try {
+            if (filter.isPresent()) return filtered.scanStep(pulling, filter.get(), visible, scan);
+            scanTags(pulling, visible, scan);
+            return Optional.empty();
+        } catch (ColdReadException cold) {
+            return Optional.of(ColdBatch.ofIndex(cold));
         }
+    }
+
+    /// Reads as many index entries as the response can hold, and doubles that number while too few match.
+    private void scanTags(PendingPull pulling, long visible, PullScan scan) throws ColdReadException {
         int left = maxScanned;
-        int batchSize = room.messages();
+        int batchSize = room(pulling).messages();
         while (!scan.isFull() && left > 0) {
             var entries = queues.entries(pulling.queue, scan.nextOffset(), visible, Math.min(batchSize, left));
             if (entries.isEmpty()) break;
@@ -189,27 +230,6 @@ final class PullAnswers {
             workBytes += (long) ENTRY_WORK_BYTES * entries.size();
             batchSize = Math.min(2 * batchSize, lookCeiling);
         }
-        return scan;
-    }
-
-    /// Reads the selected messages into `views`, stopping at the first corrupt or archived record. Returns the
-    /// number of messages read.
-    private int readInto(List<LogView> views, List<PullScan.Stretch> stretches) {
-        int messages = 0;
-        for (var stretch : stretches) {
-            try {
-                views.add(log.read(stretch.record(), stretch.position(), stretch.length()));
-            } catch (ArchivedRecordException e) {
-                archived = e;
-                return messages;
-            } catch (CorruptRecordException _) {
-                // The log has already reported the position.
-                meter.add(BrokerMetric.DAMAGED_READS, 1);
-                return messages;
-            }
-            messages += stretch.messages();
-        }
-        return messages;
     }
 
     private Response response(

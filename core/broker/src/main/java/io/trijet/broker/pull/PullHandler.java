@@ -6,12 +6,14 @@ import io.trijet.broker.group.OffsetResets;
 import io.trijet.broker.group.OffsetResets.PullCheck;
 import io.trijet.broker.group.RegistrationBarrier;
 import io.trijet.broker.group.StaleOffsets;
+import io.trijet.broker.pull.PullAnswers.Found;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
 import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.dispatch.access.AccessControl;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.Clock;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
@@ -37,6 +39,7 @@ import io.trijet.shard.view.SummedGauges;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.record.ArchivedRecordException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -45,7 +48,8 @@ import java.util.function.BiConsumer;
 /// Owned by the shard's lane. Serves on the leader and on followers, strictly below the node's safe end, which is what
 /// the consume queues hold. A waiting pull is re-evaluated when a message arrives in its queue, in the same pass in
 /// which the message was committed. It keeps waiting if no new message matches; it stops waiting if its group's
-/// subscription has changed or its read permission was revoked.
+/// subscription has changed or its read permission was revoked. A pull whose messages are cold is
+/// re-evaluated in the same way once they are loaded.
 public final class PullHandler implements Feature {
     /// The granularity to which deadlines are rounded up, so that many pulls share one timer.
     private static final long TICK_NANOS = 10_000_000L;
@@ -96,6 +100,7 @@ public final class PullHandler implements Feature {
     private final Lane lane;
     private final Replication replication;
     private final LongPolls polls;
+    private final LoadingPulls loading;
     /// Tracks the memory of filtered pulls that are paused between two steps of their scan.
     private final MemoryAccount searching;
     /// The memory of pulls that wait for an offset reset to be committed.
@@ -129,6 +134,7 @@ public final class PullHandler implements Feature {
                 consumers.stale);
         validation = new PullValidation(consumers.stale, offsets, queues);
         polls = new LongPolls(context, answers, gauges, this::serveWoken);
+        loading = new LoadingPulls(context, messages.log, answers);
         searching = context.memory().open(MemoryShare.POLLS);
         moving = new RequestMemory(context.memory());
         messages.arrivals.listen(queues);
@@ -155,6 +161,7 @@ public final class PullHandler implements Feature {
     @Override
     public void draining() {
         polls.drain();
+        loading.drain();
     }
 
     private void pull(Request.Pull pull, Exchange exchange) {
@@ -269,7 +276,15 @@ public final class PullHandler implements Feature {
     }
 
     private void serveAtOffset(PendingPull pulling, boolean first) {
-        switch (validation.verdict(pulling)) {
+        try {
+            serveAtOffset(pulling, validation.verdict(pulling), first);
+        } catch (ColdReadException cold) {
+            load(pulling, ColdBatch.ofIndex(cold), first);
+        }
+    }
+
+    private void serveAtOffset(PendingPull pulling, OffsetRule.Verdict verdict, boolean first) {
+        switch (verdict) {
             case OffsetRule.Verdict.Here() -> read(pulling, first);
             case OffsetRule.Verdict.Later() -> await(pulling);
             case OffsetRule.Verdict.Moved(long offset)
@@ -292,22 +307,31 @@ public final class PullHandler implements Feature {
 
     private void read(PendingPull pulling, boolean first) {
         switch (answers.tryMessages(pulling)) {
-            case ANSWERED -> {}
-            case NONE_MATCHED -> {
+            case Found.Answered() -> {}
+            case Found.NoneMatched() -> {
                 boolean more = pulling.scanFrom < queues.range(pulling.queue).visible();
                 if (more && pulling.mayContinue(maxScanned) && searching.hasRoom(0)) serveInNextStep(pulling, first);
                 else if (first || more) answers.respondEmpty(pulling);
                 else await(pulling);
             }
-            case ARCHIVED -> awaitArchive(pulling);
-            case UNREADABLE -> redirect(pulling);
+            case Found.Cold(var batch) -> load(pulling, batch, first);
+            case Found.Archived(var why) -> awaitArchive(pulling, why);
+            case Found.Unreadable() -> redirect(pulling);
         }
+    }
+
+    /// Serves the pull again after a load. A filter that has skipped cold messages for long reports its progress
+    /// instead, which would be lost if the client timed out.
+    private void load(PendingPull pulling, ColdBatch batch, boolean first) {
+        long skipped = pulling.scanFrom - pulling.pull.queueOffset();
+        boolean isSlow = clock.nanos() - pulling.exchange.request().arrivedNanos() >= ConsumerLoads.PATIENCE_NANOS;
+        if (skipped >= maxScanned || (skipped > 0 && isSlow)) answers.respondUnread(pulling);
+        else loading.park(pulling, batch, () -> serveAgain(pulling, first));
     }
 
     /// Parks the pull while its message is fetched from the archive, or rejects it with the reason if the message
     /// cannot be fetched.
-    private void awaitArchive(PendingPull pulling) {
-        var why = answers.archived();
+    private void awaitArchive(PendingPull pulling, ArchivedRecordException why) {
         if (why.isBeingFetched()) polls.park(pulling, Math.max(later(REDIRECT_DELAY_NANOS), pulling.deadlineNanos));
         else pulling.exchange.reject(ResponseCode.SYSTEM_ERROR, String.valueOf(why.getMessage()));
     }

@@ -4,6 +4,7 @@ package io.trijet.broker.pull;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.storage.index.QueueEntry;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /// Selects from a queue's entries, given in order, the messages that one pull gets.
@@ -11,6 +12,8 @@ import java.util.List;
 /// Selects at least one message if one matches, however large it is. Everything before `nextOffset` has been
 /// checked.
 final class PullScan {
+    private static final int USUAL_MESSAGES = 32;
+
     /// The limits of one response.
     record Room(int messages, int bytes) {}
 
@@ -32,6 +35,9 @@ final class PullScan {
     private final Subscription wanted;
     private final Room room;
     private final List<QueueEntry> chosen = new ArrayList<>();
+    /// The queue offset of each chosen message.
+    private long[] chosenOffsets = new long[USUAL_MESSAGES];
+
     private long chosenBytes;
     private long nextOffset;
     private boolean full;
@@ -48,12 +54,24 @@ final class PullScan {
             if (wanted.matches(entry.tagHash())) {
                 full = !chosen.isEmpty() && (chosen.size() == room.messages || chosenBytes + entry.size() > room.bytes);
                 if (full) return;
-                chosen.add(entry);
-                chosenBytes += entry.size();
+                choose(entry);
             }
             nextOffset++;
         }
         full = chosen.size() == room.messages || chosenBytes >= room.bytes;
+    }
+
+    private void choose(QueueEntry entry) {
+        if (chosen.size() == chosenOffsets.length) chosenOffsets = Arrays.copyOf(chosenOffsets, 2 * chosen.size());
+        chosenOffsets[chosen.size()] = nextOffset;
+        chosen.add(entry);
+        chosenBytes += entry.size();
+    }
+
+    /// Ends the scan after `count` of its chosen messages, because the next one cannot be read now.
+    void truncate(int count) {
+        nextOffset = chosenOffsets[count];
+        chosen.subList(count, chosen.size()).clear();
     }
 
     /// Examines the entry at `nextOffset`, whose message an SQL filter has already evaluated.

@@ -3,6 +3,7 @@ package io.trijet.broker.pull;
 
 import io.trijet.broker.group.ConsumerOffsets;
 import io.trijet.broker.group.StaleOffsets;
+import io.trijet.environment.ColdReadException;
 import io.trijet.protocol.PullSysFlag;
 
 /// Validates the offsets in a pull: first whether they may belong to an earlier generation (`StaleOffsets`), then where
@@ -10,10 +11,14 @@ import io.trijet.protocol.PullSysFlag;
 record PullValidation(StaleOffsets stale, ConsumerOffsets offsets, PullableQueues queues) {
     boolean admitsCommit(PendingPull pulling) {
         if (isBeyondEnd(pulling)) return false;
-        return !isChecked(pulling) || stale.admitsCommit(pulling.reader(), pulling.pull.commitOffset());
+        try {
+            return !isChecked(pulling) || stale.admitsCommit(pulling.reader(), pulling.pull.commitOffset());
+        } catch (ColdReadException _) {
+            return false; // A commit that waited could undo a later one. The consumer commits again.
+        }
     }
 
-    OffsetRule.Verdict verdict(PendingPull pulling) {
+    OffsetRule.Verdict verdict(PendingPull pulling) throws ColdReadException {
         var pull = pulling.pull;
         var range = queues.range(pulling.queue);
         if (meansLatest(pull.queueOffset(), range.next()) && queues.isLeading()) {

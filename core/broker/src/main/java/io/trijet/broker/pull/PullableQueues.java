@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pull;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.index.QueueListener;
@@ -53,10 +55,10 @@ final class PullableQueues implements QueueListener {
     }
 
     /// Returns up to `maxCount` entries in the range `[offset, visible)`.
-    List<QueueEntry> entries(QueueKey queue, long offset, long visible, int maxCount) {
+    List<QueueEntry> entries(QueueKey queue, long offset, long visible, int maxCount) throws ColdReadException {
         int count = (int) Math.min(maxCount, visible - offset);
         try {
-            return count <= 0 ? List.of() : index.get(queue, offset, count);
+            return count <= 0 ? List.of() : CachedReads.attempt(() -> index.get(queue, offset, count));
         } catch (IOException e) {
             throw new UncheckedIOException("consume queue " + queue + " at " + offset, e);
         }

@@ -5,6 +5,9 @@
 /// and `PullScan` which messages it receives; `PullAnswers` reads the bytes from the log, `LongPolls` holds the waiting
 /// pulls, and `ReplicaAdvice` redirects a consumer to another replica. `PullableQueues` is what consumers may see:
 /// everything below the safe end. Followers also serve pulls, but only a leader may declare an offset invalid.
+///
+/// Messages that are not in the page cache form a `ColdBatch`, which `ConsumerLoads` loads while `LoadingPulls` holds
+/// the pull.
 @NullMarked
 package io.trijet.broker.pull;
 

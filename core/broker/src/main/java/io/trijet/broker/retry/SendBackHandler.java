@@ -3,6 +3,8 @@ package io.trijet.broker.retry;
 
 import io.trijet.broker.send.SendHandler;
 import io.trijet.controller.group.SubscriptionGroups;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
@@ -81,19 +83,27 @@ public final class SendBackHandler implements Feature {
     }
 
     /// Drops the message because its group has disabled retries, as RocketMQ does.
-    private void drop(Request.SendBack request, Exchange exchange) {
+    private void drop(Request.SendBack request, Exchange exchange) throws ColdReadException {
         if (!sources.pending.hasRoom(0)) {
             exchange.reject(
                     ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many records are waiting to be stored; try again");
             return;
         }
-        if (sources.finder.find(request, exchange.request()) instanceof Found.Message(var bytes))
+        if (find(request, exchange) instanceof Found.Message(var bytes))
             sources.machine.drop(
                     Drop.of(request.group(), MessageFinder.realTopic(bytes), DropReason.RETRIES_DISABLED, 1));
         exchange.answer(Response.ok());
     }
 
+    private Found find(Request.SendBack request, Exchange exchange) throws ColdReadException {
+        return CachedReads.attempt(() -> sources.finder.find(request, exchange.request()));
+    }
+
     private void sendBack(Request.SendBack request, Exchange exchange) {
+        exchange.steps().run(() -> trySendBack(request, exchange));
+    }
+
+    private void trySendBack(Request.SendBack request, Exchange exchange) throws ColdReadException {
         var group = groups.find(request.group());
         if (group == null) {
             exchange.reject(
@@ -108,7 +118,7 @@ public final class SendBackHandler implements Feature {
             drop(request, exchange);
             return;
         }
-        switch (sources.finder.find(request, exchange.request())) {
+        switch (find(request, exchange)) {
             case Found.Rejected(var answer) -> exchange.answer(answer);
             case Found.Message(var bytes) -> {
                 var message = MessageCodec.decode(bytes, 0);

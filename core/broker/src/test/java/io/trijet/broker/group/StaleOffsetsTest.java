@@ -30,12 +30,15 @@ import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.Lineage;
 import io.trijet.shard.state.RecentForks;
 import io.trijet.storage.DataDirectory;
+import io.trijet.storage.index.IndexConfig;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Consumers that hold offsets of an earlier generation. Group `g` has no committed offset unless a test commits one.
 final class StaleOffsetsTest {
@@ -171,6 +174,21 @@ final class StaleOffsetsTest {
     private void promote(int number) {
         world.node(number).broker().promote(ConsumerWorld.SHARD, false, _ -> {});
         world.world.runFor(10 * SECOND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void validation_waits_for_a_cold_consume_queue(boolean commitsFirst) throws IOException {
+        world.node(0).restartWith(settings -> settings.with(new IndexConfig(2, 1 << 20)));
+        world.settle();
+        forkAtThree();
+        register();
+        var cache = world.node(0).machine.disk().pageCache();
+        cache.coldReadTakes(ConsumerWorld.MILLI);
+        cache.evictAll();
+        if (commitsFirst) assertThat(commit(queue(), 3)).isZero();
+        assertThat(movedTo(from(1), pull(6, LITE | PullSysFlag.COMMIT_OFFSET))).isEqualTo(3);
+        assertThat(cache.loadCount()).isPositive();
     }
 
     @Test
