@@ -2,6 +2,7 @@
 package io.trijet.broker.node;
 
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.state.BrokerState;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Owned by the shard's lane. Every method except `truncate` leaves the state consistent at one position, from which
 /// the indexer continues up to the safe end.
+///
+/// The methods may wait for the disk. They read files only at startup, or when committed records were lost or replaced,
+/// and that needs blocking fsyncs anyway.
 final class DerivedState {
     /// The largest snapshot that is read in a single step, which takes a few milliseconds.
     private static final Tunable SMALL_BYTES = new Tunable("DerivedState.SMALL_BYTES", 64 << 10, 1);
@@ -40,7 +44,7 @@ final class DerivedState {
     /// Throws if the log starts after position 0 and no checkpoint covers the missing prefix.
     void checkStart() throws IOException {
         long start = log.startPosition();
-        if (start > 0 && parts.checkpoints().latest().isEmpty()) {
+        if (start > 0 && CachedReads.blocking(parts.checkpoints()::latest).isEmpty()) {
             throw new IOException("the log begins at " + start + " and no complete checkpoint covers what came before. "
                     + DataDirectory.REPLACEMENT);
         }
@@ -49,11 +53,17 @@ final class DerivedState {
     /// Discards everything derived from the log at or above `position`. Must be followed by `rewind` or `rebuild`.
     void truncate(long position) {
         parts.services().storage().housekeeping().truncated(position);
-        parts.orStop(() -> {
+        blockOrStop(() -> {
             parts.checkpoints().truncateAfter(position);
             parts.indexes().truncateAfter(position);
         });
         parts.checkpointer().reset();
+    }
+
+    /// Removes the index entries below `position`, after a repair has deleted the damaged start of the log.
+    void deleteBelow(long position) {
+        parts.services().storage().housekeeping().forgetCopies();
+        blockOrStop(() -> parts.indexes().deleteBelow(position));
     }
 
     /// Reverts the uncommitted changes to the broker state, and resumes indexing. `indexed` is the log position up
@@ -69,7 +79,7 @@ final class DerivedState {
     void rebuild() {
         parts.services().context().meter().add(BrokerMetric.REBUILDS, 1);
         loading = null;
-        parts.orStop(() -> {
+        blockOrStop(() -> {
             var found = parts.checkpoints().latest();
             long position = found.isPresent() ? found.get().position() : log.startPosition();
             resume(
@@ -82,7 +92,7 @@ final class DerivedState {
     /// until `restore`.
     void clear(long position) {
         parts.services().storage().housekeeping().awaitState();
-        parts.orStop(() -> {
+        blockOrStop(() -> {
             parts.indexes().restart(position, emptySnapshot());
             parts.checkpoints().clear();
         });
@@ -116,11 +126,15 @@ final class DerivedState {
         long start = Math.min(position, log.startPosition());
         var snapshot = (loading == null ? machine.load(state) : loading).readAll();
         parts.services().storage().housekeeping().forgetCopies();
-        parts.orStop(() -> {
+        blockOrStop(() -> {
             parts.indexes().restart(start, snapshot);
             parts.checkpoints().replaceAll(position, state);
         });
         resume(position, snapshot);
+    }
+
+    private void blockOrStop(CachedReads.Step<IOException> step) {
+        parts.orStop(() -> CachedReads.blockingStep(step));
     }
 
     private static StateSnapshot emptySnapshot() {

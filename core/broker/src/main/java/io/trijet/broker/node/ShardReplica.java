@@ -249,8 +249,7 @@ final class ShardReplica implements Replication.Listener {
     @Override
     public boolean startAdvanced(long position) {
         if (services.storage().housekeeping().needed() < position) return false;
-        services.storage().housekeeping().forgetCopies();
-        parts.orStop(() -> parts.indexes().deleteBelow(position));
+        derived.deleteBelow(position);
         return true;
     }
 

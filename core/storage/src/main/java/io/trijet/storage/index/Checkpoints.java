@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
@@ -11,8 +12,13 @@ import io.trijet.storage.StorageMetric;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
@@ -47,6 +53,8 @@ public final class Checkpoints {
     private final Consumer<IOException> failed;
     // Positions of the durable checkpoints by sequence.
     private final TreeMap<Long, Long> durable = new TreeMap<>();
+    /// The files of older checkpoints that are being deleted in the background.
+    private final Set<String> obsolete = new TreeSet<>();
 
     private long sequence;
     private boolean saving;
@@ -78,7 +86,8 @@ public final class Checkpoints {
             LOG.warn("incomplete checkpoint ignored file={}/{}", DIRECTORY, name);
             disk.delete(name);
         }
-        deleteOld();
+        while (durable.size() > KEPT)
+            disk.delete(RunFile.name(durable.pollFirstEntry().getKey()));
         disk.fsyncNames();
     }
 
@@ -108,9 +117,24 @@ public final class Checkpoints {
 
     /// Deletes all but the newest checkpoints, without an fsync. If a file reappears after a power failure, the
     /// next startup deletes it again.
-    private void deleteOld() throws IOException {
-        while (durable.size() > KEPT)
-            disk.delete(RunFile.name(durable.pollFirstEntry().getKey()));
+    private void deleteOld() {
+        while (durable.size() > KEPT) {
+            var name = RunFile.name(durable.pollFirstEntry().getKey());
+            obsolete.add(name);
+            disk.delete(name, context.lane(), () -> obsolete.remove(name), failed);
+        }
+    }
+
+    /// Durably deletes checkpoints that are no longer valid. It also completes the deletions in the background,
+    /// because after a crash one of those files would otherwise be the newest.
+    private void deleteNow(Collection<Long> numbers) throws IOException {
+        if (!numbers.isEmpty())
+            CachedReads.blockingStep(() -> {
+                for (var name : obsolete) disk.delete(name);
+                for (long number : numbers) disk.delete(RunFile.name(number));
+            });
+        numbers.forEach(durable::remove);
+        disk.fsyncNames();
     }
 
     private static boolean isSound(MemorySegment content, String name) {
@@ -206,8 +230,7 @@ public final class Checkpoints {
         assert saving : "checkpoint " + number + " at " + position + " completed twice";
         saving = false;
         if (position > truncatedAt) {
-            disk.delete(RunFile.name(number));
-            disk.fsyncNames();
+            deleteNow(List.of(number));
             return;
         }
         durable.put(number, position);
@@ -218,9 +241,10 @@ public final class Checkpoints {
     /// Deletes the checkpoints above `position`, where the log was truncated.
     public void truncateAfter(long position) throws IOException {
         truncatedAt = Math.min(truncatedAt, position);
-        for (var each : durable.entrySet()) if (each.getValue() > position) disk.delete(RunFile.name(each.getKey()));
-        durable.values().removeIf(each -> each > position);
-        disk.fsyncNames();
+        deleteNow(durable.entrySet().stream()
+                .filter(each -> each.getValue() > position)
+                .map(Map.Entry::getKey)
+                .toList());
     }
 
     /// Replaces all checkpoints with the given one, for a replica that installs a snapshot. Blocks; durable on
@@ -232,10 +256,8 @@ public final class Checkpoints {
             file.fsync();
         }
         disk.fsyncNames();
-        for (long each : durable.keySet()) disk.delete(RunFile.name(each));
-        durable.clear();
+        deleteNow(List.copyOf(durable.keySet()));
         durable.put(number, position);
-        disk.fsyncNames();
     }
 
     /// Deletes every checkpoint.

@@ -55,6 +55,24 @@ final class CheckpointsTest {
     }
 
     @Test
+    void an_old_checkpoint_is_deleted_in_the_background_but_does_not_outlive_a_truncation() throws IOException {
+        var checkpoints = open();
+        node.disk().pageCache().coldReadTakes(10_000_000_000L);
+        for (int position = 10; position <= 30; position += 10) {
+            node.disk().pageCache().evictAll();
+            save(checkpoints, position);
+            settle();
+        }
+        assertThat(directory().names()).hasSize(3);
+
+        checkpoints.truncateAfter(5);
+        node.cutPower();
+        node.start();
+
+        assertThat(open().latest()).isEmpty();
+    }
+
+    @Test
     void a_file_of_another_program_is_left_alone() throws IOException {
         assertThat(save(open(), 10)).isTrue();
         settle();
