@@ -13,6 +13,7 @@ import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
 import io.trijet.grpc.wire.QueryAssignmentRequest;
 import io.trijet.grpc.wire.QueryAssignmentResponse;
+import io.trijet.grpc.wire.ReceiveMessageResponse;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.session.call.Times;
 import java.io.IOException;
@@ -124,6 +125,43 @@ final class ReceivingTest {
                 .memberships()
                 .subscriptions(GROUP)
                 .containsKey(TOPIC));
+    }
+
+    private void sendCold(Duration readTime) {
+        client.send(1);
+        client.send(IntStream.range(0, 100)
+                .mapToObj(_ -> client.message(TOPIC, _ -> {}))
+                .toList());
+        cluster.pass(Duration.ofSeconds(2));
+        for (int node = 0; node < 3; node++) {
+            var cache = cluster.node(node).machine().disk().pageCache();
+            cache.coldReadTakes(readTime.toNanos());
+            cache.evictAll();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_long_poll_waits_for_a_slow_disk_and_uses_up_no_attempt(boolean isPush) {
+        sendCold(Duration.ofMillis(2100));
+        var request = receivingSimply(TOPIC)
+                .setAutoRenew(isPush)
+                .setBatchSize(1)
+                .setLongPollingTimeout(Times.duration(20_000));
+        assertThat(shown(client.receive(request))).containsExactly("0/1");
+    }
+
+    @Test
+    void a_short_poll_does_not_report_cold_messages_as_absent() {
+        sendCold(Duration.ofSeconds(3));
+        var call = client.begin(
+                receivingSimply(TOPIC).setLongPollingTimeout(Times.duration(0)).build(), Duration.ofSeconds(3));
+        cluster.await(call::isEnded);
+        assertThat(call.received(ReceiveMessageResponse.class)
+                        .getFirst()
+                        .getStatus()
+                        .getCode())
+                .isEqualTo(Code.TOO_MANY_REQUESTS);
     }
 
     // ---- in order

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
+import io.trijet.broker.pull.ColdBatch;
 import io.trijet.controller.group.SubscriptionGroups;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
@@ -19,6 +23,7 @@ import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +57,8 @@ final class DeadDeliveries {
     private static final Tunable MAX_IN_FLIGHT = new Tunable("DeadDeliveries.MAX_IN_FLIGHT", 16, 1);
     /// The maximum number of expired POP deliveries per queue that are moved to the retry topic at a time.
     private static final Tunable MAX_DUE = new Tunable("DeadDeliveries.MAX_DUE", 16, 1);
+    /// The maximum number of queued messages that are loaded into the page cache in parallel.
+    private static final Tunable MAX_LOADED = new Tunable("DeadDeliveries.MAX_LOADED", 32, 1);
 
     /// A message to copy to a retry or dead-letter topic, with the pop time from its receipt handle.
     private record Copy(GroupOffset message, long poppedMillis, int delayLevel) {}
@@ -119,16 +126,42 @@ final class DeadDeliveries {
     }
 
     private void step() {
+        if (!parts.log().isOpen()) return;
         // A busy leader would reject the whole queue, after reading each message.
         if (!parts.pending().hasRoom(0)) {
             context.after(BUSY_PAUSE_NANOS, this::step);
             return;
         }
+        var copy = queued.element();
+        Optional<QueueEntry> entry;
+        boolean isDue = isStillDue(copy);
+        try {
+            entry = isDue ? findCached(copy.message) : Optional.empty();
+        } catch (ColdReadException cold) {
+            withNextQueued(cold).load(context.lane(), ReadPriority.CLIENT, this::step);
+            return;
+        }
         isStepDue = false;
-        var copy = queued.remove();
-        if (isStillDue(copy)) sendBack(copy.message, copy.delayLevel);
+        queued.remove();
+        if (isDue) sendBack(copy.message, entry, copy.delayLevel);
         else sentBack.remove(copy.message);
         scheduleStep();
+    }
+
+    /// Adds the cold reads of the next queued messages to that of the first.
+    private ColdReadException withNextQueued(ColdReadException first) {
+        var reads = new ArrayList<>(List.of(first));
+        long leftBytes = context.tuned(StepBudget.BYTES);
+        var next = queued.stream().limit(context.tuned(MAX_LOADED)).skip(1).iterator();
+        while (next.hasNext() && leftBytes > 0) {
+            try {
+                leftBytes -=
+                        findCached(next.next().message).map(QueueEntry::size).orElse(0);
+            } catch (ColdReadException cold) {
+                reads.add(cold);
+            }
+        }
+        return ColdReadException.of(reads);
     }
 
     /// Returns true if a queued message must still be copied to the retry or dead-letter topic. Meanwhile it may
@@ -145,9 +178,8 @@ final class DeadDeliveries {
                 && PopRules.isExpired(delivery, parts.timers().clock().wallMillis());
     }
 
-    private void sendBack(GroupOffset message, int delayLevel) {
+    private void sendBack(GroupOffset message, Optional<QueueEntry> entry, int delayLevel) {
         var stored = RetryQueues.stored(message.group(), message.queue());
-        var entry = find(stored, message.queueOffset());
         if (entry.isEmpty()) {
             boolean isDeleted = message.queueOffset() < parts.queues().minOffset(stored);
             sentBack.remove(message); // If it is not known to be committed yet, the next pop retries.
@@ -184,9 +216,14 @@ final class DeadDeliveries {
         whenEnded.accept(message);
     }
 
-    private Optional<QueueEntry> find(QueueKey queue, long queueOffset) {
+    /// Returns the message's index entry, and throws unless its record is cached too. Copies that waited for the
+    /// disk after they were submitted would be stored in any order.
+    private Optional<QueueEntry> findCached(GroupOffset message) throws ColdReadException {
+        var queue = RetryQueues.stored(message.group(), message.queue());
         try {
-            return parts.queues().get(queue, queueOffset);
+            var entry = CachedReads.attempt(() -> parts.queues().get(queue, message.queueOffset()));
+            if (entry.isPresent()) ColdBatch.probe(parts.log(), entry.get());
+            return entry;
         } catch (IOException e) {
             throw new UncheckedIOException("consume queue " + queue, e);
         }

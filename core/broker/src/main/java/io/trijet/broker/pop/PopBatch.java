@@ -69,6 +69,13 @@ final class PopBatch {
         bytes += message.bytes().byteSize();
     }
 
+    /// Removes all messages, which must be redeliveries.
+    void clear() {
+        assert next.isEmpty() : "offsets have advanced: " + next;
+        messages.clear();
+        bytes = 0;
+    }
+
     /// Records the group's next offset in a queue.
     void next(QueueKey queue, long queueOffset) {
         next.add(new GroupOffset(pop.group(), queue, queueOffset));

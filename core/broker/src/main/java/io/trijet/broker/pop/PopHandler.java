@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
 /// sent once it is committed. Waiting pops are served in arrival order, when new messages arrive and when the invisible
 /// time of popped ones expires.
 public final class PopHandler implements Feature {
-    /// The minimum time that a pop may spend searching for matching messages, even if its poll time is zero.
-    private static final long MIN_SEARCH_NANOS = Duration.ofMillis(250).toNanos();
     /// The maximum number of start offsets per record, chosen to keep the record small even with the longest names.
     private static final Tunable MAX_STARTS = new Tunable("PopHandler.MAX_STARTS", 1024, 1);
 
@@ -120,6 +118,7 @@ public final class PopHandler implements Feature {
         exchange.keepOnly(exchange.request().content(), exchange.request().fields());
         var topic = parts.topics().find(request.topic());
         var group = groups.find(request.group());
+        long now = context.clock().nanos();
         switch (PopRules.admit(request, group, topic)) {
             case PullAdmission.Rejected(int code, var why) -> {
                 context.meter().add(BrokerMetric.PULLS_REFUSED, 1);
@@ -131,17 +130,17 @@ public final class PopHandler implements Feature {
                         filter,
                         exchange,
                         access.table(),
-                        deadline(request, exchange),
-                        context.clock().nanos() + MIN_SEARCH_NANOS,
-                        onlyReports));
+                        now + holdNanos(request, exchange),
+                        now,
+                        onlyReports,
+                        false));
         }
     }
 
-    private long deadline(Request.Pop request, Exchange exchange) {
+    private long holdNanos(Request.Pop request, Exchange exchange) {
         long max = exchange.request().maxHoldNanos(context.config().limits().get(Limit.MAX_PULL_HOLD));
         long requested = Math.clamp(request.pollMillis(), 0, Duration.ofDays(1).toMillis());
-        return context.clock().nanos()
-                + Math.min(max, Duration.ofMillis(requested).toNanos());
+        return Math.min(max, Duration.ofMillis(requested).toNanos());
     }
 
     /// Starts searching for messages for a pop. Returns true if the pop has been answered, or will be without
@@ -188,12 +187,16 @@ public final class PopHandler implements Feature {
             case Outcome.Unstarted() -> start(pop);
             case Outcome.NotLeading() -> rejectAsFollower(pop.exchange());
             case Outcome.Unfinished() -> pause(search);
+            case Outcome.Cold() -> awaitLoad(search.pop(), isStale);
+            case Outcome.NoRoom(var why) -> tooMany(pop, why);
             case Outcome.Exhausted() -> {
                 if (mayTakeNew) await(pop, isStale);
                 else pop.exchange().reject(ResponseCode.SYSTEM_BUSY, rejectNew(group));
             }
         }
-        return !(outcome instanceof Outcome.Unfinished || outcome instanceof Outcome.Exhausted)
+        return !(outcome instanceof Outcome.Unfinished
+                        || outcome instanceof Outcome.Cold
+                        || outcome instanceof Outcome.Exhausted)
                 || (!mayTakeNew && pop.exchange().isAnswered());
     }
 
@@ -303,10 +306,28 @@ public final class PopHandler implements Feature {
 
     private void pause(PopSearch search) {
         if (search.pop().searchDeadlineNanos() - context.clock().nanos() <= 0) {
-            respondEmpty(search.pop());
+            giveUp(search.pop());
             waiting.wakeWaiting(search.pop().key());
         } else if (isDraining) search.pop().exchange().reroute();
         else waiting.pause(search).ifPresent(why -> tooMany(search.pop(), why));
+    }
+
+    /// Parks a pop that found only cold messages. If `isStale`, their load may have completed during its search.
+    private void awaitLoad(PendingPop pop, boolean isStale) {
+        if (pop.searchDeadlineNanos() - context.clock().nanos() <= 0) giveUp(pop);
+        else if (isDraining) pop.exchange().reroute();
+        else waiting.awaitLoad(pop).ifPresent(why -> tooMany(pop, why));
+        if (isStale) waiting.wakeWaiting(pop.key());
+    }
+
+    /// Ends a search at its deadline, because messages popped after the client's timeout would use up an attempt.
+    /// Loads continue, for the group's next pop.
+    private void giveUp(PendingPop pop) {
+        if (pop.hasMetCold() && pop.isShortPoll()) {
+            context.meter().add(BrokerMetric.REQUESTS_BUSY, 1);
+            pop.exchange()
+                    .reject(ResponseCode.SYSTEM_BUSY, "the next messages are still being read from disk; try again");
+        } else respondEmpty(pop);
     }
 
     /// Parks a pop that found no messages. If some may have arrived during its search (`isStale`), wakes the
@@ -388,6 +409,11 @@ public final class PopHandler implements Feature {
         @Override
         public void expire(PendingPop pop) {
             pop.exchange().guard(() -> respondEmpty(pop));
+        }
+
+        @Override
+        public void giveUp(PendingPop pop) {
+            pop.exchange().guard(() -> PopHandler.this.giveUp(pop));
         }
     }
 }

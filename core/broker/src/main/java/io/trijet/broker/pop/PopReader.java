@@ -1,8 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
+import io.trijet.broker.pull.ColdBatch;
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
+import io.trijet.shard.ShardContext;
 import io.trijet.shard.state.Delivery;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
@@ -14,13 +20,19 @@ import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Reads the messages of a queue for pops, within a step's budget. Owned by the shard's lane.
 ///
-/// Reading stops at a message that is corrupt or still in the archive. The messages after it must wait too, or it would
-/// never be popped.
+/// Reading stops at a message that is cold, corrupt or still in the archive. The messages after it must wait too, or it
+/// would never be popped. A cold message is reported to the search, and loaded together with the next wanted ones.
 final class PopReader {
+    /// The number of entries among which the wanted messages of a load are chosen.
+    private static final Tunable LOOK_AHEAD = new Tunable("PopReader.LOOK_AHEAD", 512, 1);
+    /// The cost of finding that a read is cold, as an equivalent number of examined items.
+    private static final int COLD_READ_ITEMS = 4;
+
     /// Chooses and receives messages, in the order of their offsets.
     interface Visitor {
         /// Returns true if the message should be read.
@@ -36,28 +48,30 @@ final class PopReader {
     private final ConsumeQueues queues;
     private final Log log;
     private final Meter meter;
+    private final Tuning tuning;
+    private final PopLoads loads;
 
-    PopReader(ConsumeQueues queues, Log log, Meter meter) {
+    PopReader(ShardContext context, ConsumeQueues queues, Log log, PopLoads loads) {
         this.queues = queues;
         this.log = log;
-        this.meter = meter;
+        this.loads = loads;
+        meter = context.meter();
+        tuning = context.tuning();
     }
 
     /// Visits the messages in `[from, end)`, and returns the offset at which reading stopped. The first message is
-    /// visited even if the work limit, `budget`, has already been reached.
-    long read(QueueKey queue, long from, long end, StepBudget budget, Visitor visitor) {
-        var scan = new Scan(from, budget, visitor);
-        while (scan.at < end && scan.mayContinue()) {
-            var entries = entries(queue, scan.at, (int) Math.min(end - scan.at, Delivery.MAX));
-            // No entries: they are corrupt, or a new leader does not know yet that they are committed.
-            if (entries.isEmpty() || !scan.visitAll(entries)) break;
-        }
+    /// visited even if the step's budget is already spent.
+    long read(QueueKey queue, long from, long end, PopSource.Step step, Visitor visitor) {
+        var scan = new Scan(queue, from, end, step, visitor);
+        if (from < end && loads.isLoading(step.pop(), queue, from))
+            step.search().metCold();
+        else scan.run();
         return scan.at;
     }
 
-    private List<QueueEntry> entries(QueueKey queue, long from, int count) {
+    private List<QueueEntry> entries(QueueKey queue, long from, int count) throws ColdReadException {
         try {
-            return queues.get(queue, from, count);
+            return CachedReads.attempt(() -> queues.get(queue, from, count));
         } catch (IOException e) {
             throw new UncheckedIOException("consume queue " + queue + " at " + from, e);
         }
@@ -65,36 +79,98 @@ final class PopReader {
 
     /// The state of one `read` call. Its methods return false to stop reading.
     private final class Scan {
+        private final QueueKey queue;
         private final long from;
+        private final long end;
+        private final PopSearch search;
         private final StepBudget budget;
         private final Visitor visitor;
         private long at;
 
-        Scan(long from, StepBudget budget, Visitor visitor) {
+        Scan(QueueKey queue, long from, long end, PopSource.Step step, Visitor visitor) {
+            this.queue = queue;
             this.from = from;
-            this.budget = budget;
+            this.end = end;
             this.visitor = visitor;
+            search = step.search();
+            budget = step.budget();
             at = from;
         }
 
-        boolean mayContinue() {
+        void run() {
+            try {
+                while (at < end && mayContinue()) {
+                    var entries = nextEntries(Delivery.MAX);
+                    // No entries: they are corrupt, or a new leader does not know yet that they are committed.
+                    if (entries.isEmpty() || !visitAll(entries)) return;
+                }
+            } catch (ColdReadException cold) {
+                stopAtCold(() -> load(List.of(at), ColdBatch.ofIndex(cold)));
+            }
+        }
+
+        private List<QueueEntry> nextEntries(int maxCount) throws ColdReadException {
+            return entries(queue, at, (int) Math.min(end - at, maxCount));
+        }
+
+        private boolean mayContinue() {
             return at == from || !budget.isSpent();
         }
 
-        boolean visitAll(List<QueueEntry> entries) {
-            for (int first = 0; first < entries.size(); ) {
-                int end = first + 1;
-                while (end < entries.size()
-                        && entries.get(end).record() == entries.get(first).record()) end++;
-                if (!visitRecord(entries.subList(first, end))) return false;
-                first = end;
+        private boolean visitAll(List<QueueEntry> entries) {
+            long firstOffset = at;
+            try {
+                for (int first = 0; first < entries.size(); ) {
+                    int next = first + 1;
+                    while (next < entries.size()
+                            && entries.get(next).record() == entries.get(first).record()) next++;
+                    if (!visitRecord(entries.subList(first, next))) return false;
+                    first = next;
+                }
+                return true;
+            } catch (ColdReadException cold) {
+                var unread = entries.subList((int) (at - firstOffset), entries.size());
+                stopAtCold(() -> loadWanted(cold, lookAhead(unread)));
+                return false;
             }
-            return true;
+        }
+
+        private void stopAtCold(Runnable startLoad) {
+            search.metCold();
+            budget.spendItems(COLD_READ_ITEMS);
+            if (loads.mayStart(search.pop(), queue, at)) startLoad.run();
+        }
+
+        /// Extends the `known` next entries if the index is cached, so that a selective filter loads in
+        /// parallel too.
+        private List<QueueEntry> lookAhead(List<QueueEntry> known) {
+            try {
+                var more = nextEntries(tuning.get(LOOK_AHEAD));
+                return more.size() > known.size() ? more : known;
+            } catch (ColdReadException _) {
+                return known;
+            }
+        }
+
+        private void loadWanted(ColdReadException cold, List<QueueEntry> entries) {
+            var offsets = new ArrayList<Long>();
+            var wanted = new ArrayList<QueueEntry>();
+            for (int i = 0; i < entries.size() && wanted.size() < tuning.get(ColdBatch.MAX_RECORDS); i++) {
+                if (!visitor.wants(at + i, entries.get(i))) continue;
+                offsets.add(at + i);
+                wanted.add(entries.get(i));
+            }
+            budget.spendItems(COLD_READ_ITEMS * (wanted.size() - 1));
+            load(offsets, ColdBatch.ofMessages(cold, wanted, log, tuning));
+        }
+
+        private void load(List<Long> offsets, ColdBatch batch) {
+            loads.start(search.pop().key(), queue, offsets, batch).ifPresent(search::loadRejected);
         }
 
         /// Visits the messages that share one record. The record is verified once, and only if one of them is
         /// wanted.
-        private boolean visitRecord(List<QueueEntry> entries) {
+        private boolean visitRecord(List<QueueEntry> entries) throws ColdReadException {
             for (int i = 0; i < entries.size(); i++) {
                 if (!mayContinue()) return false;
                 var entry = entries.get(i);
@@ -105,12 +181,13 @@ final class PopReader {
             return true;
         }
 
-        private boolean readRecord(List<QueueEntry> entries) {
+        private boolean readRecord(List<QueueEntry> entries) throws ColdReadException {
             var first = entries.getFirst();
             int length = (int) (entries.getLast().position() + entries.getLast().size() - first.position());
-            try (var view = log.read(first.record(), first.position(), length)) {
+            try (var view = CachedReads.attempt(() -> log.read(first.record(), first.position(), length))) {
+                long verifiedBytes = verifiedBytes(entries);
                 boolean isComplete = visitMessages(entries, view.bytes());
-                budget.spendBytes(verifiedBytes(entries));
+                budget.spendBytes(verifiedBytes);
                 return isComplete;
             } catch (ArchivedRecordException _) {
                 return false; // It is being fetched, or the log reports why it cannot be.
@@ -141,11 +218,11 @@ final class PopReader {
 
         /// Returns the number of bytes that are checksummed when these entries are read. Reading part of a
         /// batch checksums its whole record.
-        private long verifiedBytes(List<QueueEntry> entries) {
+        private long verifiedBytes(List<QueueEntry> entries) throws ColdReadException {
             var first = entries.getFirst();
             boolean isBatch = entries.size() > 1 || first.position() - first.record() > RecordLayout.HEADER_BYTES;
             if (!isBatch) return first.size();
-            try (var header = log.peek(first.record(), RecordLayout.HEADER_BYTES)) {
+            try (var header = CachedReads.attempt(() -> log.peek(first.record(), RecordLayout.HEADER_BYTES))) {
                 boolean isReadable = header.bytes().byteSize() >= RecordLayout.HEADER_BYTES;
                 return isReadable ? RecordLayout.length(header.bytes(), 0) : StepBudget.BYTES.standard();
             }

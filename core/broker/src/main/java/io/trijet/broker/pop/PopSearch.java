@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
+import org.jspecify.annotations.Nullable;
+
 /// The position of one pop's search in the queues of its topic, kept from one step to the next. Owned by the shard's
 /// lane.
 ///
@@ -20,6 +22,12 @@ final class PopSearch {
 
         record Exhausted() implements Outcome {}
 
+        /// The only messages that the pop could take are being loaded into the page cache.
+        record Cold() implements Outcome {}
+
+        /// Cold messages cannot be loaded, because memory is short.
+        record NoRoom(String why) implements Outcome {}
+
         /// The group has no offset in one of the queues, so a start offset must be assigned first.
         record Unstarted() implements Outcome {}
 
@@ -27,10 +35,12 @@ final class PopSearch {
         record NotLeading() implements Outcome {}
     }
 
-    private final PendingPop pop;
     private final boolean isByPriority;
+    private PendingPop pop;
     private int position;
     private int idleQueues;
+    private int coldCount;
+    private Outcome.@Nullable NoRoom noRoom;
     /// The value of the group's new-message counter when this search was first paused; -1 until then. If the
     /// counter has changed since, the search may have missed messages.
     private long wakeUps = -1;
@@ -58,6 +68,25 @@ final class PopSearch {
     /// reached its end.
     void visited(boolean hasMore) {
         idleQueues = hasMore ? 0 : idleQueues + 1;
+    }
+
+    /// Records that reading has stopped at a cold message.
+    void metCold() {
+        if (coldCount++ == 0) pop = pop.afterColdRead();
+    }
+
+    int coldCount() {
+        return coldCount;
+    }
+
+    void loadRejected(String why) {
+        noRoom = new Outcome.NoRoom(why);
+    }
+
+    /// Returns the outcome of a search that ends without messages.
+    Outcome emptyOutcome() {
+        if (noRoom != null) return noRoom;
+        return coldCount > 0 ? new Outcome.Cold() : new Outcome.Exhausted();
     }
 
     void paused(long wakeUpsSoFar) {

@@ -17,7 +17,7 @@ import io.trijet.storage.index.QueueKey;
 ///
 /// Owned by the shard's lane. Each pop starts at a different queue, so that none is starved. A step that finds messages
 /// ends the search, so no batch outlives its step; the messages that a step skipped are reflected in the group's
-/// offsets.
+/// offsets. The search passes over a queue while its next message is being loaded, unless it goes by priority.
 final class PopSource {
     private final ShardContext context;
     private final PopParts parts;
@@ -36,7 +36,7 @@ final class PopSource {
         this.offsets = offsets;
         machine = parts.machine();
         queues = parts.queues();
-        reader = new PopReader(queues, parts.log(), context.meter());
+        reader = new PopReader(context, queues, parts.log(), new PopLoads(context, parts.log(), waiting::wake));
         redeliveries = new Redeliveries(context, parts, reader, dead);
         retries = new RetryIntake(parts, offsets, reader, waiting::wake);
         var limits = context.config().limits();
@@ -65,7 +65,7 @@ final class PopSource {
         var request = pop.request();
         var answer = new PopBatch.Room(Math.clamp(request.maxMessages(), 1, room.messages()), room.bytes());
         var step = new Step(
-                pop,
+                search,
                 new PopBatch(request, answer, nowMillis, search.isByPriority()),
                 new StepBudget(answer, context.tuning()),
                 nowMillis);
@@ -84,9 +84,11 @@ final class PopSource {
             if (search.isByPriority() && index < own) visit = mayTakeNew ? takeNew(step, queue) : Visit.IDLE;
             else if (!pop.onlyReports()) visit = visit(step, queue, mayTakeNew && index < own + aliases);
             if (visit == Visit.REJECTED) return new Outcome.NotLeading();
+            // Cached messages must not overtake cold ones of a higher priority.
+            if (search.isByPriority() && search.coldCount() > 0) return step.foundOr(search.emptyOutcome());
             search.visited(visit == Visit.HAS_MORE);
         }
-        return step.foundOr(search.isExhausted(count) ? new Outcome.Exhausted() : new Outcome.Unfinished());
+        return step.foundOr(search.isExhausted(count) ? search.emptyOutcome() : new Outcome.Unfinished());
     }
 
     /// Returns the queue at `index` in the search order: first the topic's queues, then the group's retry queues.
@@ -101,7 +103,11 @@ final class PopSource {
     }
 
     /// The state of one step of a pop's search, shared across the queues that it reads.
-    record Step(PendingPop pop, PopBatch batch, StepBudget budget, long nowMillis) {
+    record Step(PopSearch search, PopBatch batch, StepBudget budget, long nowMillis) {
+        PendingPop pop() {
+            return search.pop();
+        }
+
         boolean mayContinue() {
             return !batch.isFull() && !budget.isSpent();
         }
@@ -109,7 +115,7 @@ final class PopSource {
         /// Returns true if the search step may continue with another queue. An ordered pop takes messages from
         /// only one queue, so that a failing message cannot block other queues.
         private boolean mayVisitAnother() {
-            return mayContinue() && (batch.count() == 0 || !pop.request().ordered());
+            return mayContinue() && (batch.count() == 0 || !pop().request().ordered());
         }
 
         private Outcome foundOr(Outcome other) {
@@ -133,7 +139,7 @@ final class PopSource {
     }
 
     private Visit visit(Step step, QueueKey queue, boolean mayTakeNew) {
-        var request = step.pop.request();
+        var request = step.pop().request();
         if (RetryQueues.isAlias(queue)) {
             var intake = mayTakeNew ? retries.takeIn(step, queue) : Visit.IDLE;
             redeliveries.take(step, queue);
@@ -141,7 +147,7 @@ final class PopSource {
         }
         boolean isFree = !request.ordered() || holdsNothing(request, queue);
         boolean isRewound = !isFree && redeliveries.rewind(step, queue);
-        redeliveries.take(step, queue);
+        if (!redeliveries.take(step, queue)) return Visit.IDLE;
         isFree |= isRewound && (step.batch.count() > 0 || holdsNothing(request, queue));
         return isFree && mayTakeNew && !step.batch.isFull() ? takeNew(step, queue) : Visit.IDLE;
     }
@@ -151,13 +157,13 @@ final class PopSource {
     }
 
     private Visit takeNew(Step step, QueueKey queue) {
-        var group = step.pop.request().group();
+        var group = step.pop().request().group();
         long known = offsets.next(group, queue).orElseThrow();
         // Retention may have deleted messages beyond the group's offset.
         long from = Math.max(known, queues.minOffset(queue));
         long end = queues.maxOffset(queue);
         int before = step.batch.count();
-        long next = reader.read(queue, from, end, step.budget, new MatchingMessages(step, queue));
+        long next = reader.read(queue, from, end, step, new MatchingMessages(step, queue));
         int taken = step.batch.count() - before;
         if (next - from > taken) context.meter().add(BrokerMetric.POP_SKIPPED, next - from - taken);
         if (taken > 0) step.batch.next(queue, next);
@@ -167,7 +173,7 @@ final class PopSource {
     }
 
     private boolean hasAny(Step step, QueueKey queue) {
-        var pop = step.pop.request();
+        var pop = step.pop().request();
         // Only a pop ends a reset, even in a queue that has nothing to deliver.
         if (offsets.isReset(pop.group(), queue)) return true;
         var given = machine.state().deliveries(pop.group(), queue);

@@ -43,7 +43,19 @@ final class Redeliveries {
         unfinished = new UnfinishedDeliveries(parts.machine(), parts.queues(), context.meter());
     }
 
-    void take(Step step, QueueKey queue) {
+    /// Adds the queue's redeliveries to the batch. Returns false if some are cold.
+    ///
+    /// An ordered pop then takes none of them. It may repeat a pop whose response was lost, and messages that it
+    /// left behind would block the queue until their invisible time expires, and use up an attempt.
+    boolean take(Step step, QueueKey queue) {
+        int coldCount = step.search().coldCount();
+        takeCached(step, queue);
+        if (step.search().coldCount() == coldCount) return true;
+        if (step.pop().request().ordered()) step.batch().clear();
+        return false;
+    }
+
+    private void takeCached(Step step, QueueKey queue) {
         var pop = step.pop().request();
         var given = parts.machine().state().deliveries(pop.group(), queue);
         if (given.isEmpty()) return;
@@ -107,7 +119,7 @@ final class Redeliveries {
         long from = skipDeleted(group, queue, delivery, parts.queues().minOffset(stored));
         int attempt = Math.max(1, delivery.attempt() + (isOver ? 1 : 0));
         var visitor = new Pending(step, queue, delivery, attempt, new ArrayList<>());
-        long end = reader.read(stored, from, delivery.end(), step.budget(), visitor);
+        long end = reader.read(stored, from, delivery.end(), step, visitor);
         skip(visitor.skipped);
         return end >= delivery.end();
     }

@@ -75,7 +75,7 @@ final class RetryIntake {
         long from = from(group, queue);
         long end = parts.queues().maxOffset(queue);
         var sorter = new Sorter(queue, from);
-        long next = reader.read(queue, from, Math.min(end, from + Delivery.MAX), step.budget(), sorter);
+        long next = reader.read(queue, from, Math.min(end, from + Delivery.MAX), step, sorter);
         if (next == from && !offsets.isReset(group, queue)) return Visit.IDLE;
         var change = new StateChange.Popped(List.of(new GroupOffset(group, queue, next)), sorter.deliveries(group));
         boolean isRecorded = parts.machine().propose(change, AppendListener.NOBODY);

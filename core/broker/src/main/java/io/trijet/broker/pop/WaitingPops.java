@@ -25,11 +25,11 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 
-/// The pops that have no response yet: those that wait for messages, and those that wait for the next step of their
-/// search.
+/// The pops that have no response yet: those that wait for messages, for the next step of their search, or for
+/// cold messages to be loaded.
 ///
 /// Owned by the shard's lane. However many there are, one turn of the lane runs one step of one search and a few woken
-/// pops. Both kinds are bounded like waiting pulls, and end at their deadline or when their connection closes.
+/// pops. All kinds are bounded like waiting pulls, and end at their deadline or when their connection closes.
 final class WaitingPops {
     /// The delay before rechecking messages that are due but could not be delivered.
     private static final long SHORTEST_PAUSE_MILLIS = 20;
@@ -54,6 +54,9 @@ final class WaitingPops {
 
         /// Responds that no message was found before the deadline.
         void expire(PendingPop pop);
+
+        /// Responds that the search has not ended before its deadline.
+        void giveUp(PendingPop pop);
     }
 
     /// The wake-up state that the pops of one group and topic share.
@@ -73,6 +76,7 @@ final class WaitingPops {
     private final Server server;
     private final WaitingPulls<PendingPop.Key, PendingPop> waiting;
     private final WaitingPulls<PendingPop.Key, PopSearch> searching;
+    private final WaitingPulls<PendingPop.Key, PendingPop> loading;
     private final DueAlarm deadlines;
     /// Tracks the memory used by the entries of `places`, and by pops that wait to be rerouted.
     private final MemoryAccount memory;
@@ -86,10 +90,13 @@ final class WaitingPops {
     /// The group-topic pairs whose waiting pops must be retried. Each maps to a sequence number that marks the time
     /// of the wake-up, so that pops parked later are not retried.
     private final SequencedMap<PendingPop.Key, Long> woken = new LinkedHashMap<>();
+    /// The same for the pops that wait for a load.
+    private final SequencedMap<PendingPop.Key, Long> loadingWoken = new LinkedHashMap<>();
     /// The group-topic pairs that have paused searches, in the order in which they will be resumed.
     private final SequencedSet<PendingPop.Key> turns = new LinkedHashSet<>();
     private boolean isWakeUpDue;
     private boolean isStepDue;
+    private boolean isRetryDue;
 
     WaitingPops(ShardContext context, PopParts parts, Server server) {
         this.context = context;
@@ -98,6 +105,7 @@ final class WaitingPops {
         var bounds = WaitingPulls.Limits.of(context.config().limits());
         waiting = new WaitingPulls<>(bounds, context.memory());
         searching = new WaitingPulls<>(bounds, context.memory());
+        loading = new WaitingPulls<>(bounds, context.memory());
         memory = context.memory().open(MemoryShare.POLLS);
         deadlines = new DueAlarm(context, this::expire);
     }
@@ -129,6 +137,16 @@ final class WaitingPops {
         return Optional.empty();
     }
 
+    /// Parks the pop until a load completes or other messages become available. Returns the reason for a rejection
+    /// if too many pops are waiting.
+    Optional<String> awaitLoad(PendingPop pop) {
+        var connection = pop.exchange().connection();
+        var rejection =
+                loading.park(new Waiting<>(pop.key(), connection, pop.searchDeadlineNanos(), pop.roughBytes(), pop));
+        if (rejection.isEmpty()) enter(pop, pop.searchDeadlineNanos());
+        return rejection;
+    }
+
     boolean hasSearches() {
         return searching.count() > 0;
     }
@@ -147,7 +165,7 @@ final class WaitingPops {
     }
 
     private void leaveIfEmpty(PendingPop.Key key) {
-        if (waiting.anyAt(key) || searching.anyAt(key)) return;
+        if (waiting.anyAt(key) || searching.anyAt(key) || loading.anyAt(key)) return;
         var place = places.remove(key);
         if (place == null) return;
         place.visibleAgain.cancel();
@@ -182,8 +200,9 @@ final class WaitingPops {
 
     private List<PendingPop> takeAll() {
         var all = new ArrayList<PendingPop>();
-        for (var key : waiting.places())
-            for (var each : waiting.takeAt(key, waiting.mark(), Integer.MAX_VALUE)) all.add(each.pull());
+        for (var parked : List.of(waiting, loading))
+            for (var key : parked.places())
+                for (var each : parked.takeAt(key, parked.mark(), Integer.MAX_VALUE)) all.add(each.pull());
         for (var key : searching.places())
             for (var each : searching.takeAt(key, searching.mark(), Integer.MAX_VALUE))
                 all.add(each.pull().pop());
@@ -194,6 +213,7 @@ final class WaitingPops {
     private void forget(Connection connection) {
         watched.remove(connection);
         for (var each : waiting.takeOf(connection)) leaveIfEmpty(each.place());
+        for (var each : loading.takeOf(connection)) leaveIfEmpty(each.place());
         for (var each : searching.takeOf(connection)) abandoned(each.place());
     }
 
@@ -204,9 +224,14 @@ final class WaitingPops {
             leaveIfEmpty(each.place());
         }
         for (var each : searching.takeDue(now, context.tuned(MAX_EXPIRED))) {
-            server.expire(each.pull().pop());
+            server.giveUp(each.pull().pop());
             abandoned(each.place());
         }
+        for (var each : loading.takeDue(now, context.tuned(MAX_EXPIRED))) {
+            server.giveUp(each.pull());
+            leaveIfEmpty(each.place());
+        }
+        loading.nextDeadlineNanos().ifPresent(deadlines::atNanos);
         waiting.nextDeadlineNanos().ifPresent(deadlines::atNanos);
         searching.nextDeadlineNanos().ifPresent(deadlines::atNanos);
     }
@@ -257,9 +282,36 @@ final class WaitingPops {
     /// Wakes the waiting pops to take messages that another pop has left. Unlike `wake`, this does not signal new
     /// messages, so searches in progress need not be repeated.
     void wakeWaiting(PendingPop.Key key) {
+        if (loading.anyAt(key)) {
+            loadingWoken.put(key, loading.mark());
+            scheduleRetry();
+        }
         if (!waiting.anyAt(key)) return;
         woken.put(key, waiting.mark());
         scheduleWakeUp();
+    }
+
+    private void scheduleRetry() {
+        if (isRetryDue || loadingWoken.isEmpty()) return;
+        isRetryDue = true;
+        context.lane().yieldThen(this::retryLoading);
+    }
+
+    /// Serves one woken pop that has waited for a load. Each of them needs its own search, to respond to a short
+    /// poll or to repeat an ordered pop. But if one finds only cold messages in the whole topic, the rest wait for
+    /// that load.
+    private void retryLoading() {
+        isRetryDue = false;
+        var next = loadingWoken.pollFirstEntry();
+        for (var each : loading.takeAt(next.getKey(), next.getValue(), 1)) {
+            long mark = loading.mark();
+            server.serve(each.pull());
+            boolean isTopicCold =
+                    loading.mark() != mark && each.pull().request().queueId() < 0;
+            if (!isTopicCold) loadingWoken.putIfAbsent(next.getKey(), next.getValue());
+        }
+        leaveIfEmpty(next.getKey());
+        scheduleRetry();
     }
 
     private void scheduleWakeUp() {

@@ -44,7 +44,11 @@ public record ColdBatch(List<ColdReadException> reads, long readAheadBytes) {
             if (message.record() != last.record()) {
                 bytes += bytesThrough(last);
                 boolean isFull = recordCount == tuning.get(MAX_RECORDS) || bytes >= tuning.get(MAX_BYTES);
-                if (isFull || !probe(log, message, reads)) break;
+                try {
+                    if (isFull || !probe(log, message)) break;
+                } catch (ColdReadException next) {
+                    reads.add(next);
+                }
                 recordCount++;
             }
             last = message;
@@ -59,18 +63,14 @@ public record ColdBatch(List<ColdReadException> reads, long readAheadBytes) {
         return message.position() + message.size() - message.record();
     }
 
-    /// Adds the message's read to `reads` if it is cold. Returns false if the message is corrupt or archived, which
-    /// its consumer learns when it gets there.
-    private static boolean probe(Log log, QueueEntry message, List<ColdReadException> reads) {
-        try {
-            CachedReads.attempt(() -> log.read(message.record(), message.position(), message.size()))
-                    .close();
-        } catch (ColdReadException cold) {
-            reads.add(cold);
+    /// Throws if the message is cold. Returns false if it is corrupt or archived, which is left to its actual
+    /// reader.
+    public static boolean probe(Log log, QueueEntry message) throws ColdReadException {
+        try (var _ = CachedReads.attempt(() -> log.read(message.record(), message.position(), message.size()))) {
+            return true;
         } catch (CorruptRecordException _) {
             return false;
         }
-        return true;
     }
 
     /// Decides how far to read ahead of records with `bytes` in all, which are spread over `spanBytes` of the log.
