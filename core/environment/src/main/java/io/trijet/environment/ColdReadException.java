@@ -2,6 +2,7 @@
 package io.trijet.environment;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Thrown by `CachedReads.attempt` if data is not in the page cache. This is no error: the caller loads the data, and
 /// repeats its step afterwards.
@@ -20,6 +21,18 @@ public final class ColdReadException extends Exception {
     public static ColdReadException of(List<ColdReadException> reads) {
         return new ColdReadException(
                 reads.stream().flatMap(read -> read.ranges.stream()).toList());
+    }
+
+    /// Returns this cold read together with those of the items that the caller will read next, so that a reader
+    /// that must keep an order still loads in parallel.
+    public <T, E extends Exception> ColdReadException including(Stream<T> next, CachedReads.ItemRead<T, E> read)
+            throws E {
+        try {
+            CachedReads.attemptEach(next.toList(), read);
+            return this;
+        } catch (ColdReadException others) {
+            return of(List.of(this, others));
+        }
     }
 
     /// Loads the missing data in parallel, then runs `retry` once, in a later task of `lane`.

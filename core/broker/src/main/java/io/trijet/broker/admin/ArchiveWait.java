@@ -5,6 +5,7 @@ import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.Exchange;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.storage.record.ArchivedRecordException;
 import java.time.Duration;
 
@@ -19,15 +20,14 @@ final class ArchiveWait {
     }
 
     /// Schedules a retry, `again`, for a request whose message is still being fetched from the archive. If the
-    /// message cannot be fetched or the request has timed out, runs `whenOver` and rejects the request instead.
-    void hold(ArchivedRecordException archived, Exchange exchange, Runnable again, Runnable whenOver) {
+    /// message cannot be fetched or the request has timed out, rejects the request instead.
+    void hold(ArchivedRecordException archived, Exchange exchange, RequestSteps steps, RequestSteps.Step again) {
         long waitedNanos = context.clock().nanos() - exchange.request().arrivedNanos();
         boolean isInTime = waitedNanos < context.config().limits().get(Limit.REQUEST_BUDGET);
         if (archived.isBeingFetched() && isInTime) {
-            context.after(PAUSE_NANOS, () -> exchange.guard(again));
+            steps.after(PAUSE_NANOS, again);
             return;
         }
-        whenOver.run();
         exchange.reject(
                 archived.isBeingFetched() ? ResponseCode.SYSTEM_BUSY : ResponseCode.SYSTEM_ERROR,
                 archived.getMessage() + "; retry shortly");

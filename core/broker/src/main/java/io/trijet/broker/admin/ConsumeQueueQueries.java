@@ -2,6 +2,8 @@
 package io.trijet.broker.admin;
 
 import io.trijet.dispatch.client.SharedMemberships;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ReadPriority;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -15,8 +17,6 @@ import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConsumeQueueQueries implements Feature {
     /// The maximum number of entries in one response.
     static final int MAX_ENTRIES = 1000;
+
+    private static final int READ_AHEAD_BYTES = 32 << 10;
 
     private final ConsumeQueues queues;
     private final BrokerTopics topics;
@@ -57,16 +59,14 @@ public final class ConsumeQueueQueries implements Feature {
         var wanted = request.group().flatMap(group -> Optional.ofNullable(wantedBy(group, request.topic())));
         var queue = new QueueKey(request.topic(), request.queueId());
         int count = Math.clamp(request.maxMessages(), 0, MAX_ENTRIES);
-        try {
-            var entries = queues.get(queue, request.firstOffset(), count).stream()
+        exchange.steps().readAhead(ReadPriority.CLIENT, READ_AHEAD_BYTES).run(() -> {
+            var entries = CachedReads.attempt(() -> queues.get(queue, request.firstOffset(), count)).stream()
                     .map(entry -> entry(entry, wanted.orElse(null)))
                     .toList();
             var body = new QueueContents(
                     queues.minOffset(queue), queues.maxOffset(queue), entries, wanted, filter(request));
             exchange.answer(Response.ok(body.encode()));
-        } catch (IOException e) {
-            throw new UncheckedIOException("consume queue " + queue, e);
-        }
+        });
     }
 
     private @Nullable Subscription wantedBy(String group, String topic) {

@@ -3,11 +3,12 @@ package io.trijet.broker.admin;
 
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.log.StoreTimes;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.timer.Timers;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,25 +34,29 @@ final class DelayLevelProgress {
         this.times = times;
     }
 
-    /// Adds a row to `table` for each delay level that has been used.
-    void addTo(Map<String, String> table) {
+    /// Adds a row to `table` for each delay level that has been used, and then runs `then`.
+    void addTo(Map<String, String> table, RequestSteps steps, RequestSteps.Step then) {
         var delays = timers.limits().levels().delays();
-        for (int queueId = 0; queueId < delays.size(); queueId++) {
-            var queue = new QueueKey(Names.SCHEDULE_TOPIC, queueId);
-            long stored = queues.maxOffset(queue);
-            if (stored == 0) continue;
-            try {
-                table.put(KEY + (queueId + 1), delivered(queue, delays.get(queueId)) + "," + stored);
-            } catch (IOException e) {
-                LOG.error("queue={} cannot be read: {}", queue, e.getMessage());
-            }
-        }
-    }
-
-    private long delivered(QueueKey queue, Duration delay) throws IOException {
-        if (timers.index().pendingCount() == 0) return queues.maxOffset(queue);
         long now = timers.clock().wallMillis();
         long firstDue = Math.clamp(timers.index().nextDueMillis().orElse(now), 0, now);
-        return times.firstFrom(queue, firstDue - delay.toMillis());
+        var searches = new ArrayList<StoreTimes.Search>();
+        for (int queueId = 0; queueId < delays.size(); queueId++) {
+            var queue = new QueueKey(Names.SCHEDULE_TOPIC, queueId);
+            if (queues.maxOffset(queue) > 0)
+                searches.add(
+                        times.firstFrom(queue, firstDue - delays.get(queueId).toMillis()));
+        }
+        steps.readEach(searches, search -> addRow(table, search), then);
+    }
+
+    private void addRow(Map<String, String> table, StoreTimes.Search firstPending) {
+        var queue = firstPending.queue();
+        long stored = queues.maxOffset(queue);
+        try {
+            long delivered = timers.index().pendingCount() == 0 ? stored : firstPending.offset();
+            table.put(KEY + (queue.queueId() + 1), delivered + "," + stored);
+        } catch (IOException e) {
+            LOG.error("queue={} cannot be read: {}", queue, e.getMessage());
+        }
     }
 }

@@ -18,7 +18,6 @@ import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.TimerKey;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 
 /// Reports a consumer group's progress with one stored message, for traces and for previews of resets. Owned by the
 /// shard's lane; read-only.
@@ -29,24 +28,17 @@ public record MessageProgressHandler(
     public void install(RequestHandlers handlers) {
         handlers.on(
                 ConsoleRequest.DescribeMessageProgress.class,
-                (request, exchange) -> exchange.answer(Response.ok(of(request).encode())));
+                (request, exchange) -> exchange.steps()
+                        .read(() -> of(request), found -> exchange.answer(Response.ok(found.encode()))));
     }
 
-    private MessageProgress of(ConsoleRequest.DescribeMessageProgress request) {
+    private MessageProgress of(ConsoleRequest.DescribeMessageProgress request) throws IOException {
         var queue = new QueueKey(request.topic(), request.queueId());
         if (request.topic().equals(Names.HALF_TOPIC) || queue.equals(HalfMessages.VERDICTS))
             return waitingIf(transactions.undecided(request.position()) != null);
         if (WaitingMessage.isTopic(request.topic()))
-            return waitingIf(isPending(new TimerKey(request.dueMillis(), request.position())));
+            return waitingIf(timers.index().isPending(new TimerKey(request.dueMillis(), request.position())));
         return inQueue(request.group(), queue, request.queueOffset());
-    }
-
-    private boolean isPending(TimerKey timer) {
-        try {
-            return timers.index().isPending(timer);
-        } catch (IOException e) {
-            throw new UncheckedIOException("timer " + timer, e);
-        }
     }
 
     private static MessageProgress waitingIf(boolean isWaiting) {

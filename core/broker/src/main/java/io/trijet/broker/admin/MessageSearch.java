@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.environment.Lane;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Tuning;
@@ -20,22 +21,20 @@ import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.message.MessageFinder;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.index.KeySearch;
-import io.trijet.storage.index.QueueEntry;
-import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.ArchivedRecordException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Finds messages by key, or by tag (12: `queryMsgByKey`, the Dashboard). Owned by the shard's lane.
 public final class MessageSearch implements Feature {
@@ -46,8 +45,10 @@ public final class MessageSearch implements Feature {
     private static final int SMALL_RESPONSE_BYTES = 1 << 20;
     /// The number of copies of a response that are in memory at once: the messages, the body and the frame.
     private static final int COPIES = 3;
-    /// The maximum number of concurrent key searches that extend to messages retained beyond the commit log.
+    /// The maximum number of concurrent key searches that take several steps.
     private static final int MAX_LONG_SEARCHES = 32;
+    private static final int PARALLEL_LOADS = 16;
+
     private static final String BY_TAG = "T";
 
     /// Position of a message that may match.
@@ -58,7 +59,6 @@ public final class MessageSearch implements Feature {
 
     private final Indexes indexes;
     private final BrokerTopics topics;
-    private final Lane lane;
     private final ArchiveWait wait;
     private final MemoryBudget memory;
     private final Tuning tuning;
@@ -69,7 +69,6 @@ public final class MessageSearch implements Feature {
         tuning = context.tuning();
         this.indexes = indexes;
         this.topics = topics;
-        lane = context.lane();
         wait = new ArchiveWait(context);
         memory = context.memory();
     }
@@ -77,128 +76,135 @@ public final class MessageSearch implements Feature {
     @Override
     public void install(RequestHandlers handlers) {
         handlers.on(AdminRequest.QueryMessage.class, (request, exchange) -> {
-            if (request.indexType().equals(Optional.of(BY_TAG))) byTag(request, exchange);
-            else byKey(request, exchange);
+            var query = new Query(request, exchange);
+            if (request.indexType().equals(Optional.of(BY_TAG))) query.byTag();
+            else query.byKey();
         });
     }
 
-    private static int max(AdminRequest.QueryMessage request) {
-        return Math.clamp(request.maxMessages(), 1, MAX_HITS);
-    }
+    /// One request. It finds the places of candidates in an index, and then reads their messages, newest first.
+    private final class Query {
+        private final AdminRequest.QueryMessage request;
+        private final Exchange exchange;
+        private final RequestSteps steps;
+        private final int max;
+        private final ArrayDeque<Place> unread = new ArrayDeque<>();
+        private final List<MemorySegment> messages = new ArrayList<>();
+        private long bytes;
 
-    /// Searches by key. The search completes without yielding, unless the topic is retained longer than the commit
-    /// log.
-    private void byKey(AdminRequest.QueryMessage request, Exchange exchange) {
-        var search = indexes.keys()
-                .search(
-                        MessageKeys.indexed(request.topic(), request.key()),
-                        max(request),
-                        request.beginTimestamp(),
-                        request.endTimestamp(),
-                        indexes.queues().servedFrom(request.topic()));
-        try {
-            if (!search.step()) {
-                answer(request, search, exchange);
-            } else if (longSearches == MAX_LONG_SEARCHES) {
+        Query(AdminRequest.QueryMessage request, Exchange exchange) {
+            this.request = request;
+            this.exchange = exchange;
+            steps = exchange.steps();
+            max = Math.clamp(request.maxMessages(), 1, MAX_HITS);
+        }
+
+        void byKey() {
+            var search = indexes.keys()
+                    .search(
+                            MessageKeys.indexed(request.topic(), request.key()),
+                            max,
+                            request.beginTimestamp(),
+                            request.endTimestamp(),
+                            indexes.queues().servedFrom(request.topic()));
+            steps.read(search::step, hasMore -> {
+                if (hasMore) beginLongSearch(search);
+                else readHits(search);
+            });
+        }
+
+        private void beginLongSearch(KeySearch search) {
+            if (longSearches == MAX_LONG_SEARCHES) {
                 exchange.reject(
                         ResponseCode.SYSTEM_BUSY,
                         longSearches + " other searches by key are running on this node: try again");
-            } else {
-                longSearches++;
-                scheduleNextStep(request, search, exchange);
+                return;
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("query of key " + request.key(), e);
+            longSearches++;
+            exchange.whenEnded(() -> longSearches--);
+            steps.whenUnreadable(this::fail).yieldThen(() -> continueSearch(search));
         }
-    }
 
-    private void scheduleNextStep(AdminRequest.QueryMessage request, KeySearch search, Exchange exchange) {
-        lane.yieldThen(() -> exchange.guard(() -> continueSearch(request, search, exchange)));
-    }
-
-    private void continueSearch(AdminRequest.QueryMessage request, KeySearch search, Exchange exchange) {
-        boolean isOver = true;
-        try {
-            isOver = !search.step();
-            if (isOver) answer(request, search, exchange);
-            else scheduleNextStep(request, search, exchange);
-        } catch (ArchivedRecordException e) {
-            isOver = false;
-            wait.hold(e, exchange, () -> scheduleNextStep(request, search, exchange), () -> longSearches--);
-        } catch (IOException e) {
-            exchange.reject(ResponseCode.SYSTEM_ERROR, "the search by key failed: " + e.getMessage());
-        } finally {
-            if (isOver) longSearches--;
-        }
-    }
-
-    private void answer(AdminRequest.QueryMessage request, KeySearch search, Exchange exchange) {
-        var places = search.found().stream()
-                .map(hit -> new Place(hit.record(), hit.position()))
-                .toList();
-        answer(request, places, exchange);
-    }
-
-    /// Searches by tag by scanning the topic's queues, one search at a time. Tags are not indexed, because an index
-    /// like RocketMQ's would need an entry for each message.
-    private void byTag(AdminRequest.QueryMessage request, Exchange exchange) {
-        if (isScanning) {
-            exchange.reject(ResponseCode.SYSTEM_BUSY, "another search by tag is running on this node: try again");
-            return;
-        }
-        var topic = topics.find(request.topic());
-        int count = topic == null ? 0 : Math.max(topic.readQueues(), topic.writeQueues());
-        var queues = IntStream.range(0, count)
-                .mapToObj(id -> new QueueKey(request.topic(), id))
-                .toList();
-        Executor later = step -> lane.yieldThen(() -> {
-            if (!exchange.guard(step)) isScanning = false;
-        });
-        isScanning = true;
-        new TagScan(indexes, later, request, queues, max(request), tuning).start(new TagScan.Searcher() {
-            @Override
-            public void found(List<QueueEntry> entries) {
-                isScanning = false;
-                var places = entries.stream()
-                        .map(entry -> new Place(entry.record(), entry.position()))
-                        .toList();
-                answer(request, places, exchange);
+        private void continueSearch(KeySearch search) throws IOException, ColdReadException {
+            try {
+                if (CachedReads.attempt(search::step)) steps.yieldThen(() -> continueSearch(search));
+                else readHits(search);
+            } catch (ArchivedRecordException e) {
+                wait.hold(e, exchange, steps, () -> continueSearch(search));
             }
-
-            @Override
-            public void failed(IOException why) {
-                isScanning = false;
-                exchange.reject(ResponseCode.SYSTEM_ERROR, "the search by tag failed: " + why.getMessage());
-            }
-        });
-    }
-
-    private void answer(AdminRequest.QueryMessage request, List<Place> places, Exchange exchange) {
-        // Start all fetches from the archive at once.
-        var archived = places.stream()
-                .flatMap(place -> indexes.finder().archived(place.record()).stream())
-                .toList();
-        if (!archived.isEmpty()) {
-            wait.hold(archived.getFirst(), exchange, () -> answer(request, places, exchange), () -> {});
-            return;
         }
-        var found = new ArrayList<MemorySegment>();
-        long bytes = 0;
-        for (var place : places) {
-            var message = indexes.finder().bytesAt(place.record(), place.position());
-            if (message.isEmpty() || !matches(message.get(), request)) continue;
-            if (bytes + message.get().byteSize() > MAX_RESPONSE_BYTES) break;
-            found.add(message.get());
+
+        private void readHits(KeySearch search) {
+            read(search.found().stream().map(hit -> new Place(hit.record(), hit.position())));
+        }
+
+        /// Searches by tag by scanning the topic's queues, one search at a time. Tags are not indexed, because
+        /// an index like RocketMQ's would need an entry for each message.
+        void byTag() {
+            if (isScanning) {
+                exchange.reject(ResponseCode.SYSTEM_BUSY, "another search by tag is running on this node: try again");
+                return;
+            }
+            var topic = topics.find(request.topic());
+            int count = topic == null ? 0 : Math.max(topic.readQueues(), topic.writeQueues());
+            isScanning = true;
+            exchange.whenEnded(() -> isScanning = false);
+            new TagScan(indexes, steps.whenUnreadable(this::fail), request, max, tuning)
+                    .start(
+                            count,
+                            entries ->
+                                    read(entries.stream().map(entry -> new Place(entry.record(), entry.position()))));
+        }
+
+        private void fail(IOException why) {
+            var kind = request.indexType().equals(Optional.of(BY_TAG)) ? "tag" : "key";
+            exchange.reject(ResponseCode.SYSTEM_ERROR, "the search by " + kind + " failed: " + why.getMessage());
+        }
+
+        private void read(Stream<Place> places) {
+            places.forEach(unread::add);
+            steps.retaining(() -> bytes).run(this::readRest);
+        }
+
+        private void readRest() throws ColdReadException {
+            // Start all fetches from the archive at once.
+            var archived = new ArrayList<ArchivedRecordException>();
+            CachedReads.attemptEach(
+                    unread, place -> indexes.finder().archived(place.record()).ifPresent(archived::add));
+            if (!archived.isEmpty()) {
+                wait.hold(archived.getFirst(), exchange, steps, this::readRest);
+                return;
+            }
+            try {
+                while (!unread.isEmpty() && add(unread.element())) unread.remove();
+            } catch (ColdReadException cold) {
+                throw cold.including(
+                        unread.stream().limit(PARALLEL_LOADS).skip(1),
+                        next -> indexes.finder().touch(next.record()));
+            }
+            respond();
+        }
+
+        /// Adds the message to the response if it matches. Returns false if the response is full.
+        private boolean add(Place place) throws ColdReadException {
+            var message = CachedReads.attempt(() -> indexes.finder().bytesAt(place.record(), place.position()));
+            if (message.isEmpty() || !matches(message.get(), request)) return true;
+            if (bytes + message.get().byteSize() > MAX_RESPONSE_BYTES) return false;
+            messages.add(message.get());
             bytes += message.get().byteSize();
+            return true;
         }
-        if (found.isEmpty()) {
-            exchange.reject(
-                    ResponseCode.QUERY_NOT_FOUND,
-                    "no message of topic " + request.topic() + " with key or tag " + request.key());
-        } else if (bytes > SMALL_RESPONSE_BYTES && !memory.hasRoom(MemoryShare.REQUESTS, COPIES * bytes)) {
-            exchange.reject(ResponseCode.SYSTEM_BUSY, memory.reject(MemoryShare.REQUESTS));
-        } else {
-            exchange.answer(found(found));
+
+        private void respond() {
+            if (messages.isEmpty()) {
+                exchange.reject(
+                        ResponseCode.QUERY_NOT_FOUND,
+                        "no message of topic " + request.topic() + " with key or tag " + request.key());
+            } else if (bytes > SMALL_RESPONSE_BYTES && !memory.hasRoom(MemoryShare.REQUESTS, COPIES * bytes)) {
+                exchange.reject(ResponseCode.SYSTEM_BUSY, memory.reject(MemoryShare.REQUESTS));
+            } else {
+                exchange.answer(found(messages));
+            }
         }
     }
 

@@ -2,6 +2,7 @@
 package io.trijet.broker.admin;
 
 import io.trijet.cluster.config.Limit;
+import io.trijet.environment.CachedReads;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
@@ -10,6 +11,7 @@ import io.trijet.shard.append.PendingAppends;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.log.Housekeeping;
 import io.trijet.shard.log.StoreTimes;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.statistics.DayTotals;
 import io.trijet.shard.statistics.TrafficCounters;
 import io.trijet.shard.timer.Timers;
@@ -25,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -83,8 +86,16 @@ public final class RuntimeInfo {
         this.bootMillis = context.clock().wallMillis();
     }
 
-    Map<String, String> table() {
+    void read(RequestSteps steps, Consumer<Map<String, String>> whenRead) {
         var table = new TreeMap<String, String>();
+        delayLevels.addTo(table, steps, () -> {
+            table.put("earliestMessageTimeStamp", Long.toString(CachedReads.attempt(this::earliestMillis)));
+            addFromMemory(table);
+            whenRead.accept(table);
+        });
+    }
+
+    private void addFromMemory(Map<String, String> table) {
         identity(table);
         queues(table);
         timers(table);
@@ -92,7 +103,6 @@ public final class RuntimeInfo {
         totals(table);
         table.put(UNDECIDED, Integer.toString(sources.transactions.count()));
         table.put(REJECTIONS, rejections.get().stream().map(Rejection::why).collect(Collectors.joining("; ")));
-        return table;
     }
 
     private void identity(Map<String, String> table) {
@@ -131,7 +141,6 @@ public final class RuntimeInfo {
         table.put("timerCongestNum", Long.toString(sources.timers.index().pendingCount()));
         table.put("timerEnqueueTps", Double.toString(sources.traffic.delayed().recentRate()));
         table.put("timerDequeueTps", Double.toString(sources.traffic.delivered().recentRate()));
-        delayLevels.addTo(table);
     }
 
     private void log(Map<String, String> table) {
@@ -145,7 +154,6 @@ public final class RuntimeInfo {
                 "commitLogDirCapacity",
                 "Total : " + gibibytes(sources.housekeeping.diskBytes()) + ", Free : "
                         + gibibytes(sources.housekeeping.diskFreeBytes()) + ".");
-        table.put("earliestMessageTimeStamp", Long.toString(earliestMillis()));
         table.put("dispatchBehindBytes", Long.toString(sources.replication.safeEnd() - sources.queues.position()));
         table.put("remainHowManyDataToFlush", Long.toString(log.end() - log.persistedEnd()) + " B");
     }

@@ -1,105 +1,114 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.message.TagHash;
 import io.trijet.shard.log.StoreTimes;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the newest messages of a topic that may have a tag, by scanning the tag hashes in the consume queues
 /// backwards. Yields the lane between steps. Owned by the shard's lane.
 final class TagScan {
     private static final Tunable ENTRIES_AT_ONCE = new Tunable("TagScan.ENTRIES_AT_ONCE", 2_000, 1);
 
-    /// Callback for the result.
-    interface Searcher {
-        /// Called with at most the requested number of entries, newest first.
-        void found(List<QueueEntry> entries);
-
-        void failed(IOException why);
-    }
+    private static final int READ_AHEAD_BYTES = 64 << 10;
 
     private final ConsumeQueues queues;
     private final StoreTimes times;
-    private final Executor stepExecutor;
+    private final RequestSteps steps;
     private final AdminRequest.QueryMessage request;
     private final int max;
-    private final ArrayDeque<QueueKey> left;
-    private final List<QueueEntry> found = new ArrayList<>();
     private final int entriesAtOnce;
-    /// The start of the offset range `[begin, end)` that remains to be scanned in the current queue.
-    private long begin;
-    private long end = -1;
-    private int foundHere;
+    private final List<Cursor> left = new ArrayList<>();
+    private final List<QueueEntry> found = new ArrayList<>();
 
-    /// Creates a scan. `stepExecutor` runs each step after the lane's other work.
     TagScan(
             MessageSearch.Indexes indexes,
-            Executor stepExecutor,
+            RequestSteps steps,
             AdminRequest.QueryMessage request,
-            List<QueueKey> topic,
             int max,
             Tuning tuning) {
         entriesAtOnce = tuning.get(ENTRIES_AT_ONCE);
         queues = indexes.queues();
         times = indexes.times();
-        this.stepExecutor = stepExecutor;
+        this.steps = steps;
         this.request = request;
         this.max = max;
-        left = new ArrayDeque<>(topic);
     }
 
-    void start(Searcher searcher) {
-        stepExecutor.execute(() -> run(searcher));
+    /// Scans the topic's queues. `whenFound` receives at most the requested number of entries, newest first.
+    void start(int queueCount, Consumer<List<QueueEntry>> whenFound) {
+        for (int queueId = 0; queueId < queueCount; queueId++)
+            left.add(new Cursor(new QueueKey(request.topic(), queueId)));
+        steps.readEach(left, Cursor::findRange, () -> {
+            steps.readAhead(ReadPriority.CLIENT, READ_AHEAD_BYTES);
+            scanRound(whenFound);
+        });
     }
 
-    private void run(Searcher searcher) {
-        var queue = left.peek();
-        if (queue == null) {
+    /// Scans the next batch of each unfinished queue.
+    private void scanRound(Consumer<List<QueueEntry>> whenFound) {
+        left.removeIf(Cursor::isOver);
+        if (left.isEmpty()) {
             found.sort(Comparator.comparingLong(QueueEntry::position).reversed());
-            searcher.found(found.subList(0, Math.min(max, found.size())));
-            return;
+            whenFound.accept(found.subList(0, Math.min(max, found.size())));
+        } else {
+            steps.yieldThen(() -> steps.readEach(left, Cursor::scanBatch, () -> scanRound(whenFound)));
         }
-        try {
-            if (end < 0) enter(queue);
-            scanBatch(queue);
-        } catch (IOException e) {
-            searcher.failed(e);
-            return;
-        }
-        if (begin >= end || foundHere >= max) {
-            left.poll();
-            end = -1;
-        }
-        stepExecutor.execute(() -> run(searcher));
     }
 
-    /// Starts scanning a queue, limited to the offsets that were stored in the requested time range.
-    private void enter(QueueKey queue) throws IOException {
-        begin = times.firstFrom(queue, request.beginTimestamp());
-        boolean isOpen = request.endTimestamp() == Long.MAX_VALUE;
-        end = isOpen ? queues.maxOffset(queue) : times.firstFrom(queue, request.endTimestamp() + 1);
-        foundHere = 0;
-    }
+    /// The scan of one queue, in which the offsets `[begin, end)` remain.
+    private final class Cursor {
+        private final QueueKey queue;
+        private final StoreTimes.Search first;
 
-    private void scanBatch(QueueKey queue) throws IOException {
-        int tagHash = (int) TagHash.of(request.key());
-        long from = Math.max(begin, end - entriesAtOnce);
-        for (var entry : queues.get(queue, from, (int) Math.max(0, end - from)).reversed()) {
-            if (entry.tagHash() != tagHash || foundHere == max) continue;
-            found.add(entry);
-            foundHere++;
+        /// The search for the end of the requested time range; null if that is open.
+        private final StoreTimes.@Nullable Search afterLast;
+
+        private long begin;
+        private long end;
+        private int foundCount;
+
+        Cursor(QueueKey queue) {
+            this.queue = queue;
+            first = times.firstFrom(queue, request.beginTimestamp());
+            afterLast = request.endTimestamp() == Long.MAX_VALUE
+                    ? null
+                    : times.firstFrom(queue, request.endTimestamp() + 1);
         }
-        end = from;
+
+        void findRange() throws IOException {
+            begin = first.offset();
+            end = afterLast == null ? queues.maxOffset(queue) : afterLast.offset();
+        }
+
+        boolean isOver() {
+            return begin >= end || foundCount == max;
+        }
+
+        void scanBatch() throws IOException {
+            int tagHash = (int) TagHash.of(request.key());
+            begin = Math.max(begin, queues.minOffset(queue));
+            long from = Math.max(begin, end - entriesAtOnce);
+            for (var entry :
+                    queues.get(queue, from, (int) Math.max(0, end - from)).reversed()) {
+                if (entry.tagHash() != tagHash || foundCount == max) continue;
+                found.add(entry);
+                foundCount++;
+            }
+            end = from;
+        }
     }
 }

@@ -19,17 +19,15 @@ import io.trijet.shard.feature.Feature;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.statistics.TrafficStatistics;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.storage.index.ConsumeQueues;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,14 +109,13 @@ public final class GroupProgress implements Feature {
     private void stats(AdminRequest.DescribeConsumeStats request, Exchange exchange) {
         Collection<String> asked = request.topics().isEmpty() ? reader.topicsOf(request.group()) : request.topics();
         if (!memory.open(exchange).growOrReject(reader.heapBytes(asked))) return;
-        respondWhenSafe(exchange, () -> read(exchange, request.group(), () -> reader.progress(request.group(), asked)));
+        reader.progress(request.group(), asked, stepsOf(exchange), found -> respondWhenSafe(exchange, found));
     }
 
-    /// Runs the task that `prepare` returns. A leader first waits until the offsets that were read cannot be
-    /// reverted.
-    private void respondWhenSafe(Exchange exchange, Supplier<Runnable> prepare) {
-        if (isLeading()) offsets.readCommitted(exchange, prepare, Runnable::run);
-        else prepare.get().run();
+    /// Sends the response. A leader first waits until the offsets that were read cannot be reverted.
+    private void respondWhenSafe(Exchange exchange, JsonBody body) {
+        if (isLeading()) offsets.readCommitted(exchange, () -> body, safe -> respond(exchange, safe));
+        else respond(exchange, body);
     }
 
     private void allStats(AdminRequest.DescribeAllConsumeStats request, Exchange exchange) {
@@ -126,12 +123,13 @@ public final class GroupProgress implements Feature {
         groups.addAll(memberships.groups());
         var reservation = memory.open(exchange);
         if (!reservation.growOrReject((long) Long.BYTES * groups.size())) return;
-        Executor later = step -> context.lane().yieldThen(() -> exchange.guard(step));
-        new ProgressCollector(reader, reservation, later, groups, topic -> !request.orderedOnly() || isOrdered(topic))
-                .gather(
-                        address,
-                        found -> respondWhenSafe(exchange, () -> responseWith(exchange, found)),
-                        exchange::answer);
+        new ProgressCollector(
+                        reader,
+                        reservation,
+                        stepsOf(exchange),
+                        groups,
+                        topic -> !request.orderedOnly() || isOrdered(topic))
+                .gather(address, found -> respondWhenSafe(exchange, found), exchange::answer);
     }
 
     private boolean isOrdered(String name) {
@@ -144,8 +142,7 @@ public final class GroupProgress implements Feature {
         if (topic == null)
             exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic " + request.topic() + " does not exist");
         else if (memory.open(exchange).growOrReject(reader.heapBytes(topic.name(), topic.writeQueues())))
-            read(exchange, request.group(), () -> reader.times(request.group(), topic))
-                    .run();
+            reader.times(request.group(), topic, stepsOf(exchange), found -> respond(exchange, found));
     }
 
     private void subscription(AdminRequest.SubscriptionOf request, Exchange exchange) {
@@ -158,12 +155,8 @@ public final class GroupProgress implements Feature {
         return replication.leadership() instanceof Leadership.Leading;
     }
 
-    private interface Reading {
-        JsonBody run() throws IOException;
-    }
-
-    private Runnable responseWith(Exchange exchange, JsonBody body) {
-        return () -> respondInSteps(exchange, new StepwiseEncoder(body.toJson()));
+    private void respond(Exchange exchange, JsonBody body) {
+        respondInSteps(exchange, new StepwiseEncoder(body.toJson()));
     }
 
     /// Encodes the response in steps and sends it. Encoding 50,000 queues at once can exceed an election timeout.
@@ -172,13 +165,10 @@ public final class GroupProgress implements Feature {
         else context.lane().yieldThen(() -> exchange.guard(() -> respondInSteps(exchange, body)));
     }
 
-    /// Reads the progress immediately, and returns a task that sends the response.
-    private Runnable read(Exchange exchange, String group, Reading reading) {
-        try {
-            return responseWith(exchange, reading.run());
-        } catch (IOException e) {
-            LOG.error("node={} group={} progress cannot be read: {}", node, group, e.getMessage());
-            return () -> exchange.reject(ResponseCode.SYSTEM_ERROR, "progress cannot be read: " + e.getMessage());
-        }
+    private RequestSteps stepsOf(Exchange exchange) {
+        return exchange.steps().whenUnreadable(e -> {
+            LOG.error("node={} progress cannot be read: {}", node, e.getMessage());
+            exchange.reject(ResponseCode.SYSTEM_ERROR, "progress cannot be read: " + e.getMessage());
+        });
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
@@ -61,8 +62,8 @@ public final class OffsetLookups implements Feature {
     private void earliest(ConsumerRequest.EarliestStoreTime request, Exchange exchange) {
         if (!requests.exists(request.topic(), request.queueId(), exchange)) return;
         var queue = new QueueKey(request.topic(), request.queueId());
-        requests.read(exchange, queue, () -> {
-            var stored = times.at(queue, queues.minOffset(queue));
+        requests.reading(exchange, queue).run(() -> {
+            var stored = CachedReads.attempt(() -> times.at(queue, queues.minOffset(queue)));
             exchange.answer(Response.ok(
                     Fields.builder().add("timestamp", stored.orElse(-1)).build()));
         });
@@ -73,14 +74,17 @@ public final class OffsetLookups implements Feature {
         if (!requests.exists(request.topic(), request.queueId(), exchange)
                 || (!isLeaderless && !requests.knowsEnds(exchange))) return;
         var queue = new QueueKey(request.topic(), request.queueId());
-        OffsetRequests.Reading search = () -> {
-            long millis = request.timestamp();
-            long found = request.upper() ? times.lastUntil(queue, millis) : times.firstFrom(queue, millis);
+        if (isLeaderless) search(request, queue, exchange);
+        else whenCertain(exchange, () -> search(request, queue, exchange));
+    }
+
+    private void search(ConsumerRequest.SearchOffset request, QueueKey queue, Exchange exchange) {
+        long millis = request.timestamp();
+        var search = request.upper() ? times.lastUntil(queue, millis) : times.firstFrom(queue, millis);
+        requests.reading(exchange, queue).read(search::offset, found -> {
             stale.lookedUp(exchange.connection().remote(), queue, found);
             exchange.answer(OffsetRequests.response(found));
-        };
-        if (isLeaderless) requests.read(exchange, queue, search);
-        else whenCertain(exchange, () -> requests.read(exchange, queue, search));
+        });
     }
 
     /// Runs `answer` once the consume queues contain every message that was acknowledged before the request

@@ -10,9 +10,9 @@ import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.storage.index.QueueKey;
-import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,17 +65,12 @@ public final class OffsetRequests {
                 "queue " + queueId + " of topic " + name + " does not exist: it has " + topic.readQueues());
     }
 
-    interface Reading {
-        void run() throws IOException;
-    }
-
-    void read(Exchange exchange, QueueKey queue, Reading reading) {
-        try {
-            reading.run();
-        } catch (IOException e) {
+    /// Returns the steps of a request that reads this queue. An I/O error fails only the request.
+    RequestSteps reading(Exchange exchange, QueueKey queue) {
+        return exchange.steps().whenUnreadable(e -> {
             LOG.error("node={} queue={} cannot be read: {}", context.config().self(), queue, e.getMessage());
             exchange.reject(ResponseCode.SYSTEM_ERROR, "queue " + queue + " cannot be read: " + e.getMessage());
-        }
+        });
     }
 
     static Response response(long offset) {

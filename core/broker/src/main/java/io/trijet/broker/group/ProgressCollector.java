@@ -5,14 +5,12 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.AllConsumeStats;
 import io.trijet.protocol.body.ConsumeStats;
-import java.io.IOException;
+import io.trijet.shard.request.RequestSteps;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -24,23 +22,22 @@ final class ProgressCollector {
 
     private final ProgressReader reader;
     private final ProgressMemory.Reservation memory;
-    private final Executor stepExecutor;
+    private final RequestSteps steps;
     private final Predicate<String> isWanted;
     private final ArrayDeque<String> left;
     private final SortedMap<String, List<ConsumeStats>> found = new TreeMap<>();
     private int queues;
 
-    /// Creates a collector. `stepExecutor` runs each step after the lane's other work, and `isWanted` selects the
-    /// topics.
+    /// Creates a collector. `isWanted` selects the topics.
     ProgressCollector(
             ProgressReader reader,
             ProgressMemory.Reservation memory,
-            Executor stepExecutor,
+            RequestSteps steps,
             Collection<String> groups,
             Predicate<String> isWanted) {
         this.reader = reader;
         this.memory = memory;
-        this.stepExecutor = stepExecutor;
+        this.steps = steps;
         this.isWanted = isWanted;
         left = new ArrayDeque<>(groups);
     }
@@ -55,29 +52,15 @@ final class ProgressCollector {
         }
         var topics = reader.topicsOf(group).stream().filter(isWanted).toList();
         if (!memory.growOrReject(reader.heapBytes(topics))) return;
-        try {
-            add(group, topics);
-        } catch (IOException e) {
-            whenFailed.accept(Response.reject(
-                    ResponseCode.SYSTEM_ERROR, "progress of group " + group + " cannot be read: " + e.getMessage()));
-            return;
-        }
-        if (queues <= MAX_QUEUES) stepExecutor.execute(() -> gather(brokerAddress, whenDone, whenFailed));
-        else
-            whenFailed.accept(Response.reject(
-                    ResponseCode.SYSTEM_ERROR,
-                    "the groups consume more than " + MAX_QUEUES
-                            + " queues of this broker name: query one group at a time"));
-    }
-
-    private void add(String group, List<String> topics) throws IOException {
-        var byTopic = new ArrayList<ConsumeStats>();
-        for (var topic : topics) {
-            var progress = reader.progress(group, List.of(topic));
-            if (progress.queues().isEmpty()) continue;
-            byTopic.add(progress);
+        reader.progress(group, topics, steps, progress -> {
+            if (!progress.queues().isEmpty()) found.put(group, reader.byTopic(group, progress));
             queues += progress.queues().size();
-        }
-        if (!byTopic.isEmpty()) found.put(group, byTopic);
+            if (queues <= MAX_QUEUES) steps.yieldThen(() -> gather(brokerAddress, whenDone, whenFailed));
+            else
+                whenFailed.accept(Response.reject(
+                        ResponseCode.SYSTEM_ERROR,
+                        "the groups consume more than " + MAX_QUEUES
+                                + " queues of this broker name: query one group at a time"));
+        });
     }
 }

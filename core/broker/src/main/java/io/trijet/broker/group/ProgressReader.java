@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.ConsumeStats.ShownRetries;
 import io.trijet.protocol.body.ConsumeTimes;
@@ -9,15 +10,20 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.log.StoreTimes;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.state.UnacknowledgedMessages;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the progress of consumer groups in the queues of one shard, in messages and in time. Owned by the shard's
@@ -51,18 +57,48 @@ final class ProgressReader {
         return found;
     }
 
-    /// Returns the group's progress in the given topics. A topic that a running group no longer subscribes to is
+    /// Reads the group's progress in the given topics. A topic that a running group no longer subscribes to is
     /// omitted, because its backlog will never be consumed.
-    ConsumeStats progress(String group, Collection<String> names) throws IOException {
-        var table = new TreeMap<MessageQueue, ConsumeStats.Progress>();
-        double tps = 0;
-        for (var name : names) {
-            var topic = counted(group, name);
-            if (topic == null) continue;
-            addProgress(group, topic, table);
-            tps += sources.statistics().gotPerSecond(group, name);
-        }
-        return new ConsumeStats(table, tps);
+    void progress(String group, Collection<String> names, RequestSteps steps, Consumer<ConsumeStats> whenRead) {
+        var topics = names.stream()
+                .flatMap(name -> Stream.ofNullable(counted(group, name)))
+                .toList();
+        double tps = topics.stream()
+                .mapToDouble(topic -> sources.statistics().gotPerSecond(group, topic.name()))
+                .sum();
+        var rows = topics.stream()
+                .flatMap(topic -> queuesOf(topic, topic.readQueues()))
+                .map(queue -> progressIn(group, queue));
+        readTable(rows, steps, table -> whenRead.accept(new ConsumeStats(table, tps)));
+    }
+
+    /// One queue's part of a result. Its offsets are fixed before `read` looks up their times, so that a repeated
+    /// read does not chase a moving consumer.
+    private record Row<T>(QueueKey queue, CachedReads.Read<T, IOException> read) {}
+
+    private <T> void readTable(Stream<Row<T>> rows, RequestSteps steps, Consumer<SortedMap<MessageQueue, T>> whenRead) {
+        var table = new TreeMap<MessageQueue, T>();
+        steps.readEach(
+                rows.iterator(),
+                row -> table.put(
+                        new MessageQueue(row.queue.topic(), context.name(), row.queue.queueId()), row.read.call()),
+                () -> whenRead.accept(table));
+    }
+
+    private static Stream<QueueKey> queuesOf(TopicConfig topic, int count) {
+        return IntStream.range(0, count).mapToObj(queueId -> new QueueKey(topic.name(), queueId));
+    }
+
+    /// Splits a group's progress into one result for each topic.
+    List<ConsumeStats> byTopic(String group, ConsumeStats progress) {
+        var tables = new TreeMap<String, SortedMap<MessageQueue, ConsumeStats.Progress>>();
+        progress.queues()
+                .forEach((queue, row) -> tables.computeIfAbsent(queue.topic(), _ -> new TreeMap<>())
+                        .put(queue, row));
+        return tables.entrySet().stream()
+                .map(topic ->
+                        new ConsumeStats(topic.getValue(), sources.statistics().gotPerSecond(group, topic.getKey())))
+                .toList();
     }
 
     /// Estimates the heap size of the result of `progress`, including two copies of its JSON.
@@ -88,26 +124,20 @@ final class ProgressReader {
         return counts ? sources.topics().find(name) : null;
     }
 
-    private void addProgress(String group, TopicConfig topic, SortedMap<MessageQueue, ConsumeStats.Progress> table)
-            throws IOException {
-        for (int queueId = 0; queueId < topic.readQueues(); queueId++) {
-            var queue = new QueueKey(topic.name(), queueId);
-            long consumed = consumed(group, queue);
-            // Popped messages count as consumed once they are acknowledged.
-            var popped = new UnacknowledgedMessages(sources.machine().state(), group, queue);
+    private Row<ConsumeStats.Progress> progressIn(String group, QueueKey queue) {
+        long end = queues.maxOffset(queue);
+        long consumed = consumed(group, queue);
+        // Popped messages count as consumed once they are acknowledged.
+        var popped = new UnacknowledgedMessages(sources.machine().state(), group, queue);
+        long acknowledged = consumed - popped.messageCount();
+        long oldest = popped.oldestOffset(consumed);
+        long retried = popped.retriedCount();
+        var shown = shownRetries(group, queue);
+        return new Row<>(queue, () -> {
             // No message is read if nothing was consumed or the message has expired.
             long lastTimestamp = consumed > 0 ? times.at(queue, consumed - 1).orElse(0) : 0;
-            table.put(
-                    new MessageQueue(topic.name(), context.name(), queueId),
-                    new ConsumeStats.Progress(
-                            queues.maxOffset(queue),
-                            consumed - popped.messageCount(),
-                            consumed,
-                            lastTimestamp,
-                            popped.oldestOffset(consumed),
-                            popped.retriedCount(),
-                            shownRetries(group, queue)));
-        }
+            return new ConsumeStats.Progress(end, acknowledged, consumed, lastTimestamp, oldest, retried, shown);
+        });
     }
 
     /// Returns the adjustment that reports POP messages being retried as lag of the group's retry topic, rather
@@ -146,23 +176,25 @@ final class ProgressReader {
         return offsets.committed(group, queue).orElseGet(() -> queues.minOffset(queue));
     }
 
-    /// Returns the group's time lag in each queue of the topic. The timestamp of a missing message is -1.
-    ConsumeTimes times(String group, TopicConfig topic) throws IOException {
-        var spans = new TreeMap<MessageQueue, ConsumeTimes.Span>();
-        for (int queueId = 0; queueId < topic.writeQueues(); queueId++) {
-            var queue = new QueueKey(topic.name(), queueId);
-            long consumed = new UnacknowledgedMessages(sources.machine().state(), group, queue)
-                    .oldestOffset(consumed(group, queue));
+    /// Reads the group's time lag in each queue of the topic. The timestamp of a missing message is -1.
+    void times(String group, TopicConfig topic, RequestSteps steps, Consumer<ConsumeTimes> whenRead) {
+        var rows = queuesOf(topic, topic.writeQueues()).map(queue -> spanOf(group, queue));
+        readTable(rows, steps, table -> whenRead.accept(new ConsumeTimes(table)));
+    }
+
+    private Row<ConsumeTimes.Span> spanOf(String group, QueueKey queue) {
+        long consumed = new UnacknowledgedMessages(sources.machine().state(), group, queue)
+                .oldestOffset(consumed(group, queue));
+        long end = queues.maxOffset(queue);
+        return new Row<>(queue, () -> {
             long first = at(queue, queues.minOffset(queue));
             long next = at(queue, consumed);
-            var span = new ConsumeTimes.Span(
+            return new ConsumeTimes.Span(
                     first,
-                    at(queue, queues.maxOffset(queue) - 1),
+                    at(queue, end - 1),
                     consumed > queues.minOffset(queue) ? at(queue, consumed - 1) : first,
                     next < 0 ? 0 : Math.max(0, context.clock().wallMillis() - next));
-            spans.put(new MessageQueue(topic.name(), context.name(), queueId), span);
-        }
-        return new ConsumeTimes(spans);
+        });
     }
 
     private long at(QueueKey queue, long queueOffset) throws IOException {

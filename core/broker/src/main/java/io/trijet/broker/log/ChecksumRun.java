@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.log;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Lane;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.shard.request.RequestGuard;
@@ -17,6 +20,7 @@ import java.util.zip.CRC32C;
 /// truncated, reset or closed meanwhile, or when no caller is waiting any more.
 final class ChecksumRun {
     private static final Tunable STEP_BYTES = new Tunable("ChecksumRun.STEP_BYTES", 1 << 16, 64);
+    private static final int READ_AHEAD_BYTES = 1 << 20;
 
     private final Log log;
     private final Lane lane;
@@ -66,9 +70,12 @@ final class ChecksumRun {
             end();
             return;
         }
-        try (var view = log.view(next, (int) Math.min(stepBytes, to - next))) {
+        try (var view = CachedReads.attempt(() -> log.view(next, (int) Math.min(stepBytes, to - next)))) {
             crc.update(view.bytes().asByteBuffer());
             next += view.bytes().byteSize();
+        } catch (ColdReadException cold) {
+            cold.load(lane, ReadPriority.BACKGROUND, READ_AHEAD_BYTES, this::step);
+            return;
         } catch (CorruptRecordException _) {
             // The log itself handles the corrupt record.
             end();

@@ -2,23 +2,24 @@
 package io.trijet.broker.log;
 
 import io.trijet.cluster.config.Limit;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.message.MessageFinder;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /// A page of a queue's messages, read from this replica whether or not it is the leader, for operators who browse a
 /// topic.
@@ -30,6 +31,8 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
     private static final int MAX_BYTES = 1 << 20;
     /// The delay before retrying a page that starts with an archived message.
     private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
+
+    private static final int PARALLEL_LOADS = 32;
 
     public QueuePage {
         messages = List.copyOf(messages);
@@ -53,91 +56,99 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
 
     /// Reads a page of messages, on the shard's lane. The page ends early at a message that must be fetched from
     /// the archive. If that would leave the page empty, waits for the fetch, and skips the message if the request
-    /// times out first. Retries run on the executor `guard`.
+    /// times out first.
     public static void read(
-            ShardContext context, Source source, Range wanted, Executor guard, Consumer<QueuePage> whenRead) {
-        long deadline = context.clock().nanos() + context.config().limits().get(Limit.REQUEST_BUDGET) - PAUSE_NANOS;
-        Executor later = attempt -> context.after(PAUSE_NANOS, () -> guard.execute(attempt));
-        read(source, wanted, () -> context.clock().nanos() - deadline >= 0, later, whenRead);
-    }
-
-    private static void read(
-            Source source, Range wanted, BooleanSupplier isOver, Executor later, Consumer<QueuePage> whenRead) {
-        var reading = new Reading(source, wanted.count, !isOver.getAsBoolean());
-        var page = read(source, wanted, reading);
-        if (reading.isAwaited && page.messages.isEmpty())
-            later.execute(() -> read(source, wanted, isOver, later, whenRead));
-        else whenRead.accept(page);
-    }
-
-    private static QueuePage read(Source source, Range wanted, Reading reading) {
-        try {
-            return wanted.isBackwards ? before(source, wanted, reading) : after(source, wanted, reading);
-        } catch (IOException e) {
-            throw new UncheckedIOException("queue " + wanted.queue, e);
+            ShardContext context, Source source, Range wanted, RequestSteps steps, Consumer<QueuePage> whenRead) {
+        var reading = new Reading(context, source, wanted, steps, whenRead);
+        switch (wanted.start) {
+            case Start.Offset(long queueOffset) -> reading.startAt(queueOffset);
+            case Start.Time(long millis) -> {
+                var search = source.times.firstFrom(wanted.queue, millis);
+                steps.read(() -> offset(search, wanted), reading::startAt);
+            }
         }
     }
 
-    private static QueuePage after(Source source, Range wanted, Reading reading) throws IOException {
-        long end = source.queues.maxOffset(wanted.queue);
-        long next = offset(source, wanted);
-        while (next < end && reading.add(source.queues.get(wanted.queue, next))) next++;
-        return new QueuePage(reading.found, next, next >= end);
-    }
-
-    private static QueuePage before(Source source, Range wanted, Reading reading) throws IOException {
-        long begin = source.queues.minOffset(wanted.queue);
-        long next = offset(source, wanted);
-        while (next > begin && reading.add(source.queues.get(wanted.queue, next - 1))) next--;
-        return new QueuePage(reading.found, next, next <= begin);
-    }
-
-    private static long offset(Source source, Range wanted) throws IOException {
-        long from = switch (wanted.start) {
-            case Start.Offset(long queueOffset) -> queueOffset;
-            case Start.Time(long millis) -> firstFrom(source, wanted, millis);
-        };
-        return Math.clamp(from, source.queues.minOffset(wanted.queue), source.queues.maxOffset(wanted.queue));
-    }
-
-    /// Returns the first offset stored at or after `millis`. If the search hits a corrupt message, whose time is
-    /// unknown, returns an offset that includes the whole queue.
-    private static long firstFrom(Source source, Range wanted, long millis) throws IOException {
+    /// Completes a search by time. If it hits a corrupt message, whose time is unknown, returns an offset that
+    /// includes the whole queue.
+    private static long offset(StoreTimes.Search search, Range wanted) throws IOException {
         try {
-            return source.times.firstFrom(wanted.queue, millis);
+            return search.offset();
         } catch (CorruptRecordException _) {
             return wanted.isBackwards ? Long.MAX_VALUE : 0;
         }
     }
 
-    /// Messages read so far.
+    /// A page that is being read. After a wait it continues where it stopped.
     private static final class Reading {
-        private final MessageFinder finder;
-        private final int count;
-        private final boolean waits;
+        private final ShardContext context;
+        private final Source source;
+        private final Range wanted;
+        private final RequestSteps steps;
+        private final Consumer<QueuePage> whenRead;
+        private final long deadlineNanos;
+        private final List<MemorySegment> found = new ArrayList<>();
+        private long bytes;
+        private long next;
+
         /// Whether the page ended at a message that must be fetched from the archive.
         private boolean isAwaited;
 
-        private final List<MemorySegment> found = new ArrayList<>();
-        private long bytes;
-
-        Reading(Source source, int count, boolean waits) {
-            this.finder = source.finder;
-            this.count = count;
-            this.waits = waits;
+        Reading(ShardContext context, Source source, Range wanted, RequestSteps steps, Consumer<QueuePage> whenRead) {
+            this.context = context;
+            this.source = source;
+            this.wanted = wanted;
+            this.steps = steps;
+            this.whenRead = whenRead;
+            deadlineNanos = context.clock().nanos() + context.config().limits().get(Limit.REQUEST_BUDGET) - PAUSE_NANOS;
         }
 
-        /// Adds the entry's message to the page. Returns false if the page is full or must wait for the
-        /// archive.
-        boolean add(Optional<QueueEntry> entry) {
+        void startAt(long queueOffset) {
+            next = queueOffset;
+            steps.retaining(() -> bytes).run(this::readRest);
+        }
+
+        private void readRest() throws IOException, ColdReadException {
+            long min = source.queues.minOffset(wanted.queue);
+            long max = source.queues.maxOffset(wanted.queue);
+            long end = wanted.isBackwards ? min : max;
+            next = Math.clamp(next, min, max);
+            isAwaited = false;
+            try {
+                while (next != end && CachedReads.attempt(this::addNext)) next += wanted.isBackwards ? -1 : 1;
+            } catch (ColdReadException cold) {
+                throw cold.including(
+                        IntStream.range(1, Math.min(PARALLEL_LOADS, wanted.count - found.size()))
+                                .boxed(),
+                        this::touch);
+            }
+            if (isAwaited && found.isEmpty()) steps.after(PAUSE_NANOS, this::readRest);
+            else whenRead.accept(new QueuePage(found, next, next == end));
+        }
+
+        private Optional<QueueEntry> entryAhead(int distance) throws IOException {
+            return source.queues.get(wanted.queue, wanted.isBackwards ? next - 1 - distance : next + distance);
+        }
+
+        /// Probes a later message, unless so many of its size would not fit on the page.
+        private void touch(int distance) throws IOException {
+            var entry = entryAhead(distance);
+            if (entry.isPresent() && bytes + (long) distance * entry.get().size() <= MAX_BYTES)
+                source.finder.touch(entry.get().record());
+        }
+
+        /// Adds the next message to the page. Returns false if the page is full or must wait for the archive.
+        private boolean addNext() throws IOException {
+            var entry = entryAhead(0);
             if (entry.isEmpty()) return true;
             var place = entry.get();
-            boolean isFull = found.size() >= count || (bytes > 0 && bytes + place.size() > MAX_BYTES);
+            boolean isFull = found.size() >= wanted.count || (bytes > 0 && bytes + place.size() > MAX_BYTES);
             if (isFull) return false;
-            isAwaited = waits && finder.archived(place.record()).isPresent();
+            isAwaited = context.clock().nanos() - deadlineNanos < 0
+                    && source.finder.archived(place.record()).isPresent();
             if (isAwaited) return false;
+            source.finder.bytesAt(place.record(), place.position()).ifPresent(found::add);
             bytes += place.size();
-            finder.bytesAt(place.record(), place.position()).ifPresent(found::add);
             return true;
         }
     }

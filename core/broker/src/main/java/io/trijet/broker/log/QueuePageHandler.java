@@ -30,7 +30,7 @@ public final class QueuePageHandler implements Feature {
         handlers.on(
                 ConsoleRequest.ReadQueue.class,
                 (request, exchange) -> QueuePage.read(
-                        context, source, wanted(request), exchange::guard, page -> exchange.answer(written(page))));
+                        context, source, wanted(request), exchange.steps(), page -> exchange.answer(written(page))));
     }
 
     private static Range wanted(ReadQueue request) {

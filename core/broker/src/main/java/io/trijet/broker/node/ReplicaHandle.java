@@ -10,10 +10,12 @@ import io.trijet.broker.log.UnservedMessages;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.controller.upgrade.UpgradeOutcome;
 import io.trijet.dispatch.forward.ShardEndpoint;
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.QueryCaller;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.CallOutcome;
 import io.trijet.protocol.CallOutcome.Applied;
@@ -29,6 +31,7 @@ import io.trijet.shard.feature.Feature;
 import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.RequestGuard;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.view.ShardStatus;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.Checkpoints;
@@ -39,7 +42,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
@@ -49,6 +51,8 @@ import java.util.function.ObjLongConsumer;
 public final class ReplicaHandle implements ShardEndpoint {
     /// The maximum size of a response that carries messages retained beyond the commit log.
     private static final Tunable KEPT_BYTES = new Tunable("ReplicaHandle.KEPT_BYTES", 1 << 20, 4096);
+
+    private static final int READ_AHEAD_BYTES = 1 << 20;
 
     private final ShardParts parts;
     private final ShardServices services;
@@ -120,13 +124,11 @@ public final class ReplicaHandle implements ShardEndpoint {
 
     @Override
     public void find(Request.OfMessage request, ArrivedRequest by, Lane callerLane, Consumer<Found> whenFound) {
-        post(() -> {
-            boolean isDone = replica.guard().run(by.command(), () -> {
-                var found = services.storage().finder().find(request, by);
-                callerLane.post(() -> whenFound.accept(found));
-            });
-            if (!isDone) callerLane.post(() -> whenFound.accept(new Found.Rejected(RequestGuard.FAILED)));
-        });
+        Consumer<Found> report = found -> callerLane.post(() -> whenFound.accept(found));
+        query(
+                by.command(),
+                () -> report.accept(new Found.Rejected(RequestGuard.FAILED)),
+                steps -> steps.read(() -> services.storage().finder().find(request, by), report));
     }
 
     public void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
@@ -155,7 +157,7 @@ public final class ReplicaHandle implements ShardEndpoint {
     public void validateNodes(NodeList next, QueryCaller<Optional<String>> rejection) {
         query(
                 "check of a node list",
-                rejection,
+                rejection::failed,
                 _ -> rejection.accept(
                         ControllerAssembly.clusterMembers(services).objection(next)));
     }
@@ -199,11 +201,23 @@ public final class ReplicaHandle implements ShardEndpoint {
         });
     }
 
-    /// Runs an operator's read-only query on the shard's lane. An exception fails only the query, not the node. A
-    /// query with several steps must run the later ones on the executor that is passed to `firstStep`.
-    private void query(String request, QueryCaller<?> caller, Consumer<Executor> firstStep) {
-        var guard = replica.guard().stepsOf(request, caller::failed);
-        post(() -> guard.execute(() -> firstStep.accept(guard)));
+    /// Runs an operator's read-only query on the shard's lane. An exception fails only the query, not the node.
+    private void query(Object request, Runnable whenFailed, Consumer<RequestSteps> firstStep) {
+        var guard = replica.guard().stepsOf(request, whenFailed);
+        post(() -> {
+            if (log.isOpen())
+                guard.execute(() -> firstStep.accept(replica.paused().stepsOfQuery(guard, whenFailed)));
+            else whenFailed.run();
+        });
+    }
+
+    /// Runs a query that makes one large, sequential read, which yields to those of clients.
+    private <T> void readBulk(String request, CachedReads.Read<T, IOException> read, QueryCaller<T> caller) {
+        query(
+                request,
+                caller::failed,
+                steps -> steps.readAhead(ReadPriority.BACKGROUND, READ_AHEAD_BYTES)
+                        .read(read, caller));
     }
 
     public void checksum(long from, long to, ChecksumCaller caller) {
@@ -211,37 +225,37 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     public void unserved(long from, QueryCaller<UnservedMessages> whenRead) {
-        query(
+        readBulk(
                 "unserved messages",
-                whenRead,
-                _ -> whenRead.accept(UnservedMessages.read(
-                        log, replication, from, services.context().tuning())));
+                () -> UnservedMessages.read(
+                        log, replication, from, services.context().tuning()),
+                whenRead);
     }
 
     public void queuePage(QueuePage.Range wanted, QueryCaller<QueuePage> whenRead) {
         var storage = services.storage();
         var source = new QueuePage.Source(storage.queues(), storage.times(), storage.finder());
-        query("queue page", whenRead, guard -> QueuePage.read(services.context(), source, wanted, guard, whenRead));
+        query(
+                "queue page",
+                whenRead::failed,
+                steps -> QueuePage.read(services.context(), source, wanted, steps, whenRead));
     }
 
     public void positions(List<QueuePlace> places, QueryCaller<List<Long>> whenFound) {
         var queues = services.storage().queues();
-        query(
-                "queue positions",
-                whenFound,
-                _ -> whenFound.accept(
-                        QueuePlace.positions(places, queues, services.context().clock())));
+        query("queue positions", whenFound::failed, steps -> QueuePlace.positions(places, queues, steps, whenFound));
     }
 
     public void backupPiece(long from, QueryCaller<BackupPiece> whenRead) {
-        query("backup piece", whenRead, guard -> {
-            Executor later = step -> lane.yieldThen(() -> guard.execute(step));
-            BackupPiece.read(log, later, services.context().tuning(), replication.safeEnd(), from, whenRead);
-        });
+        query(
+                "backup piece",
+                whenRead::failed,
+                steps -> BackupPiece.read(
+                        log, steps, services.context().tuning(), replication.safeEnd(), from, whenRead));
     }
 
     public void kept(KeptFetchRequest fetch, QueryCaller<KeptFetchResponse> whenRead) {
-        query("kept messages", whenRead, _ -> whenRead.accept(kept(fetch)));
+        readBulk("kept messages", () -> kept(fetch), whenRead);
     }
 
     private KeptFetchResponse kept(KeptFetchRequest fetch) {
@@ -259,7 +273,7 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     public void checkpoint(QueryCaller<Optional<Checkpoints.Checkpoint>> whenRead) {
-        query("checkpoint", whenRead, _ -> whenRead.accept(parts.checkpoints().latest()));
+        readBulk("checkpoint", parts.checkpoints()::latest, whenRead);
     }
 
     public void close() {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -59,7 +61,7 @@ public final class RedriveGuard {
 
     /// Returns the error response if the redrive must be rejected. Requests from nodes of earlier versions lack
     /// `KNOWN_UNTIL`, and are not checked.
-    Optional<Response> rejection(Request.Send redrive, Exchange exchange) {
+    Optional<Response> rejection(Request.Send redrive, Exchange exchange) throws ColdReadException {
         var known = exchange.request().fields().get(KNOWN_UNTIL);
         if (known == null) return Optional.empty();
         if (!known.matches("[0-9]{1,18}"))
@@ -85,13 +87,14 @@ public final class RedriveGuard {
         unindexed.values().removeIf(copy -> copy.term != leadership.term() || leadership.hasIndexed(copy.end));
     }
 
-    private boolean hasCopyAfter(Request.Send redrive, long position) {
+    private boolean hasCopyAfter(Request.Send redrive, long position) throws ColdReadException {
         var key = redrive.properties().get(PropertyNames.UNIQUE_KEY).orElse("");
         try {
-            return keys.query(MessageKeys.indexed(redrive.topic(), key), MAX_HITS, 0, Long.MAX_VALUE).stream()
-                    .filter(hit -> hit.position() > position)
-                    .flatMap(hit -> finder.bytesAt(hit.record(), hit.position()).stream())
-                    .anyMatch(message -> isCopyOf(letter(redrive), MessageCodec.decode(message, 0)));
+            return CachedReads.attempt(() ->
+                    keys.query(MessageKeys.indexed(redrive.topic(), key), MAX_HITS, 0, Long.MAX_VALUE).stream()
+                            .filter(hit -> hit.position() > position)
+                            .flatMap(hit -> finder.bytesAt(hit.record(), hit.position()).stream())
+                            .anyMatch(message -> isCopyOf(letter(redrive), MessageCodec.decode(message, 0))));
         } catch (IOException e) {
             throw new UncheckedIOException("redrive of " + letter(redrive), e);
         }

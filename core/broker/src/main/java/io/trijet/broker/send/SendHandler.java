@@ -6,6 +6,7 @@ import io.trijet.broker.topic.TopicCreator;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
 import io.trijet.controller.group.SubscriptionGroups;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Limits;
@@ -153,20 +154,31 @@ public final class SendHandler implements Feature {
             case Decision.Reject(int code, var why, var reason) -> reject(arrival, code, why, reason);
             case Decision.Accept accept
             when accept.isNew() && !topicCreator.isHere(accept.topic().name()) -> createTopic(arrival, accept.topic());
-            case Decision.Accept accept
-            when RedriveGuard.isRedrive(arrival.send) ->
-                parts.redrives
-                        .rejection(arrival.send, arrival.exchange)
-                        .ifPresentOrElse(arrival.exchange::answer, () -> accept(arrival, accept));
+            case Decision.Accept accept when RedriveGuard.isRedrive(arrival.send) -> redrive(arrival, accept);
             case Decision.Accept accept -> accept(arrival, accept);
+        }
+    }
+
+    private void redrive(Arrival arrival, Decision.Accept accept) {
+        try {
+            parts.redrives
+                    .rejection(arrival.send, arrival.exchange)
+                    .ifPresentOrElse(arrival.exchange::answer, () -> accept(arrival, accept));
+        } catch (ColdReadException cold) {
+            var kept = withOwnBody(arrival);
+            arrival.exchange.steps().retaining(kept.send.body()::byteSize).load(cold, () -> take(kept));
         }
     }
 
     /// Creates the topic, and then validates the send again.
     private void createTopic(Arrival arrival, TopicConfig topic) {
-        var body = HeapBytes.copyOf(arrival.send.body());
-        var kept = new Arrival(arrival.send.withBody(body), arrival.exchange, arrival.bornHost);
-        topicCreator.create(topic, body.byteSize(), arrival.exchange, () -> take(kept));
+        var kept = withOwnBody(arrival);
+        topicCreator.create(topic, kept.send.body().byteSize(), arrival.exchange, () -> take(kept));
+    }
+
+    private static Arrival withOwnBody(Arrival arrival) {
+        return new Arrival(
+                arrival.send.withBody(HeapBytes.copyOf(arrival.send.body())), arrival.exchange, arrival.bornHost);
     }
 
     private SendRules.Facts factsFor(Arrival arrival) {

@@ -2,6 +2,8 @@
 package io.trijet.broker.timer;
 
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
@@ -35,8 +37,9 @@ public final class RecallHandler implements Feature {
     /// because pending messages are re-appended before their segment is deleted, and because key hashes collide.
     private static final int MAX_HITS = 64;
 
-    /// One stored copy of a delayed message, with its timer.
-    private record Copy(StoredMessage message, TimerKey timer) {}
+    /// One stored copy of a delayed message, with its timer. `isWaiting` is true if the timer is pending and not
+    /// taken.
+    private record Copy(StoredMessage message, TimerKey timer, boolean isWaiting) {}
 
     private final ShardContext context;
     private final Timers timers;
@@ -70,13 +73,15 @@ public final class RecallHandler implements Feature {
         leadership.whenCertain(
                 () -> exchange.guard(() -> {
                     // A leadership transfer may have begun meanwhile.
-                    if (writer.isReady()) recallIndexed(request, exchange);
+                    if (writer.isReady()) exchange.steps().run(() -> recallIndexed(request, exchange));
                     else exchange.reroute();
                 }),
                 () -> exchange.answer(leadership.notLeader()));
     }
 
-    private void recallIndexed(Request.RecallMessage request, Exchange exchange) {
+    /// Finds and cancels the message in one task. After a load it searches again, because the message may have been
+    /// copied meanwhile.
+    private void recallIndexed(Request.RecallMessage request, Exchange exchange) throws ColdReadException {
         var handle = RecallHandle.decode(request.recallHandle());
         var fault = fault(request, handle);
         if (fault.isPresent()) exchange.reject(ResponseCode.ILLEGAL_OPERATION, fault.get());
@@ -98,11 +103,11 @@ public final class RecallHandler implements Feature {
 
     /// Cancels every pending copy of the message, because a producer that received no response may have sent it
     /// again.
-    private void recall(RecallHandle handle, Exchange exchange) {
+    private void recall(RecallHandle handle, Exchange exchange) throws ColdReadException {
         try {
             var copies = copies(handle);
             var waiting = new ArrayList<Copy>();
-            for (var copy : copies) if (timers.index().take(copy.timer)) waiting.add(copy);
+            for (var copy : copies) if (copy.isWaiting && timers.index().take(copy.timer)) waiting.add(copy);
             if (!waiting.isEmpty()) recall(waiting, handle, exchange);
             else if (copies.isEmpty())
                 exchange.reject(ResponseCode.ILLEGAL_OPERATION, "no such delayed message is pending");
@@ -121,16 +126,20 @@ public final class RecallHandler implements Feature {
 
     /// Returns the stored copies of the delayed message. Throws `CorruptRecordException` if a pending copy is
     /// unreadable. The recall must then fail, because that copy would still be delivered once it is repaired.
-    private List<Copy> copies(RecallHandle handle) throws IOException {
+    private List<Copy> copies(RecallHandle handle) throws IOException, ColdReadException {
         var copies = new ArrayList<Copy>();
         var key = MessageKeys.indexed(Names.TIMER_TOPIC, handle.uniqueKey());
-        for (var hit : keys.query(key, MAX_HITS, 0, Long.MAX_VALUE)) {
+        var hits = CachedReads.attempt(() -> keys.query(key, MAX_HITS, 0, Long.MAX_VALUE));
+        CachedReads.attemptEach(hits, hit -> {
             var timer = new TimerKey(handle.dueMillis(), hit.position());
+            boolean isPending = timers.index().isPending(timer);
+            boolean isWaiting = isPending && !timers.index().isTaken(timer);
             var message = writer.read(hit.position());
-            if (message.isEmpty() && timers.index().isPending(timer))
+            if (message.isEmpty() && isPending)
                 throw new CorruptRecordException(hit.record(), "a pending delayed message cannot be read");
-            message.filter(found -> matches(found, handle)).ifPresent(found -> copies.add(new Copy(found, timer)));
-        }
+            message.filter(found -> matches(found, handle))
+                    .ifPresent(found -> copies.add(new Copy(found, timer, isWaiting)));
+        });
         return copies;
     }
 

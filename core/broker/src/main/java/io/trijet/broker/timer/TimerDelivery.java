@@ -2,7 +2,10 @@
 package io.trijet.broker.timer;
 
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Lane;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.replication.Leadership;
@@ -19,7 +22,8 @@ import io.trijet.storage.index.TimerKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +34,8 @@ import org.slf4j.LoggerFactory;
 /// separate the two. A new leader starts once its index has everything that earlier terms wrote.
 ///
 /// Owned by the shard's lane. Works in small steps that yield, with a bounded number of deliveries in flight, so a
-/// million messages that are due at once do not starve other work.
+/// million messages that are due at once do not starve other work. Cold messages are loaded in parallel, and delivered
+/// in order.
 public final class TimerDelivery implements Feature {
     private static final Tunable STEP_COUNT = new Tunable("TimerDelivery.STEP_COUNT", 32, 1);
     private static final long SHORTEST_WAIT_MILLIS = 1;
@@ -49,6 +54,10 @@ public final class TimerDelivery implements Feature {
     private final TimerWriter writer;
     private final TimerRoller roller;
     private final TrafficCounters traffic;
+
+    /// The timers that were taken from the index, and whose messages are not appended yet.
+    private final ArrayDeque<TimerKey> due = new ArrayDeque<>();
+
     private Lane.@Nullable Timer alarm;
     private boolean isLeading;
     /// An epoch that invalidates older callbacks. It is incremented whenever all deliveries in flight are abandoned
@@ -99,6 +108,7 @@ public final class TimerDelivery implements Feature {
     /// survives in the log completes its timer when it is indexed.
     private void forget() {
         leadership++;
+        due.clear();
         timers.index().release();
         roller.forget();
         backoffMillis = SHORTEST_WAIT_MILLIS;
@@ -126,14 +136,23 @@ public final class TimerDelivery implements Feature {
         }
         try {
             deliver();
+        } catch (ColdReadException cold) {
+            isWorking = true;
+            cold.load(context.lane(), ReadPriority.CLIENT, this::work);
         } catch (IOException e) {
             throw new UncheckedIOException("delayed messages that are due", e);
         }
     }
 
-    private void deliver() throws IOException {
+    private void deliver() throws IOException, ColdReadException {
         long now = timers.clock().wallMillis();
-        if (!writer.isFull() && !deliver(timers.index().take(now, context.tuned(STEP_COUNT)))) {
+        boolean isResumed = !due.isEmpty();
+        if (!isResumed && !writer.isFull())
+            due.addAll(CachedReads.attempt(() -> timers.index().take(now, context.tuned(STEP_COUNT))));
+        if (!deliverDue()) {
+            // During a load, the roller's scan may have passed these timers.
+            due.forEach(isResumed ? roller::giveBack : timers.index()::release);
+            due.clear();
             waitLonger();
             return;
         }
@@ -149,16 +168,12 @@ public final class TimerDelivery implements Feature {
     }
 
     /// Delivers the due messages. Returns false if some must be retried later.
-    private boolean deliver(List<TimerKey> due) {
-        for (int i = 0; i < due.size(); i++) {
-            var timer = due.get(i);
-            var waiting = writer.read(timer.position());
-            if (waiting.isEmpty()) {
-                postpone(timer);
-            } else if (!deliver(writer.delivered(waiting.get(), timer))) {
-                due.subList(i, due.size()).forEach(timers.index()::release);
-                return false;
-            }
+    private boolean deliverDue() throws ColdReadException {
+        while (!due.isEmpty()) {
+            var waiting = writer.readFirst(due, due.size());
+            if (waiting.isEmpty()) postpone(due.element());
+            else if (!deliver(writer.delivered(waiting.get(), due.element()))) return false;
+            due.remove();
         }
         return true;
     }
@@ -195,7 +210,9 @@ public final class TimerDelivery implements Feature {
     @Override
     public void everySecond() {
         long now = timers.clock().wallMillis();
-        var next = timers.index().nextDueMillis();
+        var next = due.isEmpty()
+                ? timers.index().nextDueMillis()
+                : OptionalLong.of(due.element().dueMillis());
         boolean isLate = isLeading && next.isPresent() && next.getAsLong() > 0 && next.getAsLong() < now;
         set(BrokerMetric.DELAYED_PENDING, isLeading ? timers.index().pendingCount() : 0);
         set(

@@ -2,6 +2,9 @@
 package io.trijet.broker.timer;
 
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.log.DelayedSpace;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class TimerRoller {
     private static final Tunable STEP_ENTRIES = new Tunable("TimerRoller.STEP_ENTRIES", 1024, 1);
     private static final Tunable STEP_COPIES = new Tunable("TimerRoller.STEP_COPIES", 32, 1);
+    private static final int READ_AHEAD_BYTES = 64 << 10;
     private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
 
     private final ShardContext context;
@@ -80,6 +84,8 @@ final class TimerRoller {
             else if (!begun.isOver() && !writer.isFull()) context.lane().yieldThen(() -> continueScan(begun));
             else if (begun.isOver() && found.isEmpty() && !index.hasTakenBelow(limit)) clear();
             else context.after(PAUSE_NANOS, () -> continueScan(begun));
+        } catch (ColdReadException cold) {
+            cold.load(context.lane(), ReadPriority.BACKGROUND, READ_AHEAD_BYTES, () -> continueScan(begun));
         } catch (IOException e) {
             throw new UncheckedIOException("delayed messages below " + limit, e);
         }
@@ -90,10 +96,11 @@ final class TimerRoller {
         forgetScan();
     }
 
-    private boolean copySome(TimerScan from) throws IOException {
-        if (found.isEmpty() && !from.isOver()) found.addAll(from.next(context.tuned(STEP_ENTRIES)));
+    private boolean copySome(TimerScan from) throws IOException, ColdReadException {
+        if (found.isEmpty() && !from.isOver())
+            found.addAll(CachedReads.attempt(() -> from.next(context.tuned(STEP_ENTRIES))));
         for (int copied = 0; copied < context.tuned(STEP_COPIES) && !found.isEmpty() && !writer.isFull(); copied++)
-            if (!copy(found.remove(), from)) return false;
+            if (!copyFirst(from)) return false;
         return true;
     }
 
@@ -103,11 +110,13 @@ final class TimerRoller {
         found.clear();
     }
 
-    /// Appends a copy of the message, unless it has been delivered meanwhile. Returns false if it cannot be read or
-    /// written now.
-    private boolean copy(TimerKey timer, TimerScan from) throws IOException {
-        if (!from.take(timer)) return true;
-        var waiting = writer.read(timer.position());
+    /// Appends a copy of the first message found, unless it has been delivered meanwhile. Returns false if it
+    /// cannot be read or written now.
+    private boolean copyFirst(TimerScan from) throws IOException, ColdReadException {
+        var waiting = writer.readFirst(found, context.tuned(STEP_COPIES));
+        boolean isTaken = CachedReads.attempt(() -> from.take(found.element()));
+        var timer = found.remove();
+        if (!isTaken) return true;
         if (waiting.isPresent() && writer.appendAgain(writer.again(waiting.get(), timer))) {
             context.meter().add(BrokerMetric.DELAYED_COPIED, 1);
             return true;

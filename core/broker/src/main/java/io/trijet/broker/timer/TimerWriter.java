@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.protocol.message.MessageCodec;
@@ -15,6 +17,7 @@ import io.trijet.storage.index.TimerKey;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,6 +60,17 @@ final class TimerWriter {
         return log.finder()
                 .bytesAt(position - RecordLayout.HEADER_BYTES, position)
                 .map(found -> MessageCodec.decode(found, 0));
+    }
+
+    /// Reads the message of the first timer. If it is cold, the exception covers up to `maxLoads` of the timers.
+    Optional<StoredMessage> readFirst(ArrayDeque<TimerKey> timers, int maxLoads) throws ColdReadException {
+        try {
+            return CachedReads.attempt(() -> read(timers.element().position()));
+        } catch (ColdReadException cold) {
+            throw cold.including(
+                    timers.stream().limit(maxLoads).skip(1),
+                    next -> log.finder().touch(next.position() - RecordLayout.HEADER_BYTES));
+        }
     }
 
     /// Returns the message to append when a delayed message is due: the real message, or a cancellation marker if

@@ -2,6 +2,9 @@
 package io.trijet.broker.transaction;
 
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
@@ -32,8 +35,8 @@ import java.util.Map;
 /// one-way: one that is rejected, or lost in a crash, is resolved by the next check. Checks are limited in number, so a
 /// decision waits instead of being rejected while too many appends are unacknowledged.
 final class EndTransactionHandler implements Feature {
-    /// The maximum number of commit and rollback requests that wait for indexing or for append capacity. Further
-    /// ones are rejected, and resolved by the next transaction check.
+    /// The maximum number of commit and rollback requests that wait for indexing, the disk or append capacity.
+    /// Further ones are rejected, and resolved by the next transaction check.
     static final Tunable MAX_WAITING = new Tunable("EndTransactionHandler.MAX_WAITING", 10_000, 1);
 
     private static final Tunable STEP = new Tunable("EndTransactionHandler.STEP", 50, 1);
@@ -52,6 +55,7 @@ final class EndTransactionHandler implements Feature {
     private final Map<Long, Integer> waitingCounts = new HashMap<>();
     private boolean isPosted;
     private boolean isBusy;
+    private boolean isLoading;
 
     EndTransactionHandler(ShardContext context, Transactions.Parts parts, TransactionLog decisions) {
         maxWaiting = context.tuned(MAX_WAITING);
@@ -150,7 +154,7 @@ final class EndTransactionHandler implements Feature {
 
     private boolean isNextReady() {
         var next = waiting.peekFirst();
-        return next != null && !isBusy && decisions.isReady() && next.halfPosition < pending.position();
+        return next != null && !isBusy && !isLoading && decisions.isReady() && next.halfPosition < pending.position();
     }
 
     private void decide(Decision decision) {
@@ -160,7 +164,32 @@ final class EndTransactionHandler implements Feature {
             decision.exchange.answer(Response.ok());
             return;
         }
-        switch (parts.finder().find(decision.request, decision.exchange.request())) {
+        try {
+            decide(
+                    decision,
+                    CachedReads.attempt(() -> parts.finder().find(decision.request, decision.exchange.request())));
+        } catch (ColdReadException cold) {
+            awaitLoad(decision, cold);
+        }
+    }
+
+    /// Loads the half messages of this decision and of the next ones. All of them wait, so that none overtakes
+    /// another.
+    private void awaitLoad(Decision decision, ColdReadException cold) {
+        var next = waiting.stream()
+                .limit(context.tuned(STEP) - 1L)
+                .filter(later -> pending.undecided(later.halfPosition) != null);
+        var all = cold.including(next, later -> parts.finder().touch(later.request));
+        waiting.addFirst(counted(decision));
+        isLoading = true;
+        all.load(context.lane(), ReadPriority.CLIENT, () -> {
+            isLoading = false;
+            if (decisions.isOpen()) decideSome();
+        });
+    }
+
+    private void decide(Decision decision, Found found) {
+        switch (found) {
             // A corrupt half message may be repaired; a later check then asks the producer again.
             case Found.Rejected(var answer) -> reject(decision.exchange, answer);
             case Found.Message(var bytes) -> {

@@ -3,6 +3,8 @@ package io.trijet.broker.transaction;
 
 import io.trijet.broker.transaction.TransactionLists.Lookup;
 import io.trijet.cluster.activity.NodeEvents;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.TransactionRequest.DecideTransaction;
@@ -16,6 +18,7 @@ import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.transaction.HalfMessages;
 import java.util.Objects;
 import org.slf4j.Logger;
@@ -46,18 +49,21 @@ record TransactionAdministration(
                 DecideTransaction.class, (decide, exchange) -> whenCertain(exchange, () -> decide(decide, exchange)));
     }
 
-    private void whenCertain(Exchange exchange, Runnable step) {
+    private void whenCertain(Exchange exchange, RequestSteps.Step step) {
         var tooEarly = parts.level().rejection(FeatureLevel.ACCOUNTS, "commands for transactions");
         if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
 
         Runnable notLeader = () -> exchange.answer(parts.leadership().notLeader());
-        Runnable guarded = () -> exchange.guard(log.isReady() ? step : notLeader);
+        Runnable guarded =
+                () -> exchange.guard(log.isReady() ? () -> exchange.steps().run(step) : notLeader);
         // A step may append, which replication does not expect during its callback.
         parts.leadership().whenCertain(() -> context.lane().post(guarded), notLeader);
     }
 
-    private void decide(DecideTransaction request, Exchange exchange) {
-        switch (isOpen(request) ? lists.read(request.stage(), request.index()) : new Lookup.Absent()) {
+    private void decide(DecideTransaction request, Exchange exchange) throws ColdReadException {
+        switch (isOpen(request)
+                ? CachedReads.attempt(() -> lists.read(request.stage(), request.index()))
+                : new Lookup.Absent()) {
             case Lookup.Present(var message) -> decide(request, message, exchange);
             case Lookup.Absent _ -> exchange.answer(CHANGED);
             case Lookup.Corrupt _ ->

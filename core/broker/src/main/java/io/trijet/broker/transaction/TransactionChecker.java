@@ -4,6 +4,9 @@ package io.trijet.broker.transaction;
 import io.trijet.broker.group.ClientOutbox;
 import io.trijet.broker.group.ProducerRoster;
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.PushToClient;
 import io.trijet.protocol.message.StoredMessage;
@@ -14,6 +17,7 @@ import io.trijet.shard.transaction.HalfMessages;
 import io.trijet.shard.transaction.PendingTransaction;
 import io.trijet.shard.transaction.PendingTransactions;
 import io.trijet.shard.view.SummedGauges;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -51,6 +55,9 @@ final class TransactionChecker implements Feature {
     private final ClientOutbox outbox;
     private final SummedGauges gauges;
     private final EndTransactionHandler ends;
+    /// The next due transactions of this round, whose half messages are loaded together.
+    private final ArrayDeque<PendingTransaction> due = new ArrayDeque<>();
+
     private Iterator<PendingTransaction> left = Collections.emptyIterator();
     private int readCount;
     private long readBytes;
@@ -76,44 +83,78 @@ final class TransactionChecker implements Feature {
     public void everySecond() {
         boolean isReady = decisions.isReady();
         gauges.set(BrokerMetric.TRANSACTIONS_PENDING, context.number(), isReady ? pending.count() : 0);
-        if (!isReady || left.hasNext()) return;
+        if (!isReady || isInRound()) return;
         left = pending.all().iterator();
         readCount = 0;
         readBytes = 0;
         continueRound();
     }
 
-    private void continueRound() {
-        if (!decisions.isReady()
-                || ends.isOverloaded()
-                || !checkBatch()
-                || readCount >= context.tuned(ROUND_READ)
-                || readBytes >= context.tuned(ROUND_READ_BYTES)) left = Collections.emptyIterator();
-        if (left.hasNext()) context.lane().yieldThen(this::continueRound);
+    private boolean isInRound() {
+        return left.hasNext() || !due.isEmpty();
     }
 
-    /// Checks the next batch of due transactions. Returns false, and sends no checks, if the updated check counts
+    /// Checks the next batch of due transactions. Ends the round, and sends no checks, if the updated check counts
     /// cannot be appended to the log.
-    private boolean checkBatch() {
-        long now = context.clock().nanos();
-        long endCount = (long) readCount + context.tuned(STEP_READ);
-        long endBytes = readBytes + context.tuned(STEP_READ_BYTES);
-        var checks = new ArrayList<Check>();
-        for (int i = 0; i < context.tuned(STEP_LOOKED_AT) && left.hasNext(); i++) {
-            var transaction = pending.undecided(left.next().position());
-            if (transaction == null || transaction.dueNanos() - now > 0) continue;
-            if (ends.hasWaitingDecision(transaction.position())) continue;
-
-            var half = decisions.read(transaction);
-            readCount++;
-            readBytes += half.map(StoredMessage::storedBytes).orElse(0);
-            // Without room the verdict stays pending, and is due again in the next round.
-            if (half.filter(HalfMessages::isVerdict).isPresent())
-                decisions.commit(half.orElseThrow(), AppendListener.NOBODY);
-            else checkOrGiveUp(transaction, half).ifPresent(checks::add);
-            if (readCount >= endCount || readBytes >= endBytes) break;
+    private void continueRound() {
+        if (!decisions.isOpen() || !decisions.isReady() || ends.isOverloaded()) {
+            endRound();
+            return;
         }
-        return sendChecks(checks);
+        if (due.isEmpty()) findDue();
+        var checks = new ArrayList<Check>();
+        var cold = prepareChecks(checks);
+        if (!sendChecks(checks)
+                || readCount >= context.tuned(ROUND_READ)
+                || readBytes >= context.tuned(ROUND_READ_BYTES)) endRound();
+        else if (cold.isPresent()) cold.get().load(context.lane(), ReadPriority.CLIENT, this::continueRound);
+        else if (isInRound()) context.lane().yieldThen(this::continueRound);
+    }
+
+    private void endRound() {
+        left = Collections.emptyIterator();
+        due.clear();
+    }
+
+    private void findDue() {
+        for (int i = 0;
+                i < context.tuned(STEP_LOOKED_AT) && left.hasNext() && due.size() < context.tuned(STEP_READ);
+                i++) ifDue(left.next()).ifPresent(due::add);
+    }
+
+    /// Returns the current state of a transaction if it needs a check now.
+    private Optional<PendingTransaction> ifDue(PendingTransaction listed) {
+        var transaction = pending.undecided(listed.position());
+        if (transaction == null || transaction.dueNanos() - context.clock().nanos() > 0) return Optional.empty();
+        if (ends.hasWaitingDecision(transaction.position())) return Optional.empty();
+        return Optional.of(transaction);
+    }
+
+    /// Adds the checks of the due transactions to `checks`, up to the first cold half message. Returns what must
+    /// then be loaded.
+    private Optional<ColdReadException> prepareChecks(List<Check> checks) {
+        long endBytes = readBytes + context.tuned(STEP_READ_BYTES);
+        try {
+            while (!due.isEmpty() && readBytes < endBytes) {
+                var transaction = ifDue(due.element());
+                if (transaction.isPresent()) prepareCheck(transaction.get()).ifPresent(checks::add);
+                due.remove();
+            }
+            return Optional.empty();
+        } catch (ColdReadException cold) {
+            return Optional.of(
+                    cold.including(due.stream().skip(1), next -> ifDue(next).ifPresent(decisions::touch)));
+        }
+    }
+
+    private Optional<Check> prepareCheck(PendingTransaction transaction) throws ColdReadException {
+        var half = CachedReads.attempt(() -> decisions.read(transaction));
+        readCount++;
+        readBytes += half.map(StoredMessage::storedBytes).orElse(0);
+        if (half.filter(HalfMessages::isVerdict).isEmpty()) return checkOrGiveUp(transaction, half);
+        // Without room the verdict stays pending, and is due again in the next round.
+        decisions.commit(half.orElseThrow(), AppendListener.NOBODY);
+        return Optional.empty();
     }
 
     private Optional<Check> checkOrGiveUp(PendingTransaction transaction, Optional<StoredMessage> half) {

@@ -2,6 +2,8 @@
 package io.trijet.broker.transaction;
 
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Response;
@@ -22,6 +24,8 @@ import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Reads a shard's undecided and given-up transactions, and operators' verdicts on them. It keeps nothing in memory.
 ///
@@ -29,6 +33,7 @@ import java.util.ArrayList;
 record TransactionLists(ShardContext context, Transactions.Parts parts, TransactionLog log) {
     private static final Tunable PAGE = new Tunable("TransactionLists.PAGE", 64, 1);
     private static final int PAGE_BYTES = 256 << 10;
+    private static final int PARALLEL_LOADS = 32;
 
     /// The result of looking up a list entry by its index.
     sealed interface Lookup {
@@ -42,14 +47,17 @@ record TransactionLists(ShardContext context, Transactions.Parts parts, Transact
         record Archived(Response retry) implements Lookup {}
     }
 
-    Response page(TransactionRequest.ListTransactions request) {
+    /// Returns the next page. It ends before a cold message, unless that is its first.
+    Response page(TransactionRequest.ListTransactions request) throws ColdReadException {
         var stage = request.stage();
         var entries = new ArrayList<TransactionPage.Entry>();
         int corruptCount = 0;
         long bytes = 0;
         long index = firstFrom(stage, request.index());
         for (int i = 0; i < context.tuned(PAGE) && bytes < PAGE_BYTES && index < end(stage); i++) {
-            switch (read(stage, index)) {
+            var found = i == 0 ? Optional.of(readFirst(stage, index)) : readIfCached(stage, index);
+            if (found.isEmpty()) break;
+            switch (found.get()) {
                 case Lookup.Present(var message) -> {
                     bytes += message.storedBytes();
                     var entry = entry(stage, index, message);
@@ -66,6 +74,24 @@ record TransactionLists(ShardContext context, Transactions.Parts parts, Transact
             index = firstFrom(stage, index + 1);
         }
         return Response.ok(new TransactionPage(entries, index, index >= end(stage), corruptCount).encode());
+    }
+
+    /// Reads the first entry of a page. If it is cold, the exception covers the following ones too.
+    private Lookup readFirst(Stage stage, long index) throws ColdReadException {
+        try {
+            return CachedReads.attempt(() -> read(stage, index));
+        } catch (ColdReadException cold) {
+            var page = Stream.iterate(index, next -> next < end(stage), next -> firstFrom(stage, next + 1));
+            throw cold.including(page.limit(PARALLEL_LOADS).skip(1), next -> read(stage, next));
+        }
+    }
+
+    private Optional<Lookup> readIfCached(Stage stage, long index) {
+        try {
+            return Optional.of(CachedReads.attempt(() -> read(stage, index)));
+        } catch (ColdReadException _) {
+            return Optional.empty();
+        }
     }
 
     private long firstFrom(Stage stage, long index) {

@@ -75,6 +75,11 @@ final class TransactionLog {
                 .map(bytes -> MessageCodec.decode(bytes, 0));
     }
 
+    /// Reads a half message only so that the caller's attempt learns whether it is cached.
+    void touch(PendingTransaction transaction) {
+        parts.finder().touch(transaction.record());
+    }
+
     /// Commits a transaction by appending the real message, which is delivered once it is below the high watermark.
     /// Returns an error response if there is no room to append, and otherwise null.
     @Nullable

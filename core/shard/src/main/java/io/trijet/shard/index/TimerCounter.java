@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.index;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageProperties;
@@ -22,6 +25,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the `TimerTally` consistent with the timer index.
@@ -33,7 +37,14 @@ public final class TimerCounter {
     private static final Tunable STEP_ENTRIES = new Tunable("TimerCounter.STEP_ENTRIES", 256, 1);
     /// The number of corrupt messages at which counting pauses until they are repaired.
     private static final Tunable MAX_CORRUPT = new Tunable("TimerCounter.MAX_CORRUPT", 1024, 1);
-    /// The time limit of a step, which ends it early if messages are large or not in the page cache.
+    private static final Tunable PARALLEL_LOADS = new Tunable("TimerCounter.PARALLEL_LOADS", 32, 1);
+
+    /// The maximum number of recalled messages that wait to be read. Beyond it, all timers are counted again.
+    private static final Tunable MAX_RECALLED = new Tunable("TimerCounter.MAX_RECALLED", 4096, 1);
+
+    private static final int READ_AHEAD_BYTES = 16 << 10;
+
+    /// The time limit of a step, which ends it early if messages are large.
     private static final long STEP_NANOS = 500_000;
     /// The maximum length of a topic name. Checked because a client can supply any text as a retry's original
     /// topic.
@@ -75,6 +86,13 @@ public final class TimerCounter {
     /// The timers that the scan skipped because their messages are corrupt. They are counted after the repair.
     private final TreeSet<TimerKey> corrupt = new TreeSet<>();
 
+    /// The timers that the scan has passed, and whose messages it has yet to read.
+    private final TreeSet<TimerKey> unread = new TreeSet<>();
+
+    /// The recalled timers that are still in the tally, because their messages are cold.
+    private final TreeSet<TimerKey> recalled = new TreeSet<>();
+
+    private boolean isRepairCheckDue;
     private boolean isStepDue;
 
     public TimerCounter(ShardContext context, Sources sources) {
@@ -94,7 +112,7 @@ public final class TimerCounter {
 
     /// Starts counting the pending timers if a count is needed, or resumes a count that paused at corrupt messages.
     public void everySecond() {
-        if (!corrupt.isEmpty() && sources.log.isOpen()) countRepaired();
+        isRepairCheckDue = !corrupt.isEmpty();
         if (!isStepDue) step();
     }
 
@@ -110,13 +128,25 @@ public final class TimerCounter {
     void done(TimerKey timer, IndexedMessage ending) {
         if (corrupt.remove(timer)) {
             if (cursor == null) complete();
-        } else if (isCounted(timer)) {
-            boolean isRecall = !ending.properties().contains(PropertyNames.REAL_TOPIC);
-            var entry = isRecall ? read(timer) : Optional.of(Entry.of(ending));
-            // If retention has deleted the message, the scan may never have counted it, so recount instead
-            // of subtracting.
-            if (entry.isEmpty() || !isInLog(timer) || !remove(timer, entry.get())) recount();
+        } else if (!unread.remove(timer) && isCounted(timer)) {
+            if (ending.properties().contains(PropertyNames.REAL_TOPIC)) subtract(timer, Optional.of(Entry.of(ending)));
+            else subtractRecalled(timer);
         }
+    }
+
+    private void subtractRecalled(TimerKey timer) {
+        try {
+            subtract(timer, read(timer));
+        } catch (ColdReadException cold) {
+            recalled.add(timer);
+            if (recalled.size() > context.tuned(MAX_RECALLED)) recount();
+            if (!isStepDue) stepAfter(cold);
+        }
+    }
+
+    private void subtract(TimerKey timer, Optional<Entry> entry) {
+        // If retention has deleted the message, the scan may never have counted it, so recount instead of subtracting.
+        if (entry.isEmpty() || !isInLog(timer) || !remove(timer, entry.get())) recount();
     }
 
     private boolean remove(TimerKey timer, Entry entry) {
@@ -145,6 +175,8 @@ public final class TimerCounter {
     private void recount() {
         tally.clear();
         corrupt.clear();
+        unread.clear();
+        recalled.clear();
         if (sources.index.pendingCount() == 0) complete();
         else cursor = new TimerCursor(sources.index);
     }
@@ -156,37 +188,62 @@ public final class TimerCounter {
 
     private void step() {
         isStepDue = false;
-        var from = cursor;
-        if (from == null || !sources.log.isOpen() || !countSome(from)) return;
-        isStepDue = !from.isOver();
-        if (isStepDue) context.lane().yieldThen(this::step);
-        else complete();
-    }
-
-    private void countRepaired() {
-        for (int i = 0; i < context.tuned(STEP_ENTRIES) && !corrupt.isEmpty() && count(corrupt.first()); i++)
-            corrupt.removeFirst();
-        if (cursor == null) complete();
-    }
-
-    /// Counts the next batch of timers. Returns false if too many messages are corrupt.
-    private boolean countSome(TimerCursor from) {
-        long began = context.clock().nanos();
+        if (!sources.log.isOpen()) return;
         try {
-            for (int i = 0; i < context.tuned(STEP_ENTRIES) && !from.isOver(); i++) {
-                if (corrupt.size() >= context.tuned(MAX_CORRUPT)) return false;
-                var timer = from.next();
-                if (timer.isPresent() && !count(timer.get())) corrupt.add(timer.get());
-                if (context.clock().nanos() - began > STEP_NANOS) break;
-            }
-            return true;
+            if (isRepairCheckDue) countRepaired();
+            isStepDue = countSome();
+            if (isStepDue) context.lane().yieldThen(this::step);
+        } catch (ColdReadException cold) {
+            var next = Stream.concat(recalled.stream(), unread.stream()).limit(context.tuned(PARALLEL_LOADS));
+            stepAfter(cold.including(next.skip(1), timer -> sources.finder.touch(recordOf(timer))));
         } catch (IOException e) {
             throw new UncheckedIOException("count of delayed messages", e);
         }
     }
 
+    private void stepAfter(ColdReadException cold) {
+        isStepDue = true;
+        cold.load(context.lane(), ReadPriority.BACKGROUND, READ_AHEAD_BYTES, this::step);
+    }
+
+    private void countRepaired() throws ColdReadException {
+        for (int i = 0; i < context.tuned(STEP_ENTRIES) && !corrupt.isEmpty() && count(corrupt.first()); i++) {
+            corrupt.removeFirst();
+            if (cursor == null) complete();
+        }
+        isRepairCheckDue = false;
+    }
+
+    /// Counts the next batch of timers. Returns false if the count is complete, or too many messages are corrupt.
+    private boolean countSome() throws IOException, ColdReadException {
+        long began = context.clock().nanos();
+        for (int i = 0; i < context.tuned(STEP_ENTRIES) && context.clock().nanos() - began <= STEP_NANOS; i++) {
+            if (!recalled.isEmpty()) {
+                var entry = read(recalled.first());
+                subtract(recalled.removeFirst(), entry);
+            } else if (cursor == null || corrupt.size() >= context.tuned(MAX_CORRUPT)) {
+                return false;
+            } else {
+                countNext(cursor);
+            }
+        }
+        return true;
+    }
+
+    private void countNext(TimerCursor from) throws IOException, ColdReadException {
+        if (!unread.isEmpty()) {
+            if (!count(unread.first())) corrupt.add(unread.first());
+            unread.removeFirst();
+        } else if (from.isOver()) {
+            complete();
+        } else {
+            for (int i = 0; i < context.tuned(PARALLEL_LOADS) && !from.isOver(); i++)
+                CachedReads.attempt(from::next).ifPresent(unread::add);
+        }
+    }
+
     /// Adds one timer to the totals of pending delayed messages. Returns false if its message is corrupt.
-    private boolean count(TimerKey timer) {
+    private boolean count(TimerKey timer) throws ColdReadException {
         if (!isInLog(timer)) return true;
         var found = read(timer);
         found.filter(entry -> !isForDeletedTopic(timer, entry))
@@ -194,9 +251,12 @@ public final class TimerCounter {
         return found.isPresent();
     }
 
-    private Optional<Entry> read(TimerKey timer) {
-        return sources.finder
-                .bytesAt(timer.position() - RecordLayout.HEADER_BYTES, timer.position())
+    private static long recordOf(TimerKey timer) {
+        return timer.position() - RecordLayout.HEADER_BYTES;
+    }
+
+    private Optional<Entry> read(TimerKey timer) throws ColdReadException {
+        return CachedReads.attempt(() -> sources.finder.bytesAt(recordOf(timer), timer.position()))
                 .map(bytes -> MessageCodec.decode(bytes, 0))
                 .map(message ->
                         Entry.of(message.topic(), message.sysFlag(), message.storedBytes(), message.properties()));

@@ -6,16 +6,16 @@ import io.trijet.cluster.retention.ComparedSetting;
 import io.trijet.cluster.retention.DeletionForecasts;
 import io.trijet.cluster.retention.RetentionAgreement;
 import io.trijet.environment.QueryCaller;
-import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.RequestGuard;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.state.Catalog;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.Retention;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
-import java.util.Iterator;
+import java.util.LongSummaryStatistics;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
 /// kept longer than the log lose none. Runs on the shard's lane, a few queues at a time.
 public final class DeletionCount implements DeletionForecasts.Forecast {
     private static final Logger logger = LoggerFactory.getLogger(DeletionCount.class);
-    private static final Tunable QUEUES_PER_STEP = new Tunable("DeletionCount.QUEUES_PER_STEP", 16, 1);
 
     private final ShardContext context;
     private final ClusterRetention cluster;
@@ -70,7 +69,7 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
                                     && longestMillis >= now.keep().toMillis(),
                             messages);
                     if (query.to <= query.from) messages.accept(0L);
-                    else step(query, queues.ranges().keySet().iterator(), 0);
+                    else countAll(query);
                 }));
     }
 
@@ -82,20 +81,17 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
         return Retention.deleteBelow(delayed.widen(limits), log.segments(), false, Long.MAX_VALUE);
     }
 
-    /// Counts the next few queues. If the log is closed or unreadable, no result is delivered, and the caller
+    /// Counts all queues. If the log is closed or unreadable, no result is delivered, and the caller
     /// reports the number as unknown.
-    private void step(Query query, Iterator<QueueKey> left, long before) {
-        if (!log.isOpen()) return;
-        try {
-            long count = before;
-            for (int i = 0; i < context.tuned(QUEUES_PER_STEP) && left.hasNext(); i++)
-                count += count(query, left.next());
-            long counted = count;
-            if (left.hasNext()) context.lane().yieldThen(() -> guard(query.answer, () -> step(query, left, counted)));
-            else query.answer.accept(counted);
-        } catch (IOException e) {
-            logger.warn("messages cannot be counted why={} broker={}", e.getMessage(), context.name());
-        }
+    private void countAll(Query query) {
+        var counts = new LongSummaryStatistics();
+        RequestSteps.inBackground(context, log::isOpen, step -> guard(query.answer, step))
+                .whenUnreadable(
+                        e -> logger.warn("messages cannot be counted why={} broker={}", e.getMessage(), context.name()))
+                .readEach(
+                        queues.ranges().keySet(),
+                        queue -> counts.accept(count(query, queue)),
+                        () -> query.answer.accept(counts.getSum()));
     }
 
     private long count(Query query, QueueKey queue) throws IOException {

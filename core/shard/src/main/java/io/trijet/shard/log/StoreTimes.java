@@ -8,6 +8,7 @@ import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 
 /// Finds the store time of a queue's messages, and messages by store time. Store times do not decrease within a queue
 /// unless a clock was wrong, so a search reads and verifies about twenty messages. After a wrong clock it may return a
@@ -43,24 +44,54 @@ public final class StoreTimes {
         }
     }
 
-    /// Returns the offset of the first message stored at or after `millis`, or the queue's max offset if there is
-    /// none.
-    public long firstFrom(QueueKey queue, long millis) throws IOException {
-        long low = queues.minOffset(queue);
-        long high = queues.maxOffset(queue);
-        while (low < high) {
-            long middle = low + (high - low) / 2;
-            var stored = at(queue, middle);
-            if (stored.isPresent() && stored.getAsLong() >= millis) high = middle;
-            else low = middle + 1;
-        }
-        return low;
+    /// Starts a search for the first message stored at or after `millis`. It finds the queue's max offset if there
+    /// is none.
+    public Search firstFrom(QueueKey queue, long millis) {
+        return new Search(queue, stored -> stored >= millis, 0);
     }
 
-    /// Returns the offset of the last message stored at or before `millis`, or the queue's min offset if there is
-    /// none.
-    public long lastUntil(QueueKey queue, long millis) throws IOException {
-        if (millis == Long.MAX_VALUE) return Math.max(queues.minOffset(queue), queues.maxOffset(queue) - 1);
-        return Math.max(queues.minOffset(queue), firstFrom(queue, millis + 1) - 1);
+    /// Starts a search for the last message stored at or before `millis`. It finds the queue's min offset if there
+    /// is none.
+    public Search lastUntil(QueueKey queue, long millis) {
+        var search = new Search(queue, stored -> stored > millis, 1);
+        if (millis == Long.MAX_VALUE) search.low = search.high;
+        return search;
+    }
+
+    /// A binary search among the messages that a queue had when the search began. After a cold read it continues
+    /// where it stopped, so it needs only one message in the page cache at a time.
+    public final class Search {
+        private final QueueKey queue;
+        private final LongPredicate isLate;
+
+        /// The distance of the result from the first late message.
+        private final int backCount;
+
+        private long low;
+        private long high;
+
+        private Search(QueueKey queue, LongPredicate isLate, int backCount) {
+            this.queue = queue;
+            this.isLate = isLate;
+            this.backCount = backCount;
+            low = queues.minOffset(queue);
+            high = queues.maxOffset(queue);
+        }
+
+        public QueueKey queue() {
+            return queue;
+        }
+
+        /// Completes the search, and returns the offset found, within the queue's current range. Once it has
+        /// returned, further calls read nothing.
+        public long offset() throws IOException {
+            while (low < high) {
+                long middle = low + (high - low) / 2;
+                var stored = at(queue, middle);
+                if (stored.isPresent() && isLate.test(stored.getAsLong())) high = middle;
+                else low = middle + 1;
+            }
+            return Math.clamp(low - backCount, queues.minOffset(queue), queues.maxOffset(queue));
+        }
     }
 }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.storage.Log;
@@ -10,8 +13,11 @@ import io.trijet.storage.index.QueueRange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -31,6 +37,8 @@ public final class TopicMessageSizes {
     private static final Tunable STEP_TOPICS = new Tunable("TopicMessageSizes.STEP_TOPICS", 100, 1);
     /// The number of messages sampled per topic, evenly spread over its stored messages.
     private static final int SAMPLES = 16;
+
+    private record Sample(QueueKey queue, long queueOffset) {}
 
     private final ShardContext context;
     private final Log log;
@@ -82,7 +90,12 @@ public final class TopicMessageSizes {
                 return;
             }
             var topic = left.firstKey().topic();
-            sampleTopic(topic, QueueKey.ofTopic(left, topic));
+            try {
+                sampleTopic(topic, QueueKey.ofTopic(left, topic));
+            } catch (ColdReadException cold) {
+                cold.load(context.lane(), ReadPriority.BACKGROUND, this::step);
+                return;
+            }
             left = left.tailMap(new QueueKey(topic + '\0', Integer.MIN_VALUE));
         }
         context.after(PAUSE_NANOS, this::step);
@@ -95,23 +108,31 @@ public final class TopicMessageSizes {
         found = new HashMap<>();
     }
 
-    private void sampleTopic(String topic, SortedMap<QueueKey, QueueRange> ranges) {
+    private void sampleTopic(String topic, SortedMap<QueueKey, QueueRange> ranges) throws ColdReadException {
+        var sizes = new IntSummaryStatistics();
+        try {
+            CachedReads.attemptEach(
+                    samples(ranges),
+                    sample -> queues.get(sample.queue, sample.queueOffset)
+                            .ifPresent(entry -> sizes.accept(entry.size())));
+        } catch (IOException e) {
+            throw new UncheckedIOException("sizes of messages in topic " + topic, e);
+        }
+        if (sizes.getCount() > 0) found.put(topic, (int) sizes.getAverage());
+    }
+
+    private static List<Sample> samples(SortedMap<QueueKey, QueueRange> ranges) {
         long count =
                 ranges.values().stream().mapToLong(TopicMessageSizes::count).sum();
-        long bytes = 0;
-        int sampled = 0;
-        int sample = 0;
+        var samples = new ArrayList<Sample>();
         long before = 0;
         for (var queue : ranges.entrySet()) {
             long end = before + count(queue.getValue());
-            for (; sample < SAMPLES && sampleIndex(sample, count) < end; sample++) {
-                int size = size(queue.getKey(), queue.getValue().minOffset() + sampleIndex(sample, count) - before);
-                bytes += size;
-                if (size > 0) sampled++;
-            }
+            for (int i = samples.size(); i < SAMPLES && sampleIndex(i, count) < end; i++)
+                samples.add(new Sample(queue.getKey(), queue.getValue().minOffset() + sampleIndex(i, count) - before));
             before = end;
         }
-        if (sampled > 0) found.put(topic, (int) (bytes / sampled));
+        return samples;
     }
 
     private static long count(QueueRange range) {
@@ -121,14 +142,5 @@ public final class TopicMessageSizes {
     /// Returns the index of the message, out of `count`, to read for this sample.
     private static long sampleIndex(int sample, long count) {
         return count * (2 * sample + 1) / (2 * SAMPLES);
-    }
-
-    /// Returns the message's size, or 0 if it has been deleted.
-    private int size(QueueKey queue, long queueOffset) {
-        try {
-            return queues.get(queue, queueOffset).map(entry -> entry.size()).orElse(0);
-        } catch (IOException e) {
-            throw new UncheckedIOException("sizes of messages in queue " + queue, e);
-        }
     }
 }

@@ -20,6 +20,7 @@ import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.ArchivedRecordException;
 import io.trijet.storage.record.CorruptRecordException;
+import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
@@ -172,6 +173,22 @@ public final class MessageFinder {
             logger.error("corrupt bytes are not served: position={} why={}", position, e.getMessage());
             return Optional.empty();
         }
+    }
+
+    /// Reads the record at `record` only so that the caller's attempt learns whether it is cached.
+    public void touch(long record) {
+        if (!log.holds(record)) return;
+        try {
+            log.read(record, record + RecordLayout.HEADER_BYTES, Integer.BYTES).close();
+        } catch (CorruptRecordException _) {
+            // The read that needs the record reports the damage.
+        }
+    }
+
+    /// Makes the reads of `find`, without its permission check, so that the caller's attempt learns whether they
+    /// are cached.
+    public void touch(Request.OfMessage request) {
+        var _ = bytesOf(request.physicalOffset());
     }
 
     /// Returns the store time of a queue's message in milliseconds, or 0 if the message is unavailable.

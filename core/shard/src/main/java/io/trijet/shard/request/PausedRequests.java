@@ -2,11 +2,14 @@
 package io.trijet.shard.request;
 
 import io.trijet.cluster.BrokerMetric;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.storage.Log;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
@@ -17,11 +20,15 @@ import java.util.function.BooleanSupplier;
 public final class PausedRequests {
     public static final Tunable MAX_COUNT = new Tunable("PausedRequests.MAX_COUNT", 10_000, 64);
 
+    /// The size of partial results that is accepted even if other requests have exhausted the memory budget.
+    private static final long GUARANTEED_BYTES = 2 << 20;
+
     private final ShardContext context;
     private final Log log;
     private final ShardLeadership leadership;
     private final BooleanSupplier isServing;
     private final RequestMemory memory;
+    private final MemoryAccount results;
     private int count;
 
     public PausedRequests(ShardContext context, Log log, ShardLeadership leadership, BooleanSupplier isServing) {
@@ -30,6 +37,7 @@ public final class PausedRequests {
         this.leadership = leadership;
         this.isServing = isServing;
         memory = new RequestMemory(context.memory());
+        results = context.memory().open(MemoryShare.REQUESTS);
     }
 
     RequestSteps stepsOf(Exchange exchange) {
@@ -39,32 +47,51 @@ public final class PausedRequests {
     /// Returns the steps of a query from within this node, which needs only an open log. They run on `guard`, and
     /// `whenRejected` runs if the query cannot wait or continue.
     public RequestSteps stepsOfQuery(Executor guard, Runnable whenRejected) {
+        var slot = new Slot();
         return new RequestSteps(context, new RequestSteps.Owner() {
             @Override
-            public boolean pause() {
-                if (tryAdd()) return true;
+            public boolean pause(long retainedBytes) {
+                if (slot.acquire(retainedBytes).isEmpty()) return true;
                 whenRejected.run();
                 return false;
             }
 
             @Override
             public void resume(Runnable next) {
-                count--;
+                slot.release();
                 if (log.isOpen()) guard.execute(next);
                 else whenRejected.run();
             }
         });
     }
 
-    private boolean tryAdd() {
-        boolean hasRoom = count < context.tuned(MAX_COUNT);
-        if (hasRoom) count++;
-        else context.meter().add(BrokerMetric.REQUESTS_BUSY, 1);
-        return hasRoom;
+    /// The capacity that one request occupies during a wait.
+    private final class Slot {
+        private long heldBytes;
+
+        /// Returns the error message if the request may not wait.
+        Optional<String> acquire(long bytes) {
+            if (count >= context.tuned(MAX_COUNT)) {
+                context.meter().add(BrokerMetric.REQUESTS_BUSY, 1);
+                return Optional.of(count + " requests are waiting for the disk; try again");
+            }
+            if (bytes > 0 && results.heldBytes() + bytes > GUARANTEED_BYTES && !results.hasRoom(bytes))
+                return Optional.of(results.reject());
+            count++;
+            heldBytes = bytes;
+            results.reserve(bytes);
+            return Optional.empty();
+        }
+
+        void release() {
+            count--;
+            results.release(heldBytes);
+        }
     }
 
     private final class ClientRequest implements RequestSteps.Owner {
         private final Exchange exchange;
+        private final Slot slot = new Slot();
         private final long term = leadership.term();
         private final boolean wasLeader = leadership.isHere();
 
@@ -73,16 +100,16 @@ public final class PausedRequests {
         }
 
         @Override
-        public boolean pause() {
+        public boolean pause(long retainedBytes) {
             if (!exchange.isHeld() && !memory.admits(exchange.request())) rejectAsBusy(memory.reject());
-            else if (!tryAdd()) rejectAsBusy(count + " requests are waiting for the disk; try again");
-            else exchange.holdIn(memory);
+            else slot.acquire(retainedBytes).ifPresent(this::rejectAsBusy);
+            exchange.holdIn(memory);
             return !exchange.isAnswered();
         }
 
         @Override
         public void resume(Runnable next) {
-            count--;
+            slot.release();
             if (exchange.isAnswered()) return;
             if (!log.isOpen()) exchange.abandon("the node is shutting down");
             else if (isServing.getAsBoolean() && leadership.term() == term && leadership.isHere() == wasLeader)

@@ -12,7 +12,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// Runs the steps of one request that reads stored data, so that the lane never waits for the disk.
 ///
@@ -34,8 +37,9 @@ public final class RequestSteps {
 
     /// The request that the steps belong to.
     public interface Owner {
-        /// Called before the request waits. Returns false if it may not wait, and was rejected.
-        boolean pause();
+        /// Called before the request waits while it keeps `retainedBytes` of results. Returns false if it may
+        /// not wait, and was rejected.
+        boolean pause(long retainedBytes);
 
         /// Ends the wait. Runs `next` under the request's `RequestGuard`, or ends the request if it cannot
         /// continue.
@@ -49,10 +53,34 @@ public final class RequestSteps {
     };
     private ReadPriority priority = ReadPriority.CLIENT;
     private long readAheadBytes;
+    private LongSupplier retainedBytes = () -> 0;
 
     public RequestSteps(ShardContext context, Owner owner) {
         this.context = context;
         this.owner = owner;
+    }
+
+    /// Returns the steps of work for which no client waits. Later steps run on `guard`, for as long as `isOpen`
+    /// holds.
+    public static RequestSteps inBackground(ShardContext context, BooleanSupplier isOpen, Executor guard) {
+        var owner = new Owner() {
+            @Override
+            public boolean pause(long retainedBytes) {
+                return true;
+            }
+
+            @Override
+            public void resume(Runnable next) {
+                if (isOpen.getAsBoolean()) guard.execute(next);
+            }
+        };
+        return new RequestSteps(context, owner).readAhead(ReadPriority.BACKGROUND, 0);
+    }
+
+    /// Declares the heap size of the partial results, which is charged to the memory budget during each wait.
+    public RequestSteps retaining(LongSupplier bytes) {
+        retainedBytes = bytes;
+        return this;
     }
 
     /// Sets the listener that ends the request after an I/O error. Without one, the error stops the node.
@@ -73,20 +101,29 @@ public final class RequestSteps {
         try {
             step.run();
         } catch (ColdReadException cold) {
-            if (owner.pause()) cold.load(context.lane(), priority, readAheadBytes, resuming(step));
+            load(cold, step);
         } catch (IOException e) {
             whenUnreadable.accept(e);
         }
     }
 
+    /// Runs `step` once the data is loaded.
+    public void load(ColdReadException cold, Step step) {
+        if (pause()) cold.load(context.lane(), priority, readAheadBytes, resuming(step));
+    }
+
     /// Runs `step` after the lane's other work.
     public void yieldThen(Step step) {
-        if (owner.pause()) context.lane().yieldThen(resuming(step));
+        if (pause()) context.lane().yieldThen(resuming(step));
     }
 
     /// Runs `step` after a delay.
     public void after(long nanos, Step step) {
-        if (owner.pause()) context.after(nanos, resuming(step));
+        if (pause()) context.after(nanos, resuming(step));
+    }
+
+    private boolean pause() {
+        return owner.pause(retainedBytes.getAsLong());
     }
 
     private Runnable resuming(Step step) {
@@ -101,7 +138,11 @@ public final class RequestSteps {
     /// Attempts `read` for each item until it has succeeded once, and then runs `then`. Items complete in any
     /// order, because cold ones are loaded in parallel. Many items take several tasks.
     public <T> void readEach(Iterable<T> items, CachedReads.ItemRead<T, IOException> read, Step then) {
-        var unread = items.iterator();
+        readEach(items.iterator(), read, then);
+    }
+
+    /// Reads items that are created only when their turn comes.
+    public <T> void readEach(Iterator<T> unread, CachedReads.ItemRead<T, IOException> read, Step then) {
         var repeated = new ArrayDeque<T>();
         run(new Step() {
             @Override
