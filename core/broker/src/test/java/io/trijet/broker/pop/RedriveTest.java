@@ -99,6 +99,18 @@ final class RedriveTest {
         assertThat(pull(RETRIES)).hasSize(1);
     }
 
+    @Test
+    void an_earlier_copy_is_found_on_a_cold_disk() {
+        deadLetter("T", "a");
+        var letter = pull("%DLQ%g").getFirst();
+        redrive(letter);
+        world.settle();
+        var cache = world.leader().machine().disk().pageCache();
+        cache.coldReadTakes(ConsumerWorld.MILLI);
+        cache.evictAll();
+        assertThat(redrive(letter, letter.physicalOffset())).isEqualTo(ResponseCode.ILLEGAL_OPERATION);
+    }
+
     private void redriveAll() {
         pull("%DLQ%g").forEach(this::redrive);
     }

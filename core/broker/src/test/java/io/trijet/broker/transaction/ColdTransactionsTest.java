@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.transaction;
+
+import static io.trijet.broker.ConsumerWorld.MILLI;
+import static io.trijet.broker.ConsumerWorld.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.broker.ClientLine;
+import io.trijet.broker.ConsumerWorld;
+import io.trijet.broker.timer.SmallLog;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.TransactionLimits;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.TransactionRequest.DecideTransaction;
+import io.trijet.protocol.TransactionRequest.ListTransactions;
+import io.trijet.protocol.TransactionRequest.Stage;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.body.TransactionPage;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.message.MessageSysFlag;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.world.SimulatedPageCache;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// Half messages that are not in the page cache. The simulated disk fails a test in which a lane waits for it.
+final class ColdTransactionsTest {
+    private final ConsumerWorld world = ConsumerWorld.configured(
+            ReplicationMode.SINGLE,
+            1,
+            settings -> settings.with(new TransactionLimits(Duration.ofSeconds(30), Duration.ofSeconds(30), 5)));
+    private final ConsumerWorld.Node node = world.leader();
+    private final ClientLine producer = world.connect();
+    private final SimulatedPageCache cache = node.machine.disk().pageCache();
+    private final List<String> bodies =
+            IntStream.range(0, 40).mapToObj(i -> i + "x".repeat(2000)).toList();
+    private final List<Frame> halves = new ArrayList<>();
+
+    ColdTransactionsTest() {
+        for (var body : bodies) halves.add(world.send("orders", 0, body, TransactionTest.half("k" + halves.size())));
+        world.ask(
+                node,
+                producer,
+                RequestCode.HEART_BEAT,
+                Fields.NONE,
+                new Heartbeat("p1", List.of("payers"), List.of(), 0, false).encode());
+        world.settle();
+        cache.coldReadTakes(10 * MILLI);
+        cache.evictAll();
+    }
+
+    private void decide(Frame half, int outcome) {
+        world.post(node, producer, RequestCode.END_TRANSACTION, TransactionTest.end(half, outcome));
+    }
+
+    private List<String> delivered() {
+        world.settle();
+        return SmallLog.oldest(world, "orders").stream()
+                .map(ConsumerWorld::text)
+                .toList();
+    }
+
+    @Test
+    void decisions_are_loaded_in_parallel_and_the_first_one_wins() {
+        for (var half : halves.subList(0, 30)) decide(half, MessageSysFlag.TRANSACTION_COMMIT);
+        for (var half : halves) decide(half, MessageSysFlag.TRANSACTION_ROLLBACK);
+        world.world.runUntil(() -> node.count(BrokerMetric.TRANSACTIONS_COMMITTED) > 1, SECOND);
+        assertThat(cache.loadCount()).isGreaterThanOrEqualTo(30);
+        assertThat(delivered()).isEqualTo(bodies.subList(0, 30));
+    }
+
+    @Test
+    void each_transaction_is_checked_once_although_a_round_takes_seconds() {
+        cache.coldReadTakes(SECOND / 2);
+        world.world.runUntil(() -> !TransactionTest.checks(producer).isEmpty(), 40 * SECOND);
+        assertThat(cache.loadCount()).isGreaterThanOrEqualTo(20);
+        world.world.runFor(15 * SECOND);
+        assertThat(TransactionTest.checks(producer))
+                .map(check -> ConsumerWorld.bodies(check).getFirst())
+                .isEqualTo(bodies);
+    }
+
+    private TransactionPage page(long index) {
+        var fields = new ListTransactions(Optional.empty(), Stage.UNDECIDED, index).fields();
+        return TransactionPage.fromJson(Json.read(
+                world.ask(node, producer, RequestCode.LIST_TRANSACTIONS, fields).body()));
+    }
+
+    @Test
+    void an_operator_lists_all_transactions_and_commits_one() {
+        var pages = new ArrayList<>(List.of(page(0)));
+        while (!pages.getLast().isLast()) pages.add(page(pages.getLast().next()));
+        assertThat(pages)
+                .flatMap(TransactionPage::entries)
+                .hasSameSizeAs(bodies)
+                .doesNotHaveDuplicates();
+        cache.evictAll();
+        long index = pages.getFirst().entries().getFirst().index();
+        world.ask(
+                node,
+                producer,
+                RequestCode.DECIDE_TRANSACTION,
+                new DecideTransaction("orders", "k0", Stage.UNDECIDED, index, true, 0).fields());
+        world.world.runFor(40 * SECOND);
+        assertThat(delivered()).containsExactly(bodies.getFirst());
+    }
+}
