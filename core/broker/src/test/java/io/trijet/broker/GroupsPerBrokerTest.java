@@ -179,4 +179,33 @@ class GroupsPerBrokerTest {
 
         assertThat(cluster.node(0).shard().subscriptionGroups()).isEmpty();
     }
+
+    @Test
+    void deleting_the_last_config_or_none_spares_the_offsets_on_the_first_broker_name() {
+        delete("broker-a", false);
+        delete("broker-c", false);
+        delete("broker-b", true);
+        assertThat(listedOn("broker-b")).isEmpty();
+        delete("broker-c", true);
+        for (var broker : BROKERS) update(broker, true);
+        assertThat(BROKERS.stream().map(this::committed))
+                .containsExactly(ResponseCode.SUCCESS, ResponseCode.QUERY_NOT_FOUND, ResponseCode.QUERY_NOT_FOUND);
+    }
+
+    /// `trijet apply` relies on this when it finds nothing to change.
+    @Test
+    void an_empty_list_of_topics_is_confirmed_only_if_earlier_changes_are_committed() {
+        var none = TestClient.bytes("{\"topicConfigList\":[]}");
+        var client = new TestClient(cluster, cluster.node(0), 0);
+        assertThat(client.ask(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, Fields.NONE, none)
+                        .code())
+                .isZero();
+        cluster.node(1).cutPower();
+        cluster.node(2).cutPower();
+        client.send(RequestCode.DELETE_SUBSCRIPTIONGROUP, Fields.of("groupName", "g"));
+        int asked = client.send(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, Fields.NONE, none, 0);
+        cluster.pass(Duration.ofSeconds(5));
+        assertThat(client.isAnswered(asked) && client.answer(asked).code() == ResponseCode.SUCCESS)
+                .isFalse();
+    }
 }

@@ -11,7 +11,10 @@ import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.QueueCounts;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
@@ -275,5 +278,79 @@ final class NewShardsTest {
                                 .ask(RequestCode.GET_SUBSCRIPTIONGROUP_CONFIG, Fields.of("group", "g")))
                         .map(answer -> Json.readObject(answer.body()).integer("retryMaxTimes", 0)))
                 .containsExactly(5, 6, 7, 5);
+    }
+
+    /// Adds the broker name, and runs `task` while one node has yet to open it.
+    private void whileComing(Runnable task) {
+        cluster.node(2).opensNewShards = false;
+        restart(2);
+        assertThat(rejection(NEW)).isEmpty();
+        cluster.pass(Duration.ofSeconds(2));
+        task.run();
+        assertThat(has(0, Stage.COMING)).isTrue();
+        cluster.node(2).openNewShards();
+        cluster.until(() -> has(0, Stage.READABLE));
+    }
+
+    private Frame ask(int shard, int code, Fields fields, String body) {
+        var answer = new TestClient(cluster, cluster.node(0), shard).ask(code, fields, TestClient.bytes(body));
+        assertThat(answer.code()).as(answer.remark()).isZero();
+        return answer;
+    }
+
+    private void createPausedGroup() {
+        for (int shard = 0; shard < 3; shard++)
+            ask(
+                    shard,
+                    RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
+                    Fields.NONE,
+                    "{\"groupName\":\"g\",\"consumeEnable\":false,\"retryMaxTimes\":" + shard + "}");
+    }
+
+    /// Sends the request into which a follower turns a consumer's heartbeat.
+    private void autoCreateGroup() {
+        ask(
+                0,
+                RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST,
+                Fields.of("trijetIfMissing", "true"),
+                "{\"groupConfigList\":[{\"groupName\":\"g\"}]}");
+    }
+
+    private boolean mayConsume(int shard) {
+        var answer = ask(shard, RequestCode.GET_SUBSCRIPTIONGROUP_CONFIG, Fields.of("group", "g"), "");
+        return GroupConfig.fromJson(Json.read(answer.body())).consumeEnabled();
+    }
+
+    @Test
+    void a_paused_group_is_paused_on_it_despite_a_heartbeat() {
+        createPausedGroup();
+        whileComing(this::autoCreateGroup);
+        assertThat(mayConsume(3)).isFalse();
+    }
+
+    @Test
+    void a_paused_group_stays_paused_on_a_broker_name_that_lacks_it() {
+        createPausedGroup();
+        ask(1, RequestCode.DELETE_SUBSCRIPTIONGROUP, Fields.of("groupName", "g"), "");
+        assertThat(mayConsume(1)).as("before the next heartbeat").isFalse();
+        autoCreateGroup();
+        assertThat(mayConsume(1)).isFalse();
+    }
+
+    @Test
+    void a_topic_or_group_that_is_deleted_on_each_open_broker_name_does_not_come_back_with_it() {
+        autoCreateGroup();
+        whileComing(() -> {
+            for (int shard = 0; shard < 3; shard++) {
+                ask(shard, RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", "plain"), "");
+                ask(shard, RequestCode.DELETE_SUBSCRIPTIONGROUP, Fields.of("groupName", "g"), "");
+            }
+        });
+        assertThat(HeapBytes.text(ask(3, RequestCode.GET_ALL_TOPIC_CONFIG, Fields.NONE, "")
+                        .body()))
+                .doesNotContain("plain");
+        assertThat(HeapBytes.text(ask(3, RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, Fields.NONE, "")
+                        .body()))
+                .doesNotContain("\"g\"");
     }
 }

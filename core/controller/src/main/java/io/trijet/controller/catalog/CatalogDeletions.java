@@ -70,14 +70,15 @@ public final class CatalogDeletions implements Feature {
                 topic -> new StateChange.TopicsPut(List.of(topic)));
     }
 
-    /// Returns the records that delete the consumer group on the shards in `scope`.
+    /// Returns the records that delete the consumer group on the shards in `scope`. Only a deletion record can
+    /// remove the last config, and it must spare the first shard's offsets unless that shard is in scope.
     public static List<StateChange> ofGroup(
             Catalog catalog, List<String> brokers, StateChange.GroupDeleted deletion, BrokerScope scope) {
         return changes(
                 brokers,
                 catalog.groupOnEach(brokers, deletion.group()),
                 scope,
-                deletion,
+                scope.contains(brokers.getFirst()) ? deletion : new StateChange.GroupDeleted(deletion.group(), false),
                 group -> new StateChange.GroupsPut(List.of(group)));
     }
 
@@ -87,11 +88,12 @@ public final class CatalogDeletions implements Feature {
             BrokerScope scope,
             StateChange deletion,
             Function<C, StateChange> put) {
+        var first = brokers.getFirst();
+        if (each.isEmpty() && !scope.contains(first)) return List.of();
         var others = new TreeMap<>(each);
         others.keySet().removeAll(scope.names());
         var left = PerBroker.join(brokers, others);
         if (scope.isAll() || left.isEmpty()) return List.of(deletion);
-        var first = brokers.getFirst();
         if (!scope.contains(first)) return List.of(put.apply(left.get()));
         var marked = new PerBroker<>(each.firstEntry().getValue(), each, Optional.of(first));
         return List.of(put.apply(marked.stored()), deletion, put.apply(left.get()));

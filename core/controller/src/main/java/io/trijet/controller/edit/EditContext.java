@@ -2,7 +2,9 @@
 package io.trijet.controller.edit;
 
 import io.trijet.cluster.config.NodeConfig;
+import io.trijet.protocol.edit.BrokerSelection;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.state.BrokerScope;
 import io.trijet.shard.state.BrokerState;
 import java.util.List;
 
@@ -22,6 +24,15 @@ record EditContext(NodeConfig config, BrokerState state, FeatureLevel level, Pur
     /// Returns the shards to which edits apply. An operator's edits exclude shards that are still being added.
     List<String> brokers() {
         return isValidated() ? config.added().openAfter(state.nodes(config.clusterId())) : config.shards();
+    }
+
+    /// Returns the shards whose config a deletion removes. They include those that are still being added, which get
+    /// only the topics and groups that all other shards have.
+    BrokerScope deletionScope(BrokerSelection selection) {
+        var open = brokers();
+        var selected = BrokerScope.ofDeletion(selection, open);
+        var names = config.shards().stream().filter(shard -> selected.contains(shard) || !open.contains(shard));
+        return new BrokerScope(names.toList(), selected.isAll());
     }
 
     boolean isValidated() {

@@ -46,15 +46,21 @@ public final class EditPlanner {
     /// Returns the records that create topics or groups for a send or a heartbeat; none if they all exist.
     public static List<StateChange> autoCreate(
             NodeConfig config, BrokerState state, FeatureLevel level, List<? extends NamedConfig<?>> wanted) {
-        var edits = wanted.stream()
-                .map(each -> wholeConfig(each, Edit.Mode.CREATE_IF_MISSING, BrokerSelection.ALL))
-                .toList();
+        var edits = wanted.stream().map(EditPlanner::creation).toList();
         var context = new EditContext(config, state, level, EditContext.Purpose.AUTO_CREATE);
         return switch (plan(context, edits, ExpectedState.ANY)) {
             case EditPlan.Accepted plan -> plan.records();
             case EditPlan.Rejected(var rejection) ->
                 throw new IllegalStateException("automatic creation was rejected: " + rejection);
         };
+    }
+
+    /// Returns the edit of an automatic creation. A group that another shard has gets the settings from there, so
+    /// that it stays paused or ordered.
+    private static Edit creation(NamedConfig<?> config) {
+        return config instanceof GroupConfig group
+                ? new Edit.PutGroup(group, ConfigPatch.NONE, Edit.Mode.CREATE_IF_MISSING, BrokerSelection.ALL)
+                : wholeConfig(config, Edit.Mode.CREATE_IF_MISSING, BrokerSelection.ALL);
     }
 
     /// Returns an edit that sets every field of the config, as RocketMQ's update requests do.

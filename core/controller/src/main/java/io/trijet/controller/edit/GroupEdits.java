@@ -14,7 +14,6 @@ import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.shard.state.BrokerScope;
 import io.trijet.shard.state.PerBroker;
 import io.trijet.shard.state.StateChange;
 import java.util.ArrayList;
@@ -78,7 +77,7 @@ record GroupEdits(EditContext context, PlanDraft draft) implements ConfigMerge.R
         var before = draft.catalog().groupOnEach(context.brokers(), edit.name());
         draft.describe(new Difference.OfGroup(edit.name(), before, edit.applyTo(before, context.brokers())));
         var deletion = new StateChange.GroupDeleted(edit.name(), edit.cleanOffsets());
-        var scope = BrokerScope.ofDeletion(edit.brokers(), context.brokers());
+        var scope = context.deletionScope(edit.brokers());
         draft.append(CatalogDeletions.ofGroup(draft.catalog(), context.config().shards(), deletion, scope), deletion);
     }
 

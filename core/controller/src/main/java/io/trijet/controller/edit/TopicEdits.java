@@ -11,7 +11,6 @@ import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.shard.state.BrokerScope;
 import io.trijet.shard.state.PerBroker;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.topic.BrokerTopics;
@@ -70,7 +69,7 @@ final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
         if (topics.isSystem(name)) return Optional.of(Rejections.invalid("topic " + name + " is a system topic"));
         var before = draft.catalog().topicOnEach(context.brokers(), name);
         draft.describe(new Difference.OfTopic(name, before, edit.applyTo(before, context.brokers())));
-        var scope = BrokerScope.ofDeletion(edit.brokers(), context.brokers());
+        var scope = context.deletionScope(edit.brokers());
         var records = CatalogDeletions.ofTopic(draft.catalog(), config.shards(), name, scope);
         if (before.isEmpty()) draft.appendWithoutEvent(new FifoQueues(config, draft.state()).guarded(records));
         else append(records, new StateChange.TopicsDeleted(List.of(name)));

@@ -81,7 +81,10 @@ public final class SubscriptionGroups {
 
     private @Nullable GroupConfig find(String group, Catalog where) {
         var known = where.group(group);
-        return known == null && isImplied(group) ? GroupConfig.named(group) : known;
+        if (known != null || !isImplied(group)) return known;
+        // Until a heartbeat creates the group here, it has the settings that it will then get.
+        var elsewhere = where.whole().group(group);
+        return elsewhere == null ? GroupConfig.named(group) : elsewhere;
     }
 
     /// Returns whether a group may consume although it has not been created. Its name must be within the length
@@ -147,13 +150,10 @@ public final class SubscriptionGroups {
         return missing.isEmpty() || NewGroupRule.mayCreate(config, catalog.get(), missing.size()) ? missing : List.of();
     }
 
-    /// Returns whether to create the group as ordered. A group that is already in use keeps its mode, because
-    /// switching to ordered consumption would redeliver acknowledged messages. That includes a group with offsets
-    /// but no config, as earlier versions allowed.
+    /// Returns whether to create a new group as ordered. A group with offsets but no config, as earlier versions
+    /// allowed, stays unordered, because switching to ordered consumption would redeliver acknowledged messages.
     private boolean isOrdered(GroupConfig wanted) {
-        var name = wanted.name();
-        if (isKnown(name)) return config(name).orderly();
-        return wanted.orderly() && machine.state().offsetsOf(name).isEmpty();
+        return wanted.orderly() && machine.state().offsetsOf(wanted.name()).isEmpty();
     }
 
     /// Returns an error, and counts the rejection, if the replicas lack the memory for these records; otherwise

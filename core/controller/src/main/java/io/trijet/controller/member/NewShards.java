@@ -129,7 +129,7 @@ public final class NewShards implements Feature {
         boolean isEverywhere = next.size() == shards.size() - coming.size();
         if (mayExtend && isEverywhere)
             for (var shard : coming) next.put(shard, next.firstEntry().getValue());
-        return next.keySet().equals(each.keySet()) ? Optional.empty() : PerBroker.join(shards, next);
+        return next.equals(each) ? Optional.empty() : PerBroker.join(shards, next);
     }
 
     private void change(NodeList next) {
