@@ -13,6 +13,7 @@ import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.StorageConfig;
+import io.trijet.world.LinkQuality;
 import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;
 import io.trijet.world.World;
@@ -275,5 +276,25 @@ class ClusterFormingTest {
         machine.node = new SimulatedNode(world, network, machine.id);
 
         assertThatThrownBy(() -> machine.forming(machine.node.start())).hasMessageContaining("run 'trijet format'");
+    }
+
+    @Test
+    void a_response_that_arrives_after_its_connection_broke_still_counts() {
+        formatted(2);
+        machines.forEach(Machine::start);
+        assertThat(comesTrue(() -> machines.stream().allMatch(Machine::votes))).isTrue();
+        var formed = machines.getFirst();
+        var replaced = machines.getLast();
+        replaced.replaceDisk();
+        network.quality(formed.id, replaced.id, LinkQuality.PERFECT.withDelay(SECOND, 0));
+        replaced.start();
+        world.runFor(SECOND / 10);
+        // The response is in flight, and the cut in the other direction prevents a new connection.
+        network.cutOneWay(replaced.id, formed.id);
+        network.breakConnection(replaced.id, formed.id);
+        assertThat(replaced.isDecided).isFalse();
+        assertThat(comesTrue(() -> replaced.isDecided)).isTrue();
+        assertThat(replaced.initial()).isEqualTo(formed.initial());
+        assertThat(replaced.votes()).isFalse();
     }
 }
