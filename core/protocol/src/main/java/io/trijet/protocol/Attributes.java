@@ -3,11 +3,9 @@ package io.trijet.protocol;
 
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.text.Units;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /// Validates the attributes of topics and consumer groups: accepts the RocketMQ attributes that Trijet supports, and
 /// `reserve.size`. Pure.
@@ -64,18 +62,6 @@ public final class Attributes {
     private Attributes(Map<String, String> known, Map<String, String> advice) {
         this.known = known;
         this.advice = advice;
-    }
-
-    /// Returns the attributes after applying `change`. A name with the prefix `+` or no prefix is set; one with `-`
-    /// is removed.
-    public static SortedMap<String, String> changed(
-            SortedMap<String, String> before, SortedMap<String, String> change) {
-        var after = new TreeMap<>(before);
-        change.forEach((name, value) -> {
-            if (name.startsWith("-")) after.remove(name.substring(1));
-            else after.put(name.startsWith("+") ? name.substring(1) : name, value);
-        });
-        return Collections.unmodifiableSortedMap(after);
     }
 
     /// Parses a value of `reserve.size` into bytes. Returns empty if it is malformed or -1.

@@ -67,8 +67,10 @@ public record Plan(
     /// Returns warnings about messages that the changes delete or reorder. Queries the cluster, and changes
     /// nothing.
     public List<String> warnings(Admins admins) throws Failure {
-        return Stream.concat(settings.warnings().stream(), TopicWarnings.of(preview(), admins.cluster()).stream())
-                .toList();
+        var warnings = new ArrayList<>(settings.warnings());
+        warnings.addAll(TopicWarnings.of(preview(), admins.cluster()));
+        warnings.addAll(GroupWarnings.ofDeletion(groups.deletions(), admins.cluster()));
+        return warnings;
     }
 
     private Stream<Change> all() {

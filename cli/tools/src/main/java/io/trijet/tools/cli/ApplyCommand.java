@@ -2,6 +2,7 @@
 package io.trijet.tools.cli;
 
 import io.trijet.protocol.access.Credentials;
+import io.trijet.tools.apply.Admins;
 import io.trijet.tools.apply.Change;
 import io.trijet.tools.apply.ClusterFacts;
 import io.trijet.tools.apply.ClusterFiles;
@@ -16,6 +17,7 @@ import io.trijet.tools.wire.OwnCredentials;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -68,12 +70,21 @@ public final class ApplyCommand implements Callable<Integer> {
         var present = PresentState.read(admins, wanted.sections());
         var self = OwnCredentials.known().map(Credentials::user).orElse("");
         var plan = Plan.of(wanted, present, prunes, self);
+        var warnings = new ArrayList<String>();
+        if (plan.changes().isEmpty()) {
+            // Reads include uncommitted changes, such as those of a failed run, which a new leader may discard.
+            awaitCommitted(admins).ifPresent(warnings::add);
+            if (warnings.isEmpty()) {
+                present = PresentState.read(admins, wanted.sections());
+                plan = Plan.of(wanted, present, prunes, self);
+            }
+        }
         var check = new PlanCheck(wanted, present, plan, ClusterFacts.read(admins, wanted));
         check.requireAccepted();
         check.notes().forEach(context.output::report);
         plan.notes().forEach(context.output::report);
-        var warnings = plan.warnings(admins);
-        if (isDryRun) {
+        warnings.addAll(plan.warnings(admins));
+        if (isDryRun || plan.changes().isEmpty()) {
             show(plan, warnings);
             Confirmation.print(warnings, context.output::report);
             return plan.changes().isEmpty() ? ExitCode.DONE : ExitCode.NO;
@@ -89,6 +100,16 @@ public final class ApplyCommand implements Callable<Integer> {
         }
         show(plan, warnings);
         return ExitCode.DONE;
+    }
+
+    /// Waits until earlier changes are committed. Returns a warning if the cluster does not confirm that.
+    private static Optional<String> awaitCommitted(Admins admins) {
+        try {
+            admins.cluster().editor().awaitCommitted();
+            return Optional.empty();
+        } catch (Failure e) {
+            return Optional.of("recent changes may still be lost, so run the command again later: " + e.getMessage());
+        }
     }
 
     /// Asks for confirmation. Without a terminal, deletions require `--yes`; other changes only print their
@@ -109,11 +130,14 @@ public final class ApplyCommand implements Callable<Integer> {
 
     private void show(Plan plan, List<String> warnings) {
         var changes = plan.changes();
-        context.output.print(new Outcome(isDryRun, changes, warnings), () -> text(changes));
+        context.output.print(new Outcome(isDryRun, changes, warnings), () -> text(changes, warnings));
     }
 
-    private String text(List<Change> changes) {
-        if (changes.isEmpty()) return "the cluster matches the files\n";
+    private String text(List<Change> changes, List<String> warnings) {
+        if (changes.isEmpty())
+            return warnings.isEmpty()
+                    ? "the cluster matches the files\n"
+                    : "nothing to change, but the state is unconfirmed\n";
         var lines = changes.stream().map(change -> change + "\n").collect(Collectors.joining());
         Map<Change.Kind, Long> counts =
                 changes.stream().collect(Collectors.groupingBy(Change::kind, Collectors.counting()));

@@ -8,6 +8,7 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.edit.BrokerSelection;
 import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.edit.Edit;
+import io.trijet.tools.apply.GroupWarnings;
 import io.trijet.tools.apply.RetryDelays;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -127,18 +128,20 @@ public final class GroupCommand {
         return context.done(Map.of("created", group), "group " + group + " is ready");
     }
 
-    @Command(description = "Deletes a consumer group.")
+    @Command(description = "Deletes a consumer group, and drops its unacknowledged POP messages.")
     int delete(
             @Mixin CommandContext context,
             @Parameters(paramLabel = GROUP) String group,
             @Option(names = "--with-offsets", description = "also delete its offsets") boolean withOffsets,
-            @Option(names = "--if-exists", description = "do not fail if the group does not exist") boolean mayLack)
+            @Option(names = "--if-exists", description = "do not fail if the group does not exist") boolean mayLack,
+            @Mixin Confirmation confirmation)
             throws Failure {
         var cluster = context.admin();
         if (KnownNames.lacksGroup(cluster, group) && (!withOffsets || KnownNames.lacksOffsets(cluster, group))) {
             context.done(new Deletion(group, false), "group " + group + " does not exist; nothing was deleted");
             return mayLack ? ExitCode.DONE : ExitCode.NO;
         }
+        confirmation.ask(GroupWarnings.ofDeletion(List.of(group), cluster), context.output::report);
         cluster.editor().apply(new Edit.DeleteGroup(group, withOffsets, BrokerSelection.ALL));
         return context.done(
                 new Deletion(group, true),

@@ -16,6 +16,7 @@ import io.trijet.tools.takeover.OrderedMove;
 import io.trijet.tools.takeover.Remainder;
 import io.trijet.tools.takeover.TakeoverPlan;
 import io.trijet.tools.takeover.TakeoverRollback;
+import io.trijet.tools.takeover.TopicReplacement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,9 +81,11 @@ public final class TakeoverCommand {
                             split = ",",
                             paramLabel = "TOPIC",
                             description = "additional ordered topics, whose consumers are not currently connected")
-                    Set<String> ordered)
+                    Set<String> ordered,
+            @Mixin Confirmation confirmation)
             throws Failure, InterruptedException {
-        var items = new MetadataCopy(context.own(), replace, poll.routeTtl(), context.output::report)
+        TopicReplacement.Prompt prompt = warnings -> confirmation.ask(warnings, context.output::report);
+        var items = new MetadataCopy(context.own(), replace, poll.routeTtl(), context.output::report, prompt)
                 .copy(context.reader(), ordered == null ? Set.of() : ordered);
         context.list(
                 items,

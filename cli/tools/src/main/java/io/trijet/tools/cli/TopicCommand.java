@@ -191,7 +191,11 @@ public final class TopicCommand {
             return reportMissing(context, topic, mayLack);
         }
         if (preview.differences().stream().noneMatch(Difference::isChange)) {
-            cluster.editor().completeDeletion(edit, preview.expected());
+            cluster.editor()
+                    .completeDeletion(edit, preview.expected())
+                    .ifPresent(
+                            rejection -> context.output.report("warning: if an earlier deletion left messages behind,"
+                                    + " their cleanup was rejected: " + rejection.remark()));
             return reportMissing(context, topic, mayLack);
         }
         confirmation.ask(TopicWarnings.of(preview, cluster), context.output::report);

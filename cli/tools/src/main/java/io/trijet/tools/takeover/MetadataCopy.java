@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Creates the users, groups, settings and topics of an old cluster in this one, in that order, because clients may use
 /// a topic as soon as it exists. Can be repeated: existing ones stay unchanged, unless `replaces` is true.
@@ -43,19 +44,26 @@ public final class MetadataCopy {
     private final ClusterAdmin here;
     private final UserAdmin users;
 
+    private final TopicReplacement replacement;
     private final boolean replaces;
     private final Duration routeTtl;
     private final Consumer<String> progress;
     private final List<CopiedItem> items = new ArrayList<>();
 
     /// Prepares a copy into the Trijet cluster, `own`. `routeTtl` is how long clients may use an old route.
-    public MetadataCopy(RemoteCluster own, boolean replaces, Duration routeTtl, Consumer<String> progress) {
+    public MetadataCopy(
+            RemoteCluster own,
+            boolean replaces,
+            Duration routeTtl,
+            Consumer<String> progress,
+            TopicReplacement.Prompt prompt) {
         this.own = own;
         this.routeTtl = routeTtl;
         this.progress = progress;
         here = new ClusterAdmin(own.nameServers());
         users = new UserAdmin(own.nameServers());
 
+        replacement = new TopicReplacement(here, prompt);
         this.replaces = replaces;
     }
 
@@ -121,13 +129,19 @@ public final class MetadataCopy {
                 if (fault.isPresent()) add(Outcome.REFUSED, "group", name, fault.get());
                 else wanted.put(name, GroupConfig.fromJson(group));
             });
+        var listed = byName(here.groups());
+        here.editor()
+                .applyWithRetries(missing(wanted, listed)
+                        .map(group -> new Edit.PutGroup(
+                                group, ConfigPatch.NONE, Edit.Mode.CREATE_IF_MISSING, BrokerSelection.ALL))
+                        .toList());
         var known = byName(here.groups());
         // Overwrite groups that have only default settings: consumer heartbeats created them automatically.
         known.values()
                 .removeIf(group ->
                         group.equals(GroupConfig.named(group.name())) && !group.equals(wanted.get(group.name())));
         here.editor()
-                .applyWithRetries(missing("group", wanted, known).stream()
+                .applyWithRetries(toReplace("group", wanted, listed.keySet(), known).stream()
                         .map(group -> new Edit.PutGroup(
                                 group, patch(group, known), Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL))
                         .toList());
@@ -194,21 +208,33 @@ public final class MetadataCopy {
                             .anyMatch(there -> there != null && Permission.isWritable(there.permission())))
                 progress.accept(
                         "topic " + topic.name() + " is closed to producers here: trijet takeover back --undo opens it");
-        put(
-                missing("topic", wanted, known),
-                known,
-                topic -> broadcast.contains(topic.name())
-                        && !known.containsKey(topic.name())
-                        && topic.permission() == Permission.READ_WRITE);
+        create(
+                missing(wanted, known).toList(),
+                topic -> broadcast.contains(topic.name()) && topic.permission() == Permission.READ_WRITE);
+        replaceTopics(wanted, known.keySet());
     }
 
-    private void put(List<TopicConfig> topics, Map<String, TopicConfig> known, Predicate<TopicConfig> isReadFirst)
+    /// Lists the topics again, because someone else may have created one first, and replaces those that differ if
+    /// `replaces` is true.
+    private void replaceTopics(SortedMap<String, TopicConfig> wanted, Set<String> listed)
+            throws Failure, InterruptedException {
+        var known = byName(here.topics());
+        wanted.replaceAll((name, topic) ->
+                Permissions.with(known.getOrDefault(name, topic).permission(), topic));
+        replacement.apply(toReplace("topic", wanted, listed, known).stream()
+                .map(topic ->
+                        new Edit.PutTopic(topic, patch(topic, known), Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL))
+                .toList());
+    }
+
+    /// Creates the topics that still do not exist.
+    private void create(List<TopicConfig> topics, Predicate<TopicConfig> isReadFirst)
             throws Failure, InterruptedException {
         here.editor()
                 .applyWithRetries(topics.stream()
                         .map(topic -> isReadFirst.test(topic) ? Permissions.with(Permission.READ, topic) : topic)
                         .map(topic -> new Edit.PutTopic(
-                                topic, patch(topic, known), Edit.Mode.CREATE_OR_ALTER, BrokerSelection.ALL))
+                                topic, ConfigPatch.NONE, Edit.Mode.CREATE_IF_MISSING, BrokerSelection.ALL))
                         .toList());
         var later = topics.stream().filter(isReadFirst).toList();
         if (later.isEmpty()) return;
@@ -216,9 +242,12 @@ public final class MetadataCopy {
         progress.accept("waiting " + wait.toSeconds()
                 + " s for broadcasting consumers to discover the new queues before producers do ...");
         Thread.sleep(wait);
+        var known = byName(here.topics());
         here.editor()
                 .applyWithRetries(later.stream()
-                        .map(topic -> Permissions.edit(topic.permission(), topic, Edit.Mode.CREATE_OR_ALTER))
+                        .filter(topic -> known.containsKey(topic.name())
+                                && known.get(topic.name()).permission() == Permission.READ)
+                        .map(topic -> Permissions.edit(topic.permission(), topic, Edit.Mode.ALTER))
                         .toList());
     }
 
@@ -230,20 +259,27 @@ public final class MetadataCopy {
         return Permissions.with(here == null ? permission : here.permission(), topic);
     }
 
-    /// Returns the topics or groups to create or replace, and records the outcome for every wanted one.
-    private <C extends NamedConfig<C>> List<C> missing(String what, SortedMap<String, C> wanted, Map<String, C> known) {
-        var missing = new ArrayList<C>();
+    private static <C extends NamedConfig<C>> Stream<C> missing(SortedMap<String, C> wanted, Map<String, C> known) {
+        return wanted.values().stream().filter(config -> !known.containsKey(config.name()));
+    }
+
+    /// Returns the topics or groups to overwrite, and records the outcome for every wanted one. `listed` has the
+    /// names that existed before the missing ones were created, and `known` the configs afterwards.
+    private <C extends NamedConfig<C>> List<C> toReplace(
+            String what, SortedMap<String, C> wanted, Set<String> listed, Map<String, C> known) {
+        var replaced = new ArrayList<C>();
         wanted.forEach((name, config) -> {
             var here = known.get(name);
-            if (here != null && here.toJson().equals(config.toJson())) add(Outcome.EQUAL, what, name, "");
-            else if (here != null && !replaces)
+            boolean isEqual = here != null && here.toJson().equals(config.toJson());
+            if (isEqual && listed.contains(name)) add(Outcome.EQUAL, what, name, "");
+            else if (!isEqual && here != null && !replaces)
                 add(Outcome.DIFFERS, what, name, Differences.between(config, here) + ": --replace changes that");
             else {
-                missing.add(config);
+                if (!isEqual) replaced.add(config);
                 add(Outcome.MADE, what, name, config instanceof TopicConfig topic ? describe(topic) : "");
             }
         });
-        return missing;
+        return replaced;
     }
 
     private static String describe(TopicConfig topic) {

@@ -27,7 +27,11 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
     public List<String> begin() throws Failure, InterruptedException {
         var there = openThere();
         var open = topics(Permission.READ_WRITE, there);
-        if (!open.isEmpty() && closeRoutes(open)) Thread.sleep(routeTtl);
+        if (!open.isEmpty() && closeRoutes(open)) {
+            Thread.sleep(routeTtl);
+            // The edit of a topic that was deleted during the wait would be rejected.
+            open = topics(Permission.READ_WRITE, there);
+        }
         change(Permission.READ, open);
         return open.stream().map(TopicConfig::name).toList();
     }
@@ -93,7 +97,7 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
         own.admin()
                 .editor()
                 .applyWithRetries(topics.stream()
-                        .map(topic -> Permissions.edit(permission, topic, Edit.Mode.CREATE_OR_ALTER))
+                        .map(topic -> Permissions.edit(permission, topic, Edit.Mode.ALTER))
                         .toList());
     }
 

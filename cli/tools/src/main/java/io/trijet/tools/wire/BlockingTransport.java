@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.ClusterInfo;
@@ -46,6 +47,20 @@ record BlockingTransport(
     @Override
     public CompletableFuture<List<String>> brokerNames() {
         return completedFuture(brokerOrder);
+    }
+
+    /// Tells an earlier Trijet version from RocketMQ by asking the first leader for the settings of this broker
+    /// name. A RocketMQ broker returns its own.
+    @Override
+    public CompletableFuture<Boolean> sharesCatalog(String brokerName) {
+        if (dialect != AdminDialect.VERSION_5) return EditTransport.super.sharesCatalog(brokerName);
+        return send(
+                        brokerOrder.getFirst(),
+                        RequestCode.GET_BROKER_CONFIG,
+                        Fields.of("bname", brokerName),
+                        Response.NO_BODY)
+                .thenApply(settings ->
+                        HeapBytes.text(settings.body()).lines().anyMatch(("brokerName=" + brokerName)::equals));
     }
 
     @Override

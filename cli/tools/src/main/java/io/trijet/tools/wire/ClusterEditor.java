@@ -5,8 +5,10 @@ import io.trijet.environment.Address;
 import io.trijet.protocol.EditRequest;
 import io.trijet.protocol.EditResponses;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
 import io.trijet.protocol.edit.EditResult;
@@ -20,6 +22,7 @@ import io.trijet.tools.exit.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Gatherers;
 
@@ -39,7 +42,7 @@ public record ClusterEditor(ClusterAdmin cluster) {
     public Preview preview(Edit edit) throws Failure {
         var edits = List.of(edit);
         var client = new EditClient(BlockingTransport.to(cluster));
-        return (Preview) require(new EditRequest.PreviewEdits(edits), client.preview(edits));
+        return (Preview) require(new EditRequest.PreviewEdits(edits), resultOf(client.preview(edits)));
     }
 
     /// Applies an edit unconditionally, without checking for concurrent changes.
@@ -59,26 +62,43 @@ public record ClusterEditor(ClusterAdmin cluster) {
 
     /// Applies any number of edits unconditionally, and retries each batch while leaders change.
     public void applyWithRetries(List<? extends Edit> edits) throws Failure, InterruptedException {
+        applyWithRetries(edits, ExpectedState.ANY);
+    }
+
+    /// Applies any number of edits to resources in the expected state, and retries each batch while leaders change.
+    public void applyWithRetries(List<? extends Edit> edits, ExpectedState expected)
+            throws Failure, InterruptedException {
         for (var batch : batches(edits)) {
             long deadlineNanos = System.nanoTime() + RETRY_TIMEOUT.toNanos();
-            while (!tryApply(batch, deadlineNanos)) Thread.sleep(RETRY_INTERVAL);
+            while (!tryApply(batch, expected, deadlineNanos)) Thread.sleep(RETRY_INTERVAL);
         }
     }
 
     /// Repeats the deletion of a topic that is no longer listed, in case an interrupted deletion left messages on
-    /// some shards. A permanent rejection is ignored. Retry and dead-letter topics are skipped, because brokers
-    /// create them on demand.
-    public void completeDeletion(Edit.DeleteTopic edit, ExpectedState missing) throws Failure {
+    /// some shards. Returns a permanent rejection, and throws any other failure. Retry and dead-letter topics are
+    /// skipped, because brokers create them on demand.
+    public Optional<EditRejection> completeDeletion(Edit.DeleteTopic edit, ExpectedState missing) throws Failure {
         var transport = BlockingTransport.to(cluster);
         if (transport.dialect() != AdminDialect.EDITS
-                || Names.groupOf(edit.name()).isPresent()) return;
+                || Names.groupOf(edit.name()).isPresent()) return Optional.empty();
         var request = new EditRequest.ApplyEdits(List.of(edit), missing);
         var sent = transport.send(transport.brokerOrder().getFirst(), request.code(), Fields.NONE, request.encode());
-        var _ = require(request, sent.thenApply(response -> {
-            var result = EditResponses.read(request, response);
-            boolean isFinal = result instanceof EditRejection && !(result instanceof EditRejection.Busy);
-            return isFinal ? new EditResult.Applied(transport.brokerOrder(), List.of()) : result;
-        }));
+        var result = EditResponses.read(request, resultOf(sent));
+        if (result instanceof EditRejection rejection && !(rejection instanceof EditRejection.Busy))
+            return Optional.of(rejection);
+        var _ = require(request, result);
+        return Optional.empty();
+    }
+
+    /// Waits until all earlier administrative changes are committed, by writing an empty list of topics. Unlike an
+    /// edit request, that also works during an upgrade. Does nothing if the cluster does not advertise edit
+    /// requests.
+    public void awaitCommitted() throws Failure {
+        var transport = BlockingTransport.to(cluster);
+        if (transport.dialect() != AdminDialect.EDITS) return;
+        int code = RequestCode.UPDATE_AND_CREATE_TOPIC_LIST;
+        var response = resultOf(transport.sendToAnyNode(code, Fields.NONE, HeapBytes.of("{\"topicConfigList\":[]}")));
+        if (response.code() != ResponseCode.SUCCESS) throw Requests.failure(code, response, "");
     }
 
     /// Returns the transport for a batch of edits. This normally needs the cluster's broker list, which a node does
@@ -93,9 +113,9 @@ public record ClusterEditor(ClusterAdmin cluster) {
         }
     }
 
-    private boolean tryApply(List<Edit> batch, long deadlineNanos) throws Failure {
+    private boolean tryApply(List<Edit> batch, ExpectedState expected, long deadlineNanos) throws Failure {
         try {
-            apply(batch, ExpectedState.ANY);
+            apply(batch, expected);
             return true;
         } catch (Failure e) {
             boolean isTransient = e.code() == ExitCode.UNREACHABLE || e.code() == ExitCode.TRY_AGAIN;
@@ -124,7 +144,25 @@ public record ClusterEditor(ClusterAdmin cluster) {
     }
 
     private static void send(BlockingTransport transport, List<Edit> edits, ExpectedState expected) throws Failure {
-        var _ = require(new EditRequest.ApplyEdits(edits, expected), new EditClient(transport).apply(edits, expected));
+        EditResult result;
+        try {
+            result = resultOf(new EditClient(transport).apply(edits, expected));
+        } catch (Failure e) {
+            throw cleanupHint(edits).map(e::withHint).orElse(e);
+        }
+        var _ = require(new EditRequest.ApplyEdits(edits, expected), result);
+    }
+
+    /// Returns how to complete the deletions of topics among the edits, if any. A command that deletes only listed
+    /// topics, such as `apply --prune`, cannot do that.
+    private static Optional<String> cleanupHint(List<Edit> edits) {
+        var commands = new StringBuilder();
+        for (var edit : edits)
+            if (edit instanceof Edit.DeleteTopic topic)
+                commands.append("\n    trijet topic delete " + topic.name() + " --if-exists");
+        if (commands.isEmpty()) return Optional.empty();
+        return Optional.of(
+                "a topic may have left the list while its messages remain, and only this removes them:" + commands);
     }
 
     /// Removes the topic from the routes, except for brokers of other clusters that are registered here.
@@ -135,24 +173,28 @@ public record ClusterEditor(ClusterAdmin cluster) {
     }
 
     /// Returns the result of a completed operation, or throws its failure.
-    private static EditResult require(EditRequest request, CompletableFuture<EditResult> operation) throws Failure {
+    private static <T> T resultOf(CompletableFuture<T> operation) throws Failure {
         if (operation.isCompletedExceptionally() && operation.exceptionNow() instanceof Failure failure) throw failure;
-        var result = operation.join();
-        if (!(result instanceof EditResult.Failed failed)) return result;
-        if (failed instanceof EditRejection.Conflict) throw new ConflictFailure(failed.remark());
-        throw Requests.failure(
-                request.code(),
-                Response.reject(failed.code(), failed.remark()),
-                hint(request.edits().getFirst(), failed));
+        return operation.join();
     }
 
-    private static String hint(Edit edit, EditResult.Failed failed) {
+    /// Returns the result, or throws if it is an error.
+    private static EditResult require(EditRequest request, EditResult result) throws Failure {
+        if (!(result instanceof EditResult.Failed failed)) return result;
+        if (failed instanceof EditRejection.Conflict) throw new ConflictFailure(failed.remark());
+        throw Requests.failure(request.code(), Response.reject(failed.code(), failed.remark()), hint(request, failed));
+    }
+
+    private static String hint(EditRequest request, EditResult.Failed failed) {
         return switch (failed) {
             case EditRejection.Denied _ -> Requests.CREDENTIALS_HINT;
             case EditRejection.NotFound _, EditRejection.AlreadyExists _ ->
-                edit instanceof Edit.OfAccess ? Requests.USERS_HINT : "";
+                request.edits().getFirst() instanceof Edit.OfAccess ? Requests.USERS_HINT : "";
             case EditRejection _ -> "";
-            case EditResult.Unknown _ -> "a change may have been made; it is safe to run the command again";
+            case EditResult.Unknown _ ->
+                cleanupHint(request.edits())
+                        .filter(_ -> request instanceof EditRequest.ApplyEdits)
+                        .orElse("a change may have been made; it is safe to run the command again");
         };
     }
 }

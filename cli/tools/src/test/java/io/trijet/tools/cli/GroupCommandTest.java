@@ -14,6 +14,7 @@ import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.json.Json;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.wire.AnsweringBroker;
@@ -25,15 +26,19 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// `trijet group` against a cluster that has the group `orders`, and offsets of the deleted group `former`.
 final class GroupCommandTest {
     private final List<String> deleted = new CopyOnWriteArrayList<>();
-    private final List<String> written = new CopyOnWriteArrayList<>();
+    private final List<GroupConfig> written = new CopyOnWriteArrayList<>();
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
     private volatile boolean mayList = true;
     private volatile boolean keepsAccounts = true;
+    private volatile int inFlight;
+    private volatile int retrying = 2;
     private final List<GroupConfig> groups = new CopyOnWriteArrayList<>(List.of(GroupConfig.named("orders")));
 
     @Test
@@ -83,10 +88,16 @@ final class GroupCommandTest {
 
     @Test
     void creating_an_existing_group_without_options_leaves_it_as_it_is() throws IOException {
+        var tuned = ConfigPatch.NONE.with("retryMaxTimes", 3).applyTo(GroupConfig.named("orders"));
+        groups.set(0, tuned);
         assertThat(run("create", "orders")).isEqualTo(ExitCode.DONE);
         assertThat(run("create", "fresh")).isEqualTo(ExitCode.DONE);
         assertThat(run("create", "orders", "--ordered")).isEqualTo(ExitCode.DONE);
-        assertThat(written).containsExactly("fresh", "orders");
+        assertThat(written)
+                .containsExactly(
+                        tuned,
+                        GroupConfig.named("fresh"),
+                        ConfigPatch.NONE.with("consumeMessageOrderly", true).applyTo(tuned));
     }
 
     @Test
@@ -95,7 +106,7 @@ final class GroupCommandTest {
 
         assertThat(run("create", "fresh")).isEqualTo(ExitCode.DONE);
         assertThat(run("create", "orders")).isEqualTo(ExitCode.DONE);
-        assertThat(written).containsExactly("fresh");
+        assertThat(written).containsExactly(GroupConfig.named("fresh"), groups.getFirst());
     }
 
     @Test
@@ -115,10 +126,24 @@ final class GroupCommandTest {
         assertThat(err.toString()).contains("does not keep them");
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 3, 0, 3", "true, 3, 2, 3 to 5", "true, 0, 0, ''", "false, 0, 0, an unknown number of"})
+    void a_deletion_says_how_many_unacknowledged_messages_go(boolean isCounted, int once, int again, String count)
+            throws IOException {
+        groups.add(GroupConfig.named("g"));
+        keepsAccounts = isCounted;
+        inFlight = once;
+        retrying = again;
+        assertThat(delete("g")).isEqualTo(ExitCode.DONE);
+        if (count.isEmpty()) assertThat(err.toString()).isEmpty();
+        else assertThat(err.toString()).contains("drops " + count + " unacknowledged POP messages");
+        assertThat(deleted).containsExactly("g");
+    }
+
     private Response accounts(String group) {
         if (!keepsAccounts) return Response.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "not supported");
         if (group.equals("orders")) return Response.reject(ResponseCode.NO_PERMISSION, "no permission");
-        var rows = List.of(new Account(group, "t", 5, 0, 2, 0, 0, 0, 0));
+        var rows = List.of(new Account(group, "t", 5, inFlight, retrying, 0, 0, 0, 0));
         return Response.ok(new Accounts(rows, List.of(), List.of(), true, true, false).encode());
     }
 
@@ -159,7 +184,7 @@ final class GroupCommandTest {
                 yield Response.ok(new ConsumeStats(queues, 0).encode());
             }
             case RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP -> {
-                written.add(GroupConfig.fromJson(Json.read(request.body())).name());
+                written.add(GroupConfig.fromJson(Json.read(request.body())));
                 yield Response.ok();
             }
             case RequestCode.DELETE_SUBSCRIPTIONGROUP -> {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.QueueSet;
@@ -12,6 +11,7 @@ import io.trijet.protocol.body.Account;
 import io.trijet.protocol.body.Accounts;
 import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.Drop;
+import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.NameList;
@@ -50,6 +50,11 @@ final class TopicCluster implements AutoCloseable {
     /// False: like nodes of an earlier version, it adds no fields of ours to its responses.
     boolean isCurrent = true;
     boolean returnsStats = true;
+
+    /// The broker name whose writes take effect, but are answered with an error.
+    String unconfirmed = "none";
+
+    final List<GroupConfig> groups = new ArrayList<>();
 
     /// Runs before each request is answered, with its code: the place for a second operator's changes.
     volatile Consumer<Integer> onRequest = _ -> {};
@@ -98,10 +103,11 @@ final class TopicCluster implements AutoCloseable {
                 long first = Math.max(0, MESSAGES - Duration.ofMillis(age).toDays());
                 yield Response.ok(Fields.of("offset", Long.toString(first)));
             }
+            case RequestCode.GET_CONSUMER_CONNECTION_LIST -> Response.reject(ResponseCode.CONSUMER_NOT_ONLINE, "no");
             case RequestCode.GET_ACCOUNTS -> accounts();
             case RequestCode.GET_ROUTEINFO_BY_TOPIC -> route();
             case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG ->
-                Response.ok(new GroupConfigs(List.of(), new DataVersion(0, 0, 0)).encode());
+                Response.ok(new GroupConfigs(groups, new DataVersion(0, 0, 0)).encode());
             case RequestCode.GET_BROKER_CONFIG -> Response.ok();
             default -> write(request, broker);
         };
@@ -143,7 +149,9 @@ final class TopicCluster implements AutoCloseable {
         if (request.code() == RequestCode.UPDATE_AND_CREATE_TOPIC_LIST)
             for (var topic : JsonObject.asObject("body", Json.read(request.body()))
                     .list("topicConfigList", TopicConfig::fromJson)) onEach.put(broker, topic);
-        return Response.ok();
+        return broker.equals(unconfirmed)
+                ? Response.reject(ResponseCode.SERVICE_NOT_AVAILABLE, "unconfirmed")
+                : Response.ok();
     }
 
     private void put(String broker, Frame request) {
@@ -160,11 +168,13 @@ final class TopicCluster implements AutoCloseable {
     }
 
     private static TopicConfig changed(TopicConfig topic, String attributes) {
-        var change = new TreeMap<String, String>();
-        for (var part : attributes.split(",", -1))
-            if (!part.isEmpty())
-                change.put(part.substring(0, part.indexOf('=')), part.substring(part.indexOf('=') + 1));
-        return topic.withAttributes(Attributes.changed(topic.attributes(), change));
+        var after = new TreeMap<>(topic.attributes());
+        for (var change : attributes.split(",", -1)) {
+            var parts = change.split("=", 2);
+            if (change.startsWith("-")) after.remove(change.substring(1));
+            else if (!change.isEmpty()) after.put(parts[0].substring(1), parts[1]);
+        }
+        return topic.withAttributes(after);
     }
 
     private static String field(Frame request, String name) {

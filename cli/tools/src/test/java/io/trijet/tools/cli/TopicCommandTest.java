@@ -9,6 +9,9 @@ import io.trijet.protocol.Previews;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.DataVersion;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.json.Json;
@@ -323,12 +326,15 @@ final class TopicCommandTest {
             return fails ? Response.reject(outcome, "no") : EditResponses.write(missing);
         })) {
             controller.leadOnlyTheController();
-            var output = new PrintWriter(new StringWriter());
+            var printed = new StringWriter();
+            var output = new PrintWriter(printed);
             var command = CommandLineProgram.parserOf(new TopicCommand())
                     .setOut(output)
                     .setErr(output);
             assertThat(command.execute("delete", "t", "--namesrv", controller.address()))
                     .isEqualTo(outcome == ResponseCode.SERVICE_NOT_AVAILABLE ? ExitCode.TRY_AGAIN : ExitCode.NO);
+            assertThat(printed.toString().contains("their cleanup was rejected: no"))
+                    .isEqualTo(outcome == ResponseCode.NO_PERMISSION);
         }
         assertThat(codes).containsExactly(RequestCode.PREVIEW_EDITS, RequestCode.APPLY_EDITS);
     }
@@ -371,5 +377,44 @@ final class TopicCommandTest {
                     .isEqualTo(ExitCode.DONE);
         }
         assertThat(codes).containsExactly(RequestCode.PREVIEW_EDITS, RequestCode.APPLY_EDITS);
+    }
+
+    @Test
+    void an_incomplete_pruning_names_the_command_that_completes_it() throws IOException {
+        cluster.has(4, "", "broker-a", "broker-b");
+        cluster.unconfirmed = "broker-b";
+        var run = apply("topics: {}", "--prune", "--yes");
+        assertThat(run.code()).isEqualTo(ExitCode.TRY_AGAIN);
+        assertThat(run.err()).contains("trijet topic delete t --if-exists");
+    }
+
+    @Test
+    void pruning_a_group_says_how_many_unacknowledged_messages_go() throws IOException {
+        cluster.groups.add(GroupConfig.named("g"));
+        assertThat(apply("groups: {}", "--prune", "--dry-run").err())
+                .contains("group g: deleting it drops up to 2 unacknowledged POP messages");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_cluster_matches_the_files_only_if_its_state_is_committed(boolean isCommitted) throws IOException {
+        try (var controller = new AnsweringBroker(request -> switch (request.code()) {
+            case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG ->
+                Response.ok(new GroupConfigs(List.of(), new DataVersion(0, 0, 0)).encode());
+            case RequestCode.UPDATE_AND_CREATE_TOPIC_LIST ->
+                isCommitted ? Response.ok() : Response.reject(ResponseCode.FLUSH_SLAVE_TIMEOUT, "no slave");
+            default -> Response.ok();
+        })) {
+            controller.leadOnlyTheController();
+            var printed = new StringWriter();
+            int code = CommandLineProgram.parserOf(new ApplyCommand())
+                    .setOut(new PrintWriter(printed))
+                    .setErr(new PrintWriter(printed))
+                    .execute("-f", Files.writeString(file, "groups: {}").toString(), "--namesrv", controller.address());
+            assertThat(code).isEqualTo(ExitCode.DONE);
+            if (isCommitted) assertThat(printed).hasToString("the cluster matches the files\n");
+            else
+                assertThat(printed.toString()).contains("warning: ", "no slave").doesNotContain("matches");
+        }
     }
 }

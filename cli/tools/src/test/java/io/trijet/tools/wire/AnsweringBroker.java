@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
@@ -29,6 +30,7 @@ public final class AnsweringBroker implements AutoCloseable {
     private final ServerSocket door;
     private final Function<Frame, Response> answers;
     private final AtomicInteger leaderless = new AtomicInteger();
+    private final Map<String, String> otherLeaders = new ConcurrentHashMap<>();
     private volatile boolean isOnlyController;
     private volatile boolean withholdsClusterInfo;
     private volatile List<String> brokerNames = List.of("broker-a");
@@ -50,6 +52,11 @@ public final class AnsweringBroker implements AutoCloseable {
     /// From now on it leads all these broker names.
     public void lead(List<String> names) {
         brokerNames = List.copyOf(names);
+    }
+
+    /// Reports another socket as the leader of this broker name.
+    void leaveTo(String name, AnsweringBroker leader) {
+        otherLeaders.put(name, leader.address());
     }
 
     /// Advertises edit requests from now on, and reports a leader for the first broker name only.
@@ -103,8 +110,9 @@ public final class AnsweringBroker implements AutoCloseable {
                 .map(name -> new BrokerAddresses(
                         "trijet",
                         name,
-                        new TreeMap<>(
-                                Map.of(isOnlyController && !name.equals(brokerNames.getFirst()) ? 1 : id, address()))))
+                        new TreeMap<>(Map.of(
+                                isOnlyController && !name.equals(brokerNames.getFirst()) ? 1 : id,
+                                otherLeaders.getOrDefault(name, address())))))
                 .toList();
         var fields = isOnlyController ? Fields.of(AdminDialect.EDITS_FIELD, "true") : Fields.NONE;
         return Response.ok(fields, new ClusterInfo(own).encode());

@@ -18,6 +18,12 @@ public interface EditTransport {
     /// Returns the cluster's dialect. Called only after `brokerNames` has completed.
     AdminDialect dialect();
 
+    /// Returns whether the first broker name's leader also has the topics and groups of this one, as in Trijet. A
+    /// RocketMQ broker has only its own.
+    default CompletableFuture<Boolean> sharesCatalog(String brokerName) {
+        return CompletableFuture.completedFuture(dialect() == AdminDialect.EDITS);
+    }
+
     /// Sends a request to the leader of a shard, without adding fields.
     CompletableFuture<Response> send(String brokerName, int code, Fields fields, MemorySegment body);
 

@@ -11,7 +11,9 @@ import io.trijet.protocol.edit.EditResult;
 import io.trijet.protocol.json.MalformedJsonException;
 import java.lang.foreign.MemorySegment;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -31,6 +33,7 @@ final class LegacyCalls {
 
     private final EditTransport transport;
     private final List<String> brokers;
+    private final Map<String, CompletableFuture<Boolean>> sharesCatalog = new HashMap<>();
     private boolean hasWritten;
 
     LegacyCalls(EditTransport transport, List<String> brokers) {
@@ -48,6 +51,17 @@ final class LegacyCalls {
 
     CompletableFuture<Response> send(String broker, int code, Fields.Builder fields, MemorySegment body) {
         return transport.send(broker, code, fields.add("bname", broker).build(), body);
+    }
+
+    /// Sends a request that reads a shard's topics or groups. In Trijet it goes to the first shard's leader,
+    /// because the catalog of any other node may lag.
+    CompletableFuture<Response> read(String broker, int code, Fields.Builder fields) {
+        var first = brokers.getFirst();
+        var isShared = broker.equals(first)
+                ? completedFuture(true)
+                : sharesCatalog.computeIfAbsent(broker, transport::sharesCatalog);
+        return isShared.thenCompose(asksFirst -> transport.send(
+                asksFirst ? first : broker, code, fields.add("bname", broker).build(), Response.NO_BODY));
     }
 
     CompletableFuture<Response> sendToAnyNode(int code, Fields fields, MemorySegment body) {

@@ -69,8 +69,8 @@ final class LegacyEdits {
             var ofConfigs = found.stream()
                     .filter(each -> !(each instanceof Difference.OfValues))
                     .toList();
-            return new LegacyWrites(calls)
-                    .write(edits, ofConfigs)
+            return new LegacyWrites(calls, edits)
+                    .write(ofConfigs)
                     .thenApply(_ -> new EditResult.Applied(calls.brokers(), ofConfigs));
         }));
     }
@@ -89,7 +89,7 @@ final class LegacyEdits {
     private CompletableFuture<EditResult> overwrite(List<Edit> edits) {
         return calls.result(LegacyCalls.done()
                 .thenRun(() -> edits.forEach(this::merge))
-                .thenCompose(_ -> new LegacyWrites(calls).write(edits, List.copyOf(differences.values())))
+                .thenCompose(_ -> new LegacyWrites(calls, edits).write(List.copyOf(differences.values())))
                 .thenApply(_ -> new EditResult.Applied(calls.brokers(), List.of())));
     }
 

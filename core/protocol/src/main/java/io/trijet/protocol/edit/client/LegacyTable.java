@@ -4,7 +4,6 @@ package io.trijet.protocol.edit.client;
 import io.trijet.protocol.CatalogPages;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.NamedConfig;
@@ -70,7 +69,7 @@ final class LegacyTable<C extends NamedConfig<C>> {
     }
 
     private CompletableFuture<Void> describe(String broker, String name, boolean mayList) {
-        return calls.send(broker, lookup.code, Fields.builder().add(lookup.field, name), Response.NO_BODY)
+        return calls.read(broker, lookup.code, Fields.builder().add(lookup.field, name))
                 .thenCompose(response -> {
                     if (response.code() == lookup.missingCode) return LegacyCalls.done();
                     if (response.code() != ResponseCode.SUCCESS && mayList)
@@ -82,19 +81,17 @@ final class LegacyTable<C extends NamedConfig<C>> {
     }
 
     private CompletableFuture<Void> list(String broker, List<String> names, CatalogPages pages, boolean mayDescribe) {
-        return calls.send(broker, table.code(), pages.nextRequest(), Response.NO_BODY)
-                .thenCompose(response -> {
-                    if (response.code() == ResponseCode.NO_PERMISSION && mayDescribe)
-                        return LegacyCalls.sequentially(names, name -> describe(broker, name, false));
-                    var _ = LegacyCalls.decode(response, pages::add);
-                    if (!pages.isComplete()) return list(broker, names, pages, mayDescribe);
-                    var all = pages.entries(Function.identity());
-                    for (var name : names) {
-                        var entry = all.get(name);
-                        if (entry != null)
-                            onEach(name).put(broker, LegacyCalls.decode(response, _ -> decoder.apply(entry)));
-                    }
-                    return LegacyCalls.done();
-                });
+        return calls.read(broker, table.code(), pages.nextRequest()).thenCompose(response -> {
+            if (response.code() == ResponseCode.NO_PERMISSION && mayDescribe)
+                return LegacyCalls.sequentially(names, name -> describe(broker, name, false));
+            var _ = LegacyCalls.decode(response, pages::add);
+            if (!pages.isComplete()) return list(broker, names, pages, mayDescribe);
+            var all = pages.entries(Function.identity());
+            for (var name : names) {
+                var entry = all.get(name);
+                if (entry != null) onEach(name).put(broker, LegacyCalls.decode(response, _ -> decoder.apply(entry)));
+            }
+            return LegacyCalls.done();
+        });
     }
 }

@@ -26,13 +26,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Writes the outcome of edits with RocketMQ's requests: first the changed configs of groups and topics, then all other
+/// Writes the outcome of edits with RocketMQ's requests: first the edited configs of groups and topics, then all other
 /// edits in their order.
-record LegacyWrites(LegacyCalls calls) {
+///
+/// A config that already has the edit's values is written too. Reads return uncommitted state, so those values may come
+/// from an earlier attempt that was never confirmed.
+record LegacyWrites(LegacyCalls calls, List<Edit> edits) {
     private static final String USER = "username";
     private static final String SUBJECT = "subject";
 
-    CompletableFuture<Void> write(List<Edit> edits, List<Difference> differences) {
+    CompletableFuture<Void> write(List<Difference> differences) {
         var groups = ofType(Difference.OfGroup.class, differences);
         var topics = ofType(Difference.OfTopic.class, differences);
         var atOnce = topics.stream()
@@ -63,19 +66,19 @@ record LegacyWrites(LegacyCalls calls) {
 
     private CompletableFuture<Void> createAtOnce(Difference.OfTopic topic) {
         var first = calls.brokers().getFirst();
-        var fields = fields(changed(first, topic.before(), topic.after()).orElseThrow())
+        var fields = fields(toWrite(first, topic.before(), topic.after()).orElseThrow())
                 .add("trijetIfMissing", true);
         return toBroker(first, RequestCode.UPDATE_AND_CREATE_TOPIC, fields, Response.NO_BODY);
     }
 
-    /// Writes the changed topics to one shard. Topics already sent through `createAtOnce` (`created`) are written
+    /// Writes the edited topics to one shard. Topics already sent through `createAtOnce` (`created`) are written
     /// again: RocketMQ applies that request to one broker only, and a producer may have auto-created the topic with
     /// other settings.
     private CompletableFuture<Void> putTopics(
             String broker, List<Difference.OfTopic> topics, List<Difference.OfTopic> created) {
         boolean isFirst = broker.equals(calls.brokers().getFirst());
         var configs = topics.stream()
-                .flatMap(topic -> changed(broker, topic.before(), topic.after())
+                .flatMap(topic -> toWrite(broker, topic.before(), topic.after())
                         .map(config -> isFirst && created.contains(topic) ? withoutImmutable(config) : config)
                         .stream())
                 .toList();
@@ -96,7 +99,7 @@ record LegacyWrites(LegacyCalls calls) {
 
     private CompletableFuture<Void> putGroups(String broker, List<Difference.OfGroup> groups) {
         var configs = groups.stream()
-                .flatMap(group -> changed(broker, group.before(), group.after()).stream())
+                .flatMap(group -> toWrite(broker, group.before(), group.after()).stream())
                 .toList();
         return put(
                 broker,
@@ -121,12 +124,25 @@ record LegacyWrites(LegacyCalls calls) {
         });
     }
 
-    /// Returns the config to write on a shard, or empty if it is unchanged or deleted there. Its attributes are the
-    /// changes only: `+name` or `-name`.
-    private static <C extends NamedConfig<C>> Optional<C> changed(
+    /// Returns whether an edit sets this config on the shard, or would have created exactly this one.
+    private boolean isEdited(String broker, NamedConfig<?> config) {
+        return edits.stream().anyMatch(edit -> edit instanceof Edit.Put<?> put && sets(put, broker, config));
+    }
+
+    private <C extends NamedConfig<C>> boolean sets(Edit.Put<C> put, String broker, NamedConfig<?> config) {
+        return put.initial().getClass().isInstance(config)
+                && put.name().equals(config.name())
+                && put.brokers().resolve(List.of(broker), calls.brokers()).contains(broker)
+                && (put.mode() != Edit.Mode.CREATE_IF_MISSING
+                        || config.equals(put.patch().applyTo(put.initial())));
+    }
+
+    /// Returns the config to write on a shard, or empty if it is deleted or not edited there. Its attributes are
+    /// the changes only: `+name` or `-name`.
+    private <C extends NamedConfig<C>> Optional<C> toWrite(
             String broker, SortedMap<String, C> before, SortedMap<String, C> after) {
         var config = after.get(broker);
-        if (config == null || config.equals(before.get(broker))) return Optional.empty();
+        if (config == null || (config.equals(before.get(broker)) && !isEdited(broker, config))) return Optional.empty();
         var change = ConfigPatch.between(before.getOrDefault(broker, config.defaults()), config)
                 .attributes();
         var attributes = new TreeMap<String, String>();

@@ -271,4 +271,31 @@ final class EditClientTest {
                         new CatalogRequest.DeleteGroup("g", true),
                         new CatalogRequest.DeleteGroup("g", true));
     }
+
+    @Test
+    void during_an_upgrade_no_config_is_read_from_a_leader_that_may_lag() {
+        cluster.dialect = AdminDialect.EDITS;
+        cluster.topics.put("b/t", TOPIC);
+        cluster.overrides.put(
+                "b/" + RequestCode.GET_TOPIC_CONFIG,
+                Response.ok(TopicConfig.of("t", 1, 0).encode()));
+        cluster.overrides.put("b/" + RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, Response.ok());
+        apply(topic("t", WIDER), group(ConfigPatch.NONE, Edit.Mode.CREATE_OR_ALTER));
+        assertThat(cluster.topics).isEqualTo(Map.of("b/t", TOPIC.withWriteQueues(9)));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_change_that_is_visible_but_unconfirmed_is_not_taken_for_success(Edit.Mode mode) {
+        cluster.topics.put("b/t", TOPIC.withWriteQueues(9));
+        cluster.groups.put("b/g", GroupConfig.named("g"));
+        var timeout = Response.reject(ResponseCode.FLUSH_SLAVE_TIMEOUT, "no slave confirmed it");
+        cluster.overrides.put("b/" + RequestCode.UPDATE_AND_CREATE_TOPIC, timeout);
+        cluster.overrides.put("b/" + RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, timeout);
+        assertThat(apply(new Edit.PutTopic(TOPIC, WIDER, mode, BrokerSelection.PRESENT)))
+                .isInstanceOf(EditResult.Unknown.class);
+        assertThat(apply(group(ConfigPatch.NONE, mode))).isInstanceOf(EditResult.Unknown.class);
+        assertThat(apply(new Edit.PutTopic(TOPIC, WIDER, mode, BrokerSelection.of("a"))))
+                .isInstanceOf(EditResult.Applied.class);
+    }
 }

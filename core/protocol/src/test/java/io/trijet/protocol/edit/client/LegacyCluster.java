@@ -3,7 +3,6 @@ package io.trijet.protocol.edit.client;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.Command;
 import io.trijet.protocol.EditRequest;
@@ -72,8 +71,9 @@ final class LegacyCluster implements EditTransport {
         var override = overrides.get(broker + "/" + code);
         if (override != null) return completedFuture(override);
         try {
-            return completedFuture(
-                    respond(broker + "/", Command.of(code).orElseThrow().read(frame(code, 0, fields, body))));
+            return completedFuture(respond(
+                    (dialect == AdminDialect.EDITS ? fields.get("bname") : broker) + "/",
+                    Command.of(code).orElseThrow().read(frame(code, 0, fields, body))));
         } catch (InvalidRequestException e) {
             throw new AssertionError(e);
         }
@@ -136,8 +136,11 @@ final class LegacyCluster implements EditTransport {
 
     private static <C extends NamedConfig<C>> void put(String prefix, Map<String, C> table, C config) {
         var before = table.getOrDefault(prefix + config.name(), config.defaults());
-        table.put(
-                prefix + config.name(),
-                config.withAttributes(Attributes.changed(before.attributes(), config.attributes())));
+        var attributes = new TreeMap<>(before.attributes());
+        config.attributes().forEach((name, value) -> {
+            if (name.startsWith("-")) attributes.remove(name.substring(1));
+            else attributes.put(name.substring(1), value);
+        });
+        table.put(prefix + config.name(), config.withAttributes(attributes));
     }
 }
