@@ -8,6 +8,8 @@
 readonly short_stages=(lint virtual clients faults package browser)
 readonly long_stages=(long-virtual long-packages long-browser long-clusters)
 readonly integration=io.trijet.integration
+# It measures its JVM's heap, and mostly waits, as the dashboard's soak test does. So it runs beside that one.
+readonly aging_soak=io.trijet.server.AgingSoakTest
 # The packages of `integration` that start no node.
 readonly without_nodes=("$integration.tree" "$integration.launcher")
 
@@ -58,7 +60,7 @@ stage_browser() { ! in_part browser 1 || job browser briefly lab/web/test/run --
 # Includes the short unit tests, because it ends with the check that every method of core/ has run.
 stage_long-virtual() {
   in_part virtual 10 || return 0
-  local module long=(--scan-classpath target/test-classes --include-tag long)
+  local module long=(--scan-classpath target/test-classes --include-tag long --exclude-classname "$aging_soak")
   long_seeds
   unit_tests
   for module in $(tagged long ./*/*/src/test/java | classes | cut -d ' ' -f 1 | uniq); do
@@ -96,7 +98,9 @@ stage_long-packages() {
 stage_long-browser() {
   in_part long-browser 20 || return 0
   job long-browser briefly lab/web/test/run
+  share aging junit server --select-class "$aging_soak"
   job soak briefly env MINUTES=14 lab/web/test/soak/run
+  await_shared
 }
 
 # ---- Jobs
