@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 
 /// Pulls the messages of one queue from its leader, as a consumer does.
-record Pull(String brokerName, String topic, int queue) {
+public record Pull(String brokerName, String topic, int queue) {
     /// The long-poll timeout, the same as that of RocketMQ's consumers.
     static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(15);
 
@@ -21,7 +21,7 @@ record Pull(String brokerName, String topic, int queue) {
     private static final int WITH_SUBSCRIPTION = 4;
 
     /// Pulls from `offset`. If there is no message yet, the broker waits up to `longPollTimeout` for one.
-    Frame ask(RemotingClient client, long offset, Duration longPollTimeout) throws IOException {
+    public Frame ask(RemotingClient client, long offset, Duration longPollTimeout) throws IOException {
         return client.call(RequestCode.PULL_MESSAGE, fields(offset, longPollTimeout));
     }
 
@@ -43,7 +43,7 @@ record Pull(String brokerName, String topic, int queue) {
     }
 
     /// Returns the offset for the next pull, given the response to a pull at `offset`.
-    static long next(Frame answer, long offset) {
+    public static long next(Frame answer, long offset) {
         var text = answer.fields().get("nextBeginOffset");
         return text == null ? offset : Long.parseLong(text);
     }

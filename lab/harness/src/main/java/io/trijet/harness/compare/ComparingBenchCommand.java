@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.compare;
 
+import io.trijet.harness.aged.AgedCommand;
 import io.trijet.harness.bench.BenchCommand;
 import io.trijet.harness.bench.ReadCommand;
 import io.trijet.harness.bench.TurnsCommand;
@@ -14,7 +15,13 @@ import picocli.CommandLine.Command;
 @Command(
         name = "bench",
         header = "Measure throughput and latency; compare the modes",
-        subcommands = {CapacityCommand.class, OverloadCommand.class, ReadCommand.class, TurnsCommand.class},
+        subcommands = {
+            AgedCommand.class,
+            CapacityCommand.class,
+            OverloadCommand.class,
+            ReadCommand.class,
+            TurnsCommand.class
+        },
         mixinStandardHelpOptions = true,
         description = {
             "Measures a temporary cluster, started on free ports"

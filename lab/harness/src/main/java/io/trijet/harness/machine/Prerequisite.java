@@ -7,10 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// What a fault requires of the machine.
+/// What a fault or a benchmark requires of the machine.
 public enum Prerequisite {
     STRACE("strace (apt-get install strace), and root or a kernel that allows tracing child processes"),
     VOLUME("root, mkfs.ext4 (apt-get install e2fsprogs), and a kernel with loop devices"),
+    SLOW_DISK("root, mkfs.ext4 and losetup (apt-get install e2fsprogs mount), and a kernel with loop devices and FUSE"),
     FAKETIME("libfaketime (apt-get install faketime)"),
     CGROUP("root, and the memory controller of cgroup v1 at /sys/fs/cgroup/memory"),
     CPU_CONTROLLER("root, and the cpu controller of cgroup v1 at /sys/fs/cgroup/cpu");
@@ -45,6 +46,7 @@ public enum Prerequisite {
         return switch (this) {
             case STRACE -> isRoot() && isOnPath("strace");
             case VOLUME -> isRoot() && isOnPath("mkfs.ext4") && Files.exists(LOOP_DEVICES);
+            case SLOW_DISK -> VOLUME.isMet() && isOnPath("losetup") && Files.exists(Path.of("/dev/fuse"));
             case FAKETIME -> fakeTimeLibrary().isPresent();
             case CGROUP -> isRoot() && Files.isWritable(MEMORY_CONTROLLER.resolve("cgroup.procs"));
             case CPU_CONTROLLER -> isRoot() && Files.isWritable(CPU_GROUPS.resolve("cpu.cfs_quota_us"));

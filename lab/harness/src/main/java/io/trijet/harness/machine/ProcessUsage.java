@@ -29,6 +29,14 @@ public final class ProcessUsage {
         return stat.substring(stat.lastIndexOf(')') + 1).strip().startsWith("T");
     }
 
+    /// Returns the bytes that the process has read from disks, including read-ahead and page faults.
+    public static long diskReadBytes(long pid) throws IOException {
+        var file = Path.of("/proc", Long.toString(pid), "io");
+        for (var line : Files.readAllLines(file))
+            if (line.startsWith("read_bytes:")) return Long.parseLong(line.replaceAll("[^0-9]", ""));
+        throw new IOException(file + " has no read_bytes");
+    }
+
     /// Returns the process's resident memory, from `/proc/PID/status`.
     public static OptionalLong residentBytes(long pid) {
         try {
