@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Environment;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.detector.DetectorConfig;
@@ -186,7 +187,7 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
         var opened = ReplicationFactory.open(cluster.mode, parts);
         replication = opened;
         watching.start();
-        lane().run(() -> opened.start(this));
+        lane().run(() -> CachedReads.blockingStep(() -> opened.start(this)));
     }
 
     private FeatureLevel level() throws IOException {
@@ -329,7 +330,7 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
 
     private void apply() {
         while (applied < safe) {
-            try (var view = log().view(applied, 1 << 16)) {
+            try (var view = CachedReads.blocking(() -> log().view(applied, 1 << 16))) {
                 var records = RecordReader.verifying(view.bytes(), applied);
                 while (applied < safe && records.next()) {
                     hash = mix(hash, records.crc());
@@ -374,7 +375,7 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
 
     private void rebuild(long position) {
         try {
-            loadCheckpoint();
+            CachedReads.blockingStep(this::loadCheckpoint);
             if (applied > position) applied = hash = 0;
             boolean isPossible = applied >= log().startPosition();
             cluster.check(isPossible, id() + " cannot be rebuilt from " + applied);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordKind;
@@ -30,6 +31,7 @@ public final class CommitLog implements Log {
     private final DurableMark mark;
     private final RestartPoint restartPoint;
     private final Segments segments;
+    private final SegmentDeletions deletions;
     private final MappedReads reads;
     private final LogTail tail;
     private final PageCacheRelease cacheRelease;
@@ -61,11 +63,12 @@ public final class CommitLog implements Log {
         this.restartPoint = new RestartPoint(context, history, mark);
         var notes = new RecoveryNotes(context.disk());
         var disk = context.disk().directory(DIRECTORY);
-        this.reset = new LogReset(disk, history, mark, notes);
-        if (reset.finish()) context.meter().add(StorageMetric.UNFINISHED_RESETS_REPEATED, 1);
-        var recovered = new Recovery(context, disk, config, history, mark, notes).run(policy);
+        this.deletions = new SegmentDeletions(context, disk, this::fail);
+        this.reset = new LogReset(disk, history, mark, notes, deletions, context.tuning());
+        if (reset.recover()) context.meter().add(StorageMetric.UNFINISHED_RESETS_REPEATED, 1);
+        var recovered = new Recovery(context, disk, config, history, mark, notes, deletions).run(policy);
         this.segments = recovered.segments();
-        this.truncation = new LogTruncation(context, config.diverged(), disk, segments, mark);
+        this.truncation = new LogTruncation(context, config.diverged(), disk, segments, mark, this::fail);
         this.reads = new MappedReads(segments, recovered.end().position(), context.tuning());
         this.rounds = new FsyncRounds(context, segments, recovered.end(), new Persisting());
         this.cacheRelease = new PageCacheRelease(
@@ -186,6 +189,7 @@ public final class CommitLog implements Log {
     public LogPoint pointAt(long position) throws IOException {
         if (position == end()) return lastPoint();
         if (position == startPosition()) return history.base();
+        if (position == persistedEnd()) return rounds.persisted();
         if (position < startPosition())
             throw new IllegalArgumentException("position " + position + " below the log's start " + startPosition());
         for (var corruptRange : damage.ranges().known())
@@ -194,11 +198,16 @@ public final class CommitLog implements Log {
         return new LogPoint(history.termBefore(position), position, chain);
     }
 
+    /// Returns `pointAt` even if that one record is not cached, for a change that blocks on an fsync anyway.
+    private LogPoint awaitPointAt(long position) throws IOException {
+        return CachedReads.blocking(() -> pointAt(position));
+    }
+
     private int chainAt(long position) throws CorruptRecordException {
         try {
             return reads.chainAt(position);
         } catch (CorruptRecordException e) {
-            suspect(position);
+            context.lane().post(() -> suspect(position));
             throw e;
         }
     }
@@ -212,14 +221,25 @@ public final class CommitLog implements Log {
 
     @Override
     public long append(RecordKind kind, long term, int payloadBytes, Payload payload) throws IOException {
-        rejectAfterFailure();
+        beforeAppend();
         return tail.append(kind, term, payloadBytes, payload);
     }
 
     @Override
     public long appendCopy(MemorySegment records) throws IOException {
-        rejectAfterFailure();
+        beforeAppend();
         return tail.appendCopy(records);
+    }
+
+    private void beforeAppend() throws IOException {
+        rejectAfterFailure();
+        try {
+            reset.finish();
+            truncation.cancel();
+        } catch (IOException e) {
+            fail(e);
+            throw e;
+        }
     }
 
     @Override
@@ -302,6 +322,7 @@ public final class CommitLog implements Log {
         if (failure != null) return;
         failure = why;
         rounds.stop();
+        deletions.stop();
         damage.scrubber().stop();
         context.meter().add(StorageMetric.DISK_FAILURES, 1);
         LOG.error(
@@ -320,6 +341,27 @@ public final class CommitLog implements Log {
     }
 
     @Override
+    public long unsavedTailBytes(long position) {
+        return truncation.unsavedBytes(position, end());
+    }
+
+    @Override
+    public boolean prepareTruncation(long position, Runnable next) throws IOException {
+        write();
+        try {
+            return position == end() || truncation.prepare(position, end(), next);
+        } catch (IOException e) {
+            fail(e);
+            throw e;
+        }
+    }
+
+    @Override
+    public void cancelTruncation() throws IOException {
+        truncation.cancel();
+    }
+
+    @Override
     public long truncateTo(long position) throws IOException {
         if (position > end() || position < startPosition())
             throw new IllegalArgumentException(
@@ -327,9 +369,9 @@ public final class CommitLog implements Log {
         write();
         long oldEnd = end();
         if (position == oldEnd) return 0;
-        var point = pointAt(position);
+        var point = awaitPointAt(position);
         try {
-            truncate(point, oldEnd);
+            CachedReads.blockingStep(() -> truncate(point, oldEnd));
         } catch (IOException e) {
             fail(e);
             throw e;
@@ -379,7 +421,18 @@ public final class CommitLog implements Log {
         rejectAfterFailure();
         long start = startAfterDeleting(position);
         if (start == startPosition() || !restartPoint.hasRoomForHistory()) return;
-        begin(pointAt(start));
+        begin(awaitPointAt(start));
+    }
+
+    /// Returns true until the space of all deleted segments is free.
+    public boolean isDeleting() {
+        return deletions.isBusy();
+    }
+
+    /// Deletes the remaining files of deleted segments at once. Blocks, so only commands use it.
+    public void finishDeleting() throws IOException {
+        deletions.deleteNow(List.of());
+        reset.finish();
     }
 
     @Override
@@ -395,7 +448,7 @@ public final class CommitLog implements Log {
 
     private boolean isContradicted(LogPoint first) throws IOException {
         try {
-            return !pointAt(first.position()).equals(first);
+            return !awaitPointAt(first.position()).equals(first);
         } catch (CorruptRecordException _) {
             return false;
         }
@@ -421,9 +474,8 @@ public final class CommitLog implements Log {
         damage.truncateTo(0);
         rounds.truncateTo(previous, true);
         try {
-            reset.begin(previous);
-            segments.deleteFrom(0);
-            reset.finish();
+            truncation.cancel();
+            reset.begin(previous, segments);
         } catch (IOException e) {
             fail(e);
             throw e;
@@ -432,6 +484,11 @@ public final class CommitLog implements Log {
         continueAt(previous);
         damage.persisted();
         LOG.warn("log reset to empty at={}", previous);
+    }
+
+    @Override
+    public boolean isResetting() {
+        return reset.isPending();
     }
 
     // ---- reading
@@ -553,11 +610,13 @@ public final class CommitLog implements Log {
     @Override
     public void close() {
         isClosed = true;
+        deletions.stop();
         damage.scrubber().stop();
         try {
             if (failure == null) closeDurably();
             mark.close();
             segments.close();
+            truncation.close();
         } catch (IOException e) {
             if (failure == null) failure = e;
             LOG.error("closing the log failed, the next start recovers it why={}", e.toString());

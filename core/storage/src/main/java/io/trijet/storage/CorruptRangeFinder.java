@@ -67,6 +67,11 @@ final class CorruptRangeFinder {
         return point.position();
     }
 
+    /// Returns the point at `checkedUntil`.
+    LogPoint checkedPoint() {
+        return point;
+    }
+
     boolean isSearching() {
         return isSearching;
     }

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.ReadPriority;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -57,8 +60,7 @@ final class CorruptRanges {
         note(corruptRange.before().position());
     }
 
-    /// Stores a note that makes the next startup verify the log from the segment of `position` on. One note covers
-    /// all later damage.
+    /// Stores a note that makes the next startup verify the segment of `position`.
     void note(long position) {
         store(() -> notes.suspected(files.segments().startOf(position)));
     }
@@ -83,9 +85,11 @@ final class CorruptRanges {
         if (!known.contains(corruptRange) || !files.fits(corruptRange, records)) return false;
         notes.repairingBegun(new RecoveryNotes.UnfinishedRepair(
                 corruptRange.before().position(), corruptRange.after().position()));
-        var touched = write(corruptRange, records);
-        isRepairing = true;
-        new RepairFsyncs(corruptRange, touched.size()).fsync(touched);
+        CachedReads.blockingStep(() -> {
+            var touched = write(corruptRange, records);
+            isRepairing = true;
+            new RepairFsyncs(corruptRange, touched.size()).fsync(touched);
+        });
         return true;
     }
 
@@ -130,10 +134,9 @@ final class CorruptRanges {
             waiting--;
             if (waiting > 0) return;
             releaseFiles();
-            isRepairing = false;
             store(notes::repairingDone);
-            if (known.contains(corruptRange) && files.isIntact(corruptRange.before(), corruptRange.after()))
-                repaired(corruptRange);
+            var buffer = MemorySegment.ofArray(new byte[context.tuned(Scrubber.STEP_BYTES)]);
+            readBack(corruptRange, files.finder(corruptRange.before(), corruptRange.after()), buffer);
         }
 
         @Override
@@ -142,6 +145,22 @@ final class CorruptRanges {
             isRepairing = false;
             // The fsync of a file that retention has deleted meanwhile may fail.
             if (known.contains(corruptRange)) failed.accept(why);
+        }
+    }
+
+    /// Reads the next chunk of a rewritten range, and ends the repair after the last one.
+    private void readBack(CorruptRange corruptRange, CorruptRangeFinder finder, MemorySegment buffer) {
+        Runnable next = () -> readBack(corruptRange, finder, buffer);
+        var piece = buffer.asSlice(0, Math.min(buffer.byteSize(), finder.room()));
+        try {
+            boolean isHeld =
+                    known.contains(corruptRange) && CachedReads.attempt(() -> files.read(finder.next(), piece));
+            if (isHeld) finder.take(piece);
+            isRepairing = isHeld && !finder.isDone();
+            if (isRepairing) context.lane().yieldThen(next);
+            else if (isHeld && finder.takeFound().isEmpty()) repaired(corruptRange);
+        } catch (ColdReadException cold) {
+            cold.load(context.lane(), ReadPriority.CLIENT, buffer.byteSize(), next);
         }
     }
 

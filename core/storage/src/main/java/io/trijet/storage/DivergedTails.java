@@ -3,7 +3,6 @@ package io.trijet.storage;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Tunable;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -25,6 +24,8 @@ import org.slf4j.LoggerFactory;
 /// ```
 final class DivergedTails {
     static final String DIRECTORY = "diverged";
+    /// The prefix of a file that is still being written.
+    static final String TEMPORARY = "copying";
 
     private static final Logger LOG = LoggerFactory.getLogger(DivergedTails.class);
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
@@ -37,89 +38,75 @@ final class DivergedTails {
     private static final int WALL = 32;
     private static final int CHAIN = 40;
     private static final int CONTENT_CRC = 44;
-    private static final int HEADER_BYTES = 48;
-    private static final Tunable CHUNK_BYTES = new Tunable("DivergedTails.CHUNK_BYTES", 1 << 18, 512);
+    static final int HEADER_BYTES = 48;
+
+    /// A saved tail with the size of its file.
+    record TailFile(LogInspection.Kept tail, long bytes) {
+        String name() {
+            return tail.file();
+        }
+    }
 
     private DivergedTails() {}
 
-    /// Copies `[point.position, end)` to `diverged/`. Durable on return. Unreadable bytes are replaced with
-    /// pseudo-random ones. Then deletes the oldest files while `limits` are exceeded.
+    /// Copies `[point.position, end)` to `diverged/`, and deletes the oldest files while `limits` are exceeded.
+    /// Blocks, so only recovery uses it; durable on return.
     static void keep(StorageContext context, DivergedLimits limits, SegmentFiles source, LogPoint point, long end)
             throws IOException {
         var disk = context.disk().directory(DIRECTORY);
-        long length = end - point.position();
-        String name = freeName(disk, point.position());
-        try (var file = disk.create(name, HEADER_BYTES + length)) {
-            int contentCrc = copy(source, point.position(), end, file, context.tuned(CHUNK_BYTES));
-            file.write(0, header(point, length, context.clock().wallMillis(), contentCrc));
-            file.fsync();
+        try (var copy = new TailCopy(context, source, point.position(), end)) {
+            var newest = copy.commit(point);
+            for (var file : excess(examineAll(disk), limits, newest)) {
+                reportDeletion(context, limits, file);
+                disk.delete(file.name());
+            }
         }
         disk.fsyncNames();
-        LOG.warn("saved a truncated tail file={}/{} from={} bytes={}", DIRECTORY, name, point, length);
-        dropOldest(context, limits, name);
     }
 
-    private static void dropOldest(StorageContext context, DivergedLimits limits, String newest) throws IOException {
-        var disk = context.disk().directory(DIRECTORY);
-        var oldestFirst = list(context.disk()).stream()
-                .filter(kept -> !kept.file().equals(newest))
-                .sorted(Comparator.comparingLong(LogInspection.Kept::wallMillis)
-                        .thenComparing(LogInspection.Kept::file))
+    /// Deletes the copies that an earlier process did not finish. Blocks.
+    static void deleteTemporary(Disk shard) throws IOException {
+        if (!shard.hasDirectory(DIRECTORY)) return;
+        var disk = shard.directory(DIRECTORY);
+        for (var name : disk.names()) if (name.startsWith(TEMPORARY)) disk.delete(name);
+    }
+
+    /// Returns the files to delete so that `limits` are met, oldest first, but never the one named `newest`.
+    static List<TailFile> excess(List<TailFile> files, DivergedLimits limits, String newest) {
+        var oldestFirst = files.stream()
+                .filter(file -> !file.name().equals(newest))
+                .sorted(Comparator.comparingLong((TailFile file) -> file.tail().wallMillis())
+                        .thenComparing(TailFile::name))
                 .toList();
-        long bytes = size(disk, newest);
-        for (var kept : oldestFirst) bytes += size(disk, kept.file());
-        int count = oldestFirst.size() + 1;
-        for (var kept : oldestFirst) {
-            if (bytes <= limits.bytes() && count <= limits.count()) break;
-            long size = size(disk, kept.file());
-            LOG.warn(
-                    "deleting a truncated tail file={}/{} from={} bytes={}"
-                            + " why=\"over diverged-bytes={} or diverged-count={}\"",
-                    DIRECTORY,
-                    kept.file(),
-                    kept.from(),
-                    size,
-                    limits.bytes(),
-                    limits.count());
-            disk.delete(kept.file());
-            context.meter().add(StorageMetric.DIVERGED_FILES_DROPPED, 1);
-            bytes -= size;
-            count--;
+        long bytes = files.stream().mapToLong(TailFile::bytes).sum();
+        int count = 0;
+        while (count < oldestFirst.size() && (bytes > limits.bytes() || files.size() - count > limits.count()))
+            bytes -= oldestFirst.get(count++).bytes();
+        return oldestFirst.subList(0, count);
+    }
+
+    static void reportDeletion(StorageContext context, DivergedLimits limits, TailFile file) {
+        LOG.warn(
+                "deleting a truncated tail file={}/{} from={} bytes={}"
+                        + " why=\"over diverged-bytes={} or diverged-count={}\"",
+                DIRECTORY,
+                file.name(),
+                file.tail().from(),
+                file.bytes(),
+                limits.bytes(),
+                limits.count());
+        context.meter().add(StorageMetric.DIVERGED_FILES_DROPPED, 1);
+    }
+
+    /// Returns `prefix` with the lowest number that no file has.
+    static String freeName(Disk disk, String prefix) {
+        for (int number = 0; ; number++) {
+            var name = String.format("%s-%04d", prefix, number);
+            if (!disk.exists(name)) return name;
         }
-        disk.fsyncNames();
     }
 
-    private static long size(Disk disk, String name) throws IOException {
-        try (var file = disk.open(name)) {
-            return file.size();
-        }
-    }
-
-    private static String freeName(Disk disk, long position) {
-        int number = 0;
-        while (disk.exists(name(position, number))) number++;
-        return name(position, number);
-    }
-
-    private static String name(long position, int number) {
-        return String.format("%020d-%04d", position, number);
-    }
-
-    private static int copy(SegmentFiles source, long from, long end, DiskFile target, int chunkBytes)
-            throws IOException {
-        var crc = new CRC32C();
-        var chunk = MemorySegment.ofArray(new byte[chunkBytes]);
-        for (long at = from; at < end; ) {
-            var part = chunk.asSlice(0, Math.min(chunk.byteSize(), Math.min(end, source.segmentEnd(at)) - at));
-            source.salvage(at, part);
-            target.write(HEADER_BYTES + at - from, part);
-            crc.update(part.asByteBuffer());
-            at += part.byteSize();
-        }
-        return (int) crc.getValue();
-    }
-
-    private static MemorySegment header(LogPoint point, long length, long wallMillis, int contentCrc) {
+    static MemorySegment header(LogPoint point, long length, long wallMillis, int contentCrc) {
         var header = MemorySegment.ofArray(new byte[HEADER_BYTES]);
         header.set(INT, 0, MAGIC);
         header.set(LONG, POSITION, point.position());
@@ -153,14 +140,25 @@ final class DivergedTails {
 
     /// Lists the saved tails in a shard's directory, ordered by position.
     static List<LogInspection.Kept> list(Disk shard) throws IOException {
-        var disk = shard.directory(DIRECTORY);
-        var found = new ArrayList<LogInspection.Kept>();
-        for (var name : disk.names()) {
-            try (var file = disk.open(name)) {
-                found.add(describe(name, file));
-            }
-        }
+        return examineAll(shard.directory(DIRECTORY)).stream()
+                .map(TailFile::tail)
+                .toList();
+    }
+
+    static List<String> names(Disk disk) throws IOException {
+        return disk.names().stream().filter(name -> !name.startsWith(TEMPORARY)).toList();
+    }
+
+    private static List<TailFile> examineAll(Disk disk) throws IOException {
+        var found = new ArrayList<TailFile>();
+        for (var name : names(disk)) found.add(examine(disk, name));
         return found;
+    }
+
+    static TailFile examine(Disk disk, String name) throws IOException {
+        try (var file = disk.open(name)) {
+            return new TailFile(describe(name, file), file.size());
+        }
     }
 
     private static LogInspection.Kept describe(String name, DiskFile file) throws IOException {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
 import java.io.IOException;
@@ -55,7 +56,7 @@ public final class DuplicatedValue {
     /// Migrates a file written by `StoredValue`. Throws `IOException` if both copies are damaged.
     public static DuplicatedValue open(Disk disk, String name) throws IOException {
         var opened = new DuplicatedValue(disk, name);
-        if (disk.exists(name)) opened.load();
+        if (disk.exists(name)) CachedReads.blockingStep(opened::load);
         return opened;
     }
 
@@ -102,7 +103,7 @@ public final class DuplicatedValue {
                     changed.length + " bytes for " + name + " exceed the maximum of " + MAX_BYTES);
         sequence++;
         var copy = encoded(changed);
-        if (isInPlace) rewrite(copy);
+        if (isInPlace) CachedReads.blockingStep(() -> rewrite(copy));
         else begin(copy);
         value = Optional.of(changed);
     }

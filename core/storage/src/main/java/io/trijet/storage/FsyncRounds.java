@@ -82,7 +82,8 @@ final class FsyncRounds {
         if (hasDeferredRequest) return 0;
         if (waiting.isEmpty()) waitingSinceNanos = context.clock().nanos();
         waiting.add(end);
-        for (var segment : segments.list()) if (segment.needsFsync(end.position())) fsync(segment, end.position());
+        for (var segment : segments.from(persisted.position()))
+            if (segment.needsFsync(end.position())) fsync(segment, end.position());
         return end.position() - requested;
     }
 

@@ -114,13 +114,24 @@ public interface Log extends AutoCloseable {
     /// delay it.
     boolean recallViews(long position);
 
+    /// Returns the disk space that a truncation at `position` still needs to save the tail in `diverged/`.
+    long unsavedTailBytes(long position);
+
+    /// Copies the next chunk of the tail above `position` to `diverged/`, without waiting for the disk. Returns
+    /// true if `truncateTo` has nothing left to copy. Otherwise `next` runs on the lane when the call should be
+    /// repeated. An append or a reset discards the copy.
+    boolean prepareTruncation(long position, Runnable next) throws IOException;
+
+    /// Discards the copy that `prepareTruncation` has begun, if there is one.
+    void cancelTruncation() throws IOException;
+
     /// Removes everything from `position` (a record boundary) on and returns the number of bytes removed. They are
     /// copied to `diverged/`, the stored fsync position is lowered and the header at `position` is overwritten. All
     /// of this is durable on return. Requires that `recallViews` returned true.
     long truncateTo(long position) throws IOException;
 
     /// Deletes the whole segments that end at or below `position`, but never the last fsynced one. Does nothing if
-    /// the disk is too full to save the new start.
+    /// the disk is too full to save the new start. The files are deleted in the background.
     void deleteBelow(long position) throws IOException;
 
     /// Deletes the log below `first`, the point at which another replica's log starts. Unlike `deleteBelow`, this
@@ -131,6 +142,10 @@ public interface Log extends AutoCloseable {
     /// Deletes every segment and resets the log to empty, for a replica that is too far behind. The next record
     /// will follow `previous`.
     void resetTo(LogPoint previous) throws IOException;
+
+    /// Returns true while many files of the log before `resetTo` are in the way of the new one. Appends should
+    /// wait, because the first one would have to rename them all.
+    boolean isResetting();
 
     /// Returns a view of whole records starting at `position` (a record boundary): at most `maxBytes`, but at least
     /// one record unless `position` is `writtenEnd`. The view never crosses a segment boundary and is valid until

@@ -52,18 +52,6 @@ record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, Mappe
         return true;
     }
 
-    /// Rereads the records between the two points from the files, and returns true if all are intact.
-    boolean isIntact(LogPoint from, LogPoint until) {
-        var finder = finder(from, until);
-        var buffer = MemorySegment.ofArray(new byte[tuning.get(Scrubber.STEP_BYTES)]);
-        while (!finder.isDone()) {
-            var piece = buffer.asSlice(0, Math.min(buffer.byteSize(), finder.room()));
-            if (!read(finder.next(), piece)) return false;
-            finder.take(piece);
-        }
-        return finder.takeFound().isEmpty();
-    }
-
     /// Returns true if `records` exactly fill a corrupt range. Verifies all checksums, positions and terms, and the
     /// record chain between the range's ends.
     boolean fits(CorruptRange corruptRange, MemorySegment records) {

@@ -97,13 +97,11 @@ final class LogHistory {
     /// Saves the history if it has changed. Durable on return.
     void save() throws IOException {
         if (!isChanged()) return;
-        var sealedMillis = sealTimes.toStore();
-        var out = ByteBuffer.allocate(4 + 20 + 4 + 16 * terms.size() + 4 + 16 * sealedMillis.size());
+        var out = ByteBuffer.allocate(4 + 20 + 4 + 16 * terms.size() + 4 + 16 * sealTimes.count());
         out.putInt(FORMAT).putLong(base.term()).putLong(base.position()).putInt(base.chain());
         out.putInt(terms.size());
         for (var term : terms) out.putLong(term.term()).putLong(term.position());
-        out.putInt(sealedMillis.size());
-        sealedMillis.forEach((start, millis) -> out.putLong(start).putLong(millis));
+        sealTimes.store(out.putInt(sealTimes.count()));
         stored.write(out.array());
         changed = false;
         unstoredFrom = Long.MAX_VALUE;
@@ -126,12 +124,19 @@ final class LogHistory {
     /// Returns the term of the record that ends at `position`.
     long termBefore(long position) {
         if (position == base.position()) return base.term();
-        long term = base.term();
-        for (var start : terms) {
-            if (start.position() >= position) break;
-            term = start.term();
+        int count = countTermsBelow(position);
+        return count == 0 ? base.term() : terms.get(count - 1).term();
+    }
+
+    /// Returns the number of terms that begin below `position`. Several terms can begin at the log's start.
+    private int countTermsBelow(long position) {
+        int low = 0;
+        for (int high = terms.size(); low < high; ) {
+            int middle = (low + high) >>> 1;
+            if (terms.get(middle).position() < position) low = middle + 1;
+            else high = middle;
         }
-        return term;
+        return low;
     }
 
     /// Notes a record's term and position; only the first record of each term matters.
@@ -166,7 +171,7 @@ final class LogHistory {
     void beginAt(LogPoint point, long firstSegment) {
         assert point.position() > base.position() : "new start " + point + " is not above " + base;
         base = point;
-        while (terms.size() > 1 && terms.get(1).position() <= point.position()) terms.removeFirst();
+        terms.subList(0, Math.max(0, countTermsBelow(point.position() + 1) - 1)).clear();
         sealTimes.forgetBelow(firstSegment);
         changed(0);
     }

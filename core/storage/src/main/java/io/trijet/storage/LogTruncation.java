@@ -1,43 +1,110 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk;
+import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Truncates the log so that no crash can bring the tail back.
 ///
 /// First copies the tail to `diverged/`. Then lowers the durable mark, so that nothing above the truncation point
 /// counts as damage. Then deletes the later segments, and zeroes the truncated bytes in the last remaining one. Each
 /// step is durable before the next, so a crash leaves the whole old tail, a prefix of it, or none of it.
+///
+/// `prepare` makes the copy in steps, so that a long tail does not block the log's lane, which owns this object.
 final class LogTruncation {
     private static final Tunable CHUNK_BYTES = new Tunable("LogTruncation.CHUNK_BYTES", 1 << 16, 512);
+    private static final int READ_AHEAD_CHUNKS = 4;
 
     private final StorageContext context;
-    private final DivergedLimits limits;
+    private final DivergedRetention retention;
     private final Disk disk;
     private final Segments segments;
     private final DurableMark mark;
+    private final Consumer<IOException> failed;
     private final int chunkBytes;
+    /// The copy of the tail that is about to be truncated; null if there is none.
+    private @Nullable TailCopy copy;
 
-    LogTruncation(StorageContext context, DivergedLimits limits, Disk disk, Segments segments, DurableMark mark) {
+    LogTruncation(
+            StorageContext context,
+            DivergedLimits limits,
+            Disk disk,
+            Segments segments,
+            DurableMark mark,
+            Consumer<IOException> failed) {
         chunkBytes = context.tuned(CHUNK_BYTES);
         this.context = context;
-        this.limits = limits;
+        this.failed = failed;
+        retention = new DivergedRetention(context, limits, failed);
         this.disk = disk;
         this.segments = segments;
         this.mark = mark;
     }
 
+    /// Returns the disk space that a truncation of `[position, end)` still needs.
+    long unsavedBytes(long position, long end) {
+        return copy != null && copy.beginsAt(position) ? copy.remainingBytes() : end - position;
+    }
+
+    /// Copies the next chunk of `[position, end)`. Returns true if the copy is complete; otherwise `next` runs
+    /// later.
+    boolean prepare(long position, long end, Runnable next) throws IOException {
+        var tail = copyOf(position, end);
+        try {
+            if (tail.remainingBytes() > 0) tail.write(CachedReads.attempt(tail::read));
+            if (tail.remainingBytes() == 0) return true;
+            tail.fsync(Fsynced.then(next::run, why -> {
+                // The file of a cancelled copy may have been closed during the fsync.
+                if (tail.equals(copy)) failed.accept(why);
+                else next.run();
+            }));
+        } catch (ColdReadException cold) {
+            cold.load(
+                    context.lane(),
+                    ReadPriority.CLIENT,
+                    (long) READ_AHEAD_CHUNKS * context.tuned(TailCopy.CHUNK_BYTES),
+                    next);
+        }
+        return false;
+    }
+
+    private TailCopy copyOf(long position, long end) throws IOException {
+        if (copy != null && copy.beginsAt(position)) return copy;
+        cancel();
+        copy = new TailCopy(context, new SegmentFiles(disk, segments.segmentBytes()), position, end);
+        return copy;
+    }
+
+    /// Discards a prepared copy. Must be called before the log's tail changes.
+    void cancel() throws IOException {
+        if (copy == null) return;
+        copy.discard(failed);
+        copy = null;
+    }
+
+    void close() throws IOException {
+        retention.stop();
+        if (copy != null) copy.close();
+        copy = null;
+    }
+
     void truncate(LogPoint point, long oldEnd) throws IOException {
-        try (var files = new SegmentFiles(disk, segments.segmentBytes())) {
-            DivergedTails.keep(context, limits, files, point, oldEnd);
+        try (var tail = copyOf(point.position(), oldEnd)) {
+            copy = null;
+            retention.added(tail.commit(point));
         }
         mark.truncateTo(point);
         segments.deleteFrom(point.position());
         wipe(point.position(), oldEnd);
-        for (var segment : segments.list()) segment.truncateTo(point.position());
+        for (var segment : segments.from(point.position())) segment.truncateTo(point.position());
     }
 
     /// Zeroes the truncated bytes in the segment that contains `position`, starting with the first record's header.

@@ -164,8 +164,8 @@ final class MappedReads {
 
     private LogView lend(Segment segment, long record, long position, int length) throws CorruptRecordException {
         try {
+            var bytes = segment.mapped(position, length);
             var open = segment.hold();
-            var bytes = open.mapped().asSlice(position - segment.start(), length);
             var endLoan = lent.add(position + length);
             return new View(bytes, () -> {
                 endLoan.run();

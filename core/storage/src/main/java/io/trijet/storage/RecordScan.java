@@ -64,6 +64,16 @@ final class RecordScan implements AutoCloseable {
         }
     }
 
+    /// Advances like `step`, but retries once, so that a transient read error does not cause a truncation.
+    Optional<String> stepWithRetry() throws UnknownRecordException {
+        return step().isEmpty() ? Optional.empty() : step();
+    }
+
+    /// Continues the scan with the record that follows `from`.
+    void moveTo(LogPoint from) {
+        point = from;
+    }
+
     private Optional<String> examine(long position) throws IOException {
         long available = files.available(position);
         if (available < RecordLayout.HEADER_BYTES)

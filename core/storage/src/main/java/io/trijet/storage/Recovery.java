@@ -3,12 +3,11 @@ package io.trijet.storage;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Tunable;
+import io.trijet.storage.DamageSearch.FirstDamage;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,15 +26,13 @@ final class Recovery {
     /// A recovered log: it is durable up to `end`, with zeros after it. `corruptRanges` were left in place.
     record Recovered(Segments segments, LogPoint end, List<CorruptRange> corruptRanges) {}
 
-    /// The first corrupt record in the part of the log that is known to be fsynced. The log is intact up to `good`.
-    private record FirstDamage(LogPoint good, String why) {}
-
     private final StorageContext context;
     private final Disk disk;
     private final StorageConfig config;
     private final LogHistory history;
     private final DurableMark mark;
     private final RecoveryNotes notes;
+    private final SegmentDeletions deletions;
     private final int chunkBytes;
 
     Recovery(
@@ -44,7 +41,8 @@ final class Recovery {
             StorageConfig config,
             LogHistory history,
             DurableMark mark,
-            RecoveryNotes notes) {
+            RecoveryNotes notes,
+            SegmentDeletions deletions) {
         // Rounded up to whole pages, which `zeroAfter` relies on.
         chunkBytes = (int) SectorSalvage.pageEnd(context.tuned(CHUNK_BYTES));
         this.context = context;
@@ -53,18 +51,23 @@ final class Recovery {
         this.history = history;
         this.mark = mark;
         this.notes = notes;
+        this.deletions = deletions;
     }
 
     Recovered run(DamagePolicy policy) throws IOException {
         checkNames(disk, config.segmentBytes());
         dropSegmentsBelowTheStart();
-        var damage = findDamage();
+        DivergedTails.deleteTemporary(context.disk());
+        var search = new DamageSearch(context, disk, config, history, mark.point(), notes);
+        var damage = search.first();
         boolean mayRepair =
                 policy == DamagePolicy.REPAIR && notes.unrepairable().isEmpty();
-        var corruptRanges = damage.isPresent() && mayRepair ? findCorruptRanges() : List.<CorruptRange>of();
+        var corruptRanges = damage.isPresent() && mayRepair
+                ? search.corruptRanges(damage.get().good(), chunkBytes)
+                : List.<CorruptRange>of();
         // Rescan: an empty list of ranges can also mean that the log has become readable again.
         if (damage.isPresent() && corruptRanges.isEmpty())
-            damage = scanForDamage(damage.get().good());
+            damage = search.firstAfter(damage.get().good());
         if (damage.isEmpty()) notes.clearSuspect();
         else if (corruptRanges.isEmpty()) truncateAtDamage(damage.get(), policy);
         history.truncateTo(
@@ -109,71 +112,9 @@ final class Recovery {
     /// Deletes the segment files below the log's start. A crash can leave them behind, because retention stores the
     /// new start before it deletes files.
     private void dropSegmentsBelowTheStart() throws IOException {
-        boolean changed = false;
-        for (long start : SegmentFiles.starts(disk)) {
-            if (start + config.segmentBytes() > history.base().position()) continue;
-            disk.delete(Segment.name(start));
-            changed = true;
-        }
-        if (changed) disk.fsyncNames();
-    }
-
-    private Optional<FirstDamage> findDamage() throws IOException {
-        long start = history.base().position();
-        long end = mark.point().position();
-        if (end < start)
-            throw new IOException("the durable mark " + mark.point() + " is below the log's start " + history.base());
-        try (var files = files()) {
-            for (long at = files.segmentStart(start); at < end; at += config.segmentBytes())
-                if (!files.exists(at)) return scanForDamage(history.base());
-            if (start == end) return Optional.empty();
-            long newest = Math.min(notes.suspect().orElse(end - 1), end - 1);
-            long from = config.verifyAll() ? start : Math.max(start, files.segmentStart(newest));
-            if (from == start) return scanForDamage(history.base());
-            var header = MemorySegment.ofArray(new byte[RecordLayout.HEADER_BYTES]);
-            if (files.available(from) < header.byteSize()) return scanForDamage(history.base());
-            files.salvage(from, header);
-            var found = scanForDamage(new LogPoint(history.termBefore(from), from, RecordLayout.previous(header, 0)));
-            // Only the record chain from the log's start shows exactly where the intact part ends.
-            return found.isPresent() ? scanForDamage(history.base()) : found;
-        }
-    }
-
-    private Optional<FirstDamage> scanForDamage(LogPoint from) throws IOException {
-        var until = mark.point();
-        try (var scan = new RecordScan(files(), from, context.tuning())) {
-            while (scan.point().position() < until.position()) {
-                var before = scan.point();
-                var fault = advance(scan);
-                if (fault.isPresent()) return Optional.of(new FirstDamage(before, fault.get()));
-                if (scan.point().position() > until.position())
-                    return Optional.of(new FirstDamage(before, "it crosses the durable mark " + until));
-                if (scan.point().position() == until.position() && scan.point().chain() != until.chain())
-                    return Optional.of(
-                            new FirstDamage(before, "it does not match the record in the durable mark, " + until));
-            }
-            return Optional.empty();
-        }
-    }
-
-    /// Returns all corrupt ranges in the part of the log that is known to be fsynced. Returns an empty list if they
-    /// cannot be repaired in place because a file is missing or too short, or a range is too large.
-    private List<CorruptRange> findCorruptRanges() throws IOException {
-        var until = mark.point();
-        var finder = new CorruptRangeFinder(history.base(), until, config.segmentBytes(), history::termBefore);
-        var chunk = MemorySegment.ofArray(new byte[chunkBytes]);
-        var found = new ArrayList<CorruptRange>();
-        try (var files = files()) {
-            while (!finder.isDone()) {
-                long room = finder.room();
-                if (files.available(finder.next()) < room) return List.of();
-                var piece = chunk.asSlice(0, Math.min(chunkBytes, room));
-                files.salvage(finder.next(), piece);
-                finder.take(piece);
-                found.addAll(finder.takeFound());
-            }
-        }
-        return found.stream().allMatch(CorruptRange::isRepairable) ? found : List.of();
+        deletions.deleteNow(SegmentFiles.starts(disk).stream()
+                .filter(start -> start + config.segmentBytes() <= history.base().position())
+                .toList());
     }
 
     private void truncateAtDamage(FirstDamage found, DamagePolicy policy) throws IOException {
@@ -218,15 +159,9 @@ final class Recovery {
 
     private LogPoint walkAboveTheMark() throws IOException {
         try (var scan = new RecordScan(files(), mark.point(), context.tuning())) {
-            while (advance(scan).isEmpty()) history.note(scan.point().term(), scan.recordPosition());
+            while (scan.stepWithRetry().isEmpty()) history.note(scan.point().term(), scan.recordPosition());
             return scan.point();
         }
-    }
-
-    /// Advances past one record, or returns why it is invalid. Retries once, so that a transient read error does
-    /// not cause a truncation.
-    private static Optional<String> advance(RecordScan scan) throws IOException {
-        return scan.step().isEmpty() ? Optional.empty() : scan.step();
     }
 
     /// Handles a log tail that is corrupt rather than torn: marks it as lost, so that it is refetched, and copies
@@ -253,17 +188,14 @@ final class Recovery {
 
     /// Deletes the segment files that start at or after `end`. Returns true if any of them held data.
     private boolean dropSegmentsAfter(LogPoint end) throws IOException {
-        boolean found = false;
-        boolean changed = false;
+        var starts = SegmentFiles.starts(disk).stream()
+                .filter(start -> start >= end.position())
+                .toList();
+        boolean found;
         try (var files = files()) {
-            for (long start : SegmentFiles.starts(disk).reversed()) {
-                if (start < end.position()) break;
-                found |= holdsAnything(files, start);
-                disk.delete(Segment.name(start));
-                changed = true;
-            }
+            found = starts.stream().anyMatch(start -> holdsAnything(files, start));
         }
-        if (changed) disk.fsyncNames();
+        deletions.deleteNow(starts);
         return found;
     }
 
@@ -280,14 +212,13 @@ final class Recovery {
     }
 
     private Segments openSegments(long end) throws IOException {
-        var segments = new Segments(disk, config.segmentBytes(), context.tuning());
+        var segments = new Segments(disk, config.segmentBytes(), deletions, context.tuning());
         long start = history.base().position();
-        for (long at = segments.startOf(start); at < end; at += config.segmentBytes()) {
-            // An empty log that begins within a segment may have no file for it yet.
-            if (start == end && !disk.exists(Segment.name(at))) break;
+        // An empty log that begins within a segment may have no file for it yet.
+        if (start == end && !disk.exists(Segment.name(segments.startOf(start)))) return segments;
+        for (long at = segments.startOf(mark.point().position()); at < end; at += config.segmentBytes())
             extend(Segment.name(at));
-            segments.open(at, Math.min(end, at + config.segmentBytes()));
-        }
+        segments.addExisting(start, end);
         return segments;
     }
 

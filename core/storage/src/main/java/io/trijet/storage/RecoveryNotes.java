@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /// Small files that make a log's recovery steps survive a crash: a reset that has begun, lost bytes that must be
 /// refetched, a bad record that a reader found, a repair in progress, and damage that cannot be repaired in place.
@@ -16,9 +21,8 @@ final class RecoveryNotes {
     private final StoredValue suspect;
     private final StoredValue repairing;
     private final StoredValue unrepairable;
-    /// The position of suspected corruption that this process wrote to the `suspect` file, or `Long.MAX_VALUE` if
-    /// it wrote none.
-    private long suspected = Long.MAX_VALUE;
+    /// The positions that this process wrote to the `suspect` file.
+    private final SortedSet<Long> suspected = new TreeSet<>();
 
     RecoveryNotes(Disk disk) {
         reset = new StoredValue(disk, "reset");
@@ -61,25 +65,32 @@ final class RecoveryNotes {
         damage.clear();
     }
 
-    /// Returns the lowest position at which corruption was reported. Recovery verifies the log from that segment
-    /// on.
-    Optional<Long> suspect() throws IOException {
-        return suspect.read().map(bytes -> ByteBuffer.wrap(bytes).getLong());
+    /// Returns the positions of the segments in which corruption was reported, ascending. Recovery verifies these.
+    /// Earlier versions read only the first position, and verify the whole log from there on.
+    List<Long> suspects() throws IOException {
+        var in = ByteBuffer.wrap(suspect.read().orElse(new byte[0]));
+        var positions = new ArrayList<Long>();
+        while (in.remaining() >= Long.BYTES) positions.add(in.getLong());
+        return positions;
     }
 
-    /// Stores the position of suspected corruption. Readers may report the same damage repeatedly, so only a new
-    /// minimum is written and fsynced.
-    void suspected(long position) throws IOException {
-        if (position >= suspected) return;
-        suspected = Math.min(position, suspect().orElse(position));
-        suspect.write(ByteBuffer.allocate(8).putLong(suspected).array());
+    /// Stores the position of a segment with suspected corruption. Readers may report the same damage repeatedly,
+    /// so only a new segment is written and fsynced.
+    void suspected(long segmentStart) throws IOException {
+        if (!suspected.add(segmentStart)) return;
+        var stored = CachedReads.blocking(this::suspects);
+        suspected.addAll(stored);
+        if (stored.contains(segmentStart)) return;
+        var out = ByteBuffer.allocate(Long.BYTES * suspected.size());
+        suspected.forEach(out::putLong);
+        suspect.write(out.array());
     }
 
     /// Deletes the notes about suspected and unrepairable corruption, once none remains.
     void clearSuspect() throws IOException {
-        suspected = Long.MAX_VALUE;
-        if (suspect.read().isPresent()) suspect.clear();
-        if (unrepairable.read().isPresent()) unrepairable.clear();
+        suspected.clear();
+        if (suspect.exists()) suspect.clear();
+        if (unrepairable.exists()) unrepairable.clear();
     }
 
     /// A range of the log whose bytes were being replaced.

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Lane.Timer;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
@@ -12,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads the durable part of the log in the background to find damage, from the files and not through memory
 /// mappings. It also reads the files that are included (`ScrubbedFiles`).
 ///
-/// Works in small steps with pauses. It pauses while fsyncs are slow, and longer after a slow read. Damage that a
-/// reader found is checked immediately, starting at the nearest intact segment.
+/// Works in small steps with pauses, and leaves cold reads to the I/O threads. It pauses while fsyncs are slow, and
+/// longer after a slow read. Damage that a reader found is checked immediately, starting at the nearest intact segment.
 ///
 /// The log and the included files take turns and share the rate limit, but neither waits for the other's pass: a pass
 /// over a log that retention deletes faster than it is read never ends.
@@ -36,6 +39,7 @@ final class Scrubber {
     /// Longest pause after a slow read.
     private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(10).toNanos();
 
+    private static final int READ_AHEAD_STEPS = 4;
     private static final long SECOND_NANOS = 1_000_000_000L;
 
     private final StorageContext context;
@@ -51,6 +55,7 @@ final class Scrubber {
     private long lastSuspect;
     private boolean isUrgent;
     private boolean isStarted;
+    private boolean isLoading;
     private ScrubbedFiles included = ScrubbedFiles.NONE;
     private ScrubPace pace = new ScrubPace();
     private boolean isIncludedNext;
@@ -151,11 +156,23 @@ final class Scrubber {
     }
 
     private void tick() {
-        if (isStarted) scheduleStep(work());
+        if (!isStarted || isLoading) return;
+        boolean wasIncludedNext = isIncludedNext;
+        try {
+            scheduleStep(work());
+        } catch (ColdReadException cold) {
+            // The step keeps its turn, so that it reads what was loaded.
+            isIncludedNext = wasIncludedNext;
+            isLoading = true;
+            cold.load(context.lane(), ReadPriority.BACKGROUND, READ_AHEAD_STEPS * buffer.byteSize(), () -> {
+                isLoading = false;
+                tick();
+            });
+        }
     }
 
     /// Performs one step and returns the pause before the next, in nanoseconds.
-    private long work() {
+    private long work() throws ColdReadException {
         long now = context.clock().nanos();
         if (files.isSlow(now, BUSY_NANOS)) return BACKOFF_NANOS;
         if (finder == null) finder = begin(now);
@@ -173,14 +190,14 @@ final class Scrubber {
         return Math.max(MIN_PAUSE_NANOS, Math.min(logSchedule.dueNanos, includedSchedule.dueNanos) - now);
     }
 
-    private long checkIncluded(long now) {
+    private long checkIncluded(long now) throws ColdReadException {
         boolean isSuspect = included.hasSuspects();
-        long bytes = included.checkNext(buffer);
+        long bytes = CachedReads.attempt(() -> included.checkNext(buffer));
         context.meter().add(StorageMetric.SCRUBBED_BYTES, bytes);
         return pause(now, isSuspect ? MIN_PAUSE_NANOS : Math.max(MIN_PAUSE_NANOS, pacedNanos(now, bytes)));
     }
 
-    private long checkLog(CorruptRangeFinder walking, long now) {
+    private long checkLog(CorruptRangeFinder walking, long now) throws ColdReadException {
         if (!walking.isDone() && !read(walking)) {
             finder = null;
             return BACKOFF_NANOS;
@@ -201,18 +218,18 @@ final class Scrubber {
         return Math.max(pacedNanos, Math.min(took * BACKOFF_FACTOR, MAX_BACKOFF_NANOS));
     }
 
-    private @Nullable CorruptRangeFinder begin(long now) {
+    private @Nullable CorruptRangeFinder begin(long now) throws ColdReadException {
         isUrgent = suspect.isPresent();
-        if (isUrgent) return files.finderFrom(files.intactPointBefore(suspect.getAsLong()));
+        if (isUrgent) return files.finderFrom(CachedReads.attempt(() -> files.intactPointBefore(suspect.getAsLong())));
         if (!logSchedule.isDue(now)) return null;
         logSchedule.begin();
         return files.finderFrom(files.base());
     }
 
     /// Reads the next chunk and passes it to the finder. Returns false if retention has deleted its segment.
-    private boolean read(CorruptRangeFinder walking) {
+    private boolean read(CorruptRangeFinder walking) throws ColdReadException {
         var piece = buffer.asSlice(0, Math.min(buffer.byteSize(), walking.room()));
-        if (!files.read(walking.next(), piece)) return false;
+        if (!CachedReads.attempt(() -> files.read(walking.next(), piece))) return false;
         context.meter().add(StorageMetric.SCRUBBED_BYTES, piece.byteSize());
         walking.take(piece);
         return true;

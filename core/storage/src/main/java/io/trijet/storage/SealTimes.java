@@ -2,9 +2,8 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Clock;
-import java.util.NavigableMap;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /// Time since each segment was sealed. Owned by the log's lane.
 ///
@@ -17,9 +16,17 @@ final class SealTimes {
     /// rewritten.
     private static final long CORRECTION_MILLIS = 1_000;
 
+    private static final int GROWTH = 256;
+
     private final Clock clock;
-    private final NavigableMap<Long, Long> storedMillis = new TreeMap<>();
-    private final NavigableMap<Long, Long> sealedNanos = new TreeMap<>();
+    // One entry for each sealed segment, ordered by position. A long log has thousands, so they are not objects.
+    private long[] starts = {};
+    /// A reading of the monotonic clock if `isMonotonic` is set; otherwise a wall-clock timestamp in milliseconds.
+    private long[] times = {};
+
+    private boolean[] isMonotonic = {};
+    private int count;
+    private int monotonicCount;
     /// The offset of the wall clock from the monotonic clock when the timestamps were last stored.
     private long storedOriginMillis;
     private boolean hasWrongDates;
@@ -35,55 +42,88 @@ final class SealTimes {
 
     /// Registers the time at which a segment was sealed (became full), as read from disk at startup.
     void stored(long segmentStart, long wallMillis) {
-        storedMillis.put(segmentStart, wallMillis);
+        put(segmentStart, wallMillis, false);
     }
 
     /// Records that the segment was sealed just now.
     void sealed(long segmentStart) {
-        storedMillis.remove(segmentStart);
-        sealedNanos.put(segmentStart, clock.nanos());
+        put(segmentStart, clock.nanos(), true);
+    }
+
+    private void put(long segmentStart, long time, boolean isOfThisProcess) {
+        int index = indexOf(segmentStart);
+        if (!isKnown(segmentStart)) move(index, index + 1);
+        else if (isMonotonic[index]) monotonicCount--;
+        starts[index] = segmentStart;
+        times[index] = time;
+        isMonotonic[index] = isOfThisProcess;
+        if (isOfThisProcess) monotonicCount++;
+    }
+
+    /// Returns the index of the first entry at or above `segmentStart`.
+    private int indexOf(long segmentStart) {
+        int index = Arrays.binarySearch(starts, 0, count, segmentStart);
+        return index >= 0 ? index : -index - 1;
+    }
+
+    /// Moves all entries from the index `from` on, so that they begin at the index `to`.
+    private void move(int from, int to) {
+        int length = count - from;
+        count = to + length;
+        if (count > starts.length) {
+            starts = Arrays.copyOf(starts, count + GROWTH);
+            times = Arrays.copyOf(times, starts.length);
+            isMonotonic = Arrays.copyOf(isMonotonic, starts.length);
+        }
+        System.arraycopy(starts, from, starts, to, length);
+        System.arraycopy(times, from, times, to, length);
+        System.arraycopy(isMonotonic, from, isMonotonic, to, length);
     }
 
     boolean isKnown(long segmentStart) {
-        return storedMillis.containsKey(segmentStart) || sealedNanos.containsKey(segmentStart);
+        return Arrays.binarySearch(starts, 0, count, segmentStart) >= 0;
     }
 
     /// Returns a lower bound on the time since the segment was sealed. Its seal time must be known.
     long ageMillis(long segmentStart) {
-        var stored = storedMillis.get(segmentStart);
-        if (stored != null && stored > clock.wallMillis()) {
+        int index = Arrays.binarySearch(starts, 0, count, segmentStart);
+        if (index < 0) throw new IllegalArgumentException("segment " + segmentStart + " is not sealed");
+        if (!isMonotonic[index] && times[index] > clock.wallMillis()) {
             sealed(segmentStart);
             hasWrongDates = true;
         }
-        var nanos = sealedNanos.get(segmentStart);
-        if (nanos != null) return (clock.nanos() - nanos) / NANOS_PER_MILLI;
-        if (stored == null) throw new IllegalArgumentException("segment " + segmentStart + " is not sealed");
-        return clock.ageMillis(stored);
+        return isMonotonic[index] ? (clock.nanos() - times[index]) / NANOS_PER_MILLI : clock.ageMillis(times[index]);
     }
 
     /// Returns true if the seal timestamps on disk must be rewritten: either a timestamp lay in the future, or the
     /// wall clock has jumped since they were written.
     boolean isOutdated() {
         boolean isCorrected = Math.abs(originMillis() - storedOriginMillis) > CORRECTION_MILLIS;
-        return hasWrongDates || (isCorrected && !sealedNanos.isEmpty());
+        return hasWrongDates || (isCorrected && monotonicCount > 0);
     }
 
-    /// Returns the seal timestamps to store, keyed by segment start and based on the current wall clock.
-    SortedMap<Long, Long> toStore() {
+    int count() {
+        return count;
+    }
+
+    /// Writes the start and the seal timestamp of each segment, based on the current wall clock.
+    void store(ByteBuffer out) {
         storedOriginMillis = originMillis();
         hasWrongDates = false;
-        var dates = new TreeMap<>(storedMillis);
-        sealedNanos.forEach((start, nanos) -> dates.put(start, storedOriginMillis + nanos / NANOS_PER_MILLI));
-        return dates;
+        for (int i = 0; i < count; i++)
+            out.putLong(starts[i]).putLong(isMonotonic[i] ? storedOriginMillis + times[i] / NANOS_PER_MILLI : times[i]);
     }
 
     void forgetFrom(long segmentStart) {
-        storedMillis.tailMap(segmentStart, true).clear();
-        sealedNanos.tailMap(segmentStart, true).clear();
+        remove(indexOf(segmentStart), count);
     }
 
     void forgetBelow(long segmentStart) {
-        storedMillis.headMap(segmentStart, false).clear();
-        sealedNanos.headMap(segmentStart, false).clear();
+        remove(0, indexOf(segmentStart));
+    }
+
+    private void remove(int from, int until) {
+        for (int i = from; i < until; i++) if (isMonotonic[i]) monotonicCount--;
+        move(until, from);
     }
 }

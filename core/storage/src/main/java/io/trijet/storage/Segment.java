@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane;
@@ -11,17 +13,17 @@ import org.jspecify.annotations.Nullable;
 /// One segment file of the log with the bytes `[start, end)` (RocketMQ: `MappedFile`). `Segments` decides how
 /// many are open.
 ///
-/// Owned by the log's lane.
+/// Owned by the log's lane. A long log has thousands of these objects, so they are kept small.
 final class Segment {
     private final long start;
-    private final long size;
-    private final Opener opener;
+    private final int size;
+    /// Null once the segment is retired, because its name may then belong to another file.
+    private @Nullable Opener opener;
 
     /// The open file; null while the file is closed.
     private @Nullable OpenSegment open;
     private long fsyncRequested;
     private long fsynced;
-    private boolean retired;
 
     /// Opens the file of a segment.
     interface Opener {
@@ -31,7 +33,7 @@ final class Segment {
     /// Creates a segment whose bytes are known to be durable up to the position `fsynced`.
     Segment(long start, long size, Opener opener, long fsynced) {
         this.start = start;
-        this.size = size;
+        this.size = Math.toIntExact(size);
         this.opener = opener;
         this.fsynced = fsynced;
         this.fsyncRequested = fsynced;
@@ -57,6 +59,7 @@ final class Segment {
     private OpenSegment open() throws IOException {
         var known = open;
         if (known != null) return known;
+        if (opener == null) throw new IOException("segment " + name() + " is no longer in the log");
         var opened = new OpenSegment(opener.open(this), size);
         open = opened;
         return opened;
@@ -83,7 +86,16 @@ final class Segment {
 
     /// Evicts the given byte range from the page cache.
     void releaseCache(long position, long length) throws IOException {
-        file().releaseCache(position - start, open().mapped().asSlice(position - start, length));
+        try {
+            CachedReads.attempt(this::file).releaseCache(position - start, mapped(position, length));
+        } catch (ColdReadException _) {
+            // Not even the file's metadata is cached, so there is nothing to evict.
+        }
+    }
+
+    /// Returns a range of the file's memory mapping, which is valid while the file is open.
+    MemorySegment mapped(long position, long length) throws IOException {
+        return open().mapped().asSlice(position - start, length);
     }
 
     /// Returns true if no fsync has been requested yet for some bytes below `written`.
@@ -130,11 +142,11 @@ final class Segment {
 
     /// Marks the segment as removed from the log, and releases its file.
     void retire() {
-        retired = true;
+        opener = null;
         closeFile();
     }
 
     boolean isRetired() {
-        return retired;
+        return opener == null;
     }
 }

@@ -6,6 +6,7 @@ import io.trijet.environment.Disk.DiskFile;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the log's bytes by position directly from the files, even if they are missing, short or unreadable. Used for
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Keeps one file open at a time.
 final class SegmentFiles implements AutoCloseable {
+    private static final Pattern NAME = Pattern.compile("[0-9]{20}");
+
     private final Disk disk;
     private final long segmentBytes;
 
@@ -29,7 +32,7 @@ final class SegmentFiles implements AutoCloseable {
     /// Returns the start positions of the segment files in a directory, ascending. Ignores other names.
     static List<Long> starts(Disk disk) throws IOException {
         return disk.names().stream()
-                .filter(name -> name.matches("[0-9]{20}"))
+                .filter(NAME.asMatchPredicate())
                 .map(Long::parseLong)
                 .sorted()
                 .toList();

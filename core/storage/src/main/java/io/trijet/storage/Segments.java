@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,14 +24,17 @@ final class Segments {
     private final Disk disk;
     private final long segmentBytes;
     private final int maxOpen;
+    private final SegmentDeletions deletions;
+    private final Segment.Opener opener = this::openFile;
 
     private volatile Segment[] all = {};
     /// Segments with open files, in the order in which they were opened.
     private final ArrayDeque<Segment> open = new ArrayDeque<>();
 
-    Segments(Disk disk, long segmentBytes, Tuning tuning) {
+    Segments(Disk disk, long segmentBytes, SegmentDeletions deletions, Tuning tuning) {
         maxOpen = tuning.get(MAX_OPEN);
         this.disk = disk;
+        this.deletions = deletions;
         this.segmentBytes = segmentBytes;
     }
 
@@ -51,12 +56,23 @@ final class Segments {
     }
 
     List<Segment> list() {
-        return List.of(all);
+        return from(0);
     }
 
-    /// Opens the existing file that begins at `start`; it is durable up to `fsynced`.
-    Segment open(long start, long fsynced) throws IOException {
-        return add(new Segment(start, segmentBytes, this::openFile, fsynced));
+    /// Returns the segments that end above `position`, in constant time.
+    List<Segment> from(long position) {
+        var now = all;
+        int index = now.length == 0 ? 0 : Math.clamp((position - now[0].start()) / segmentBytes, 0, now.length);
+        return Arrays.asList(now).subList(index, now.length);
+    }
+
+    /// Adds the existing files that hold the durable range `[from, end)`, without opening them.
+    void addExisting(long from, long end) {
+        assert all.length == 0 : "the log already has " + all.length + " segments";
+        var found = new ArrayList<Segment>();
+        for (long at = startOf(from); at < end; at += segmentBytes)
+            found.add(new Segment(at, segmentBytes, opener, Math.min(end, at + segmentBytes)));
+        all = found.toArray(new Segment[0]);
     }
 
     /// Creates the next file, filled with zeros. Its name is durable on return, its size after its first fsync.
@@ -68,7 +84,7 @@ final class Segments {
     /// Creates the segment's file. This first step of `create` may be retried after a failure.
     void createFile(long start) throws IOException {
         // A file of this name is left from a failed attempt and was never part of the log.
-        disk.delete(Segment.name(start));
+        CachedReads.blockingStep(() -> disk.delete(Segment.name(start)));
         disk.create(Segment.name(start), segmentBytes).close();
     }
 
@@ -76,7 +92,7 @@ final class Segments {
     /// like any failed fsync.
     Segment addCreated(long start) throws IOException {
         disk.fsyncNames();
-        return add(new Segment(start, segmentBytes, this::openFile, start));
+        return add(new Segment(start, segmentBytes, opener, start));
     }
 
     /// Opens the segment's file. If too many files are open, closes those of other segments that are full and
@@ -101,35 +117,30 @@ final class Segments {
         return segment;
     }
 
-    /// Deletes the segments that end at or below `position`, oldest first. Returns the number deleted.
-    int deleteBelow(long position) throws IOException {
-        int count = 0;
-        while (all.length > 0 && all[0].end() <= position) {
-            var oldest = all[0];
-            all = Arrays.copyOfRange(all, 1, all.length);
-            delete(oldest);
-            count++;
-        }
-        if (count > 0) disk.fsyncNames();
+    /// Removes the segments that end at or below `position`, and returns their number. Their files are deleted in
+    /// the background.
+    int deleteBelow(long position) {
+        var old = all;
+        all = from(position).toArray(new Segment[0]);
+        int count = old.length - all.length;
+        for (int i = 0; i < count; i++) delete(old[i]);
         return count;
     }
 
-    /// Deletes the segments that begin at or above `position`, newest first, so that a crash leaves no gap.
+    /// Removes the segments that begin at or above `position`. On return their names are durably gone.
     void deleteFrom(long position) throws IOException {
-        boolean changed = false;
-        while (all.length > 0 && all[all.length - 1].start() >= position) {
-            var newest = all[all.length - 1];
-            all = Arrays.copyOf(all, all.length - 1);
-            delete(newest);
-            changed = true;
-        }
-        if (changed) disk.fsyncNames();
+        var removed = from(position + segmentBytes - 1);
+        if (removed.isEmpty()) return;
+        all = Arrays.copyOf(all, all.length - removed.size());
+        removed.forEach(this::delete);
+        deletions.freeNamesFrom(position);
     }
 
-    private void delete(Segment segment) throws IOException {
-        disk.delete(segment.name());
+    /// Closes the file before its deletion. Otherwise the kernel would free its blocks when the lane closes it.
+    private void delete(Segment segment) {
         open.remove(segment);
         segment.retire();
+        deletions.add(segment.start());
     }
 
     void close() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Tunable;
@@ -38,6 +39,9 @@ public final class Spool implements AutoCloseable {
             long size = whole.size();
             if (size <= maxHeapBytes) return disk.read(name);
             var piece = MemorySegment.ofArray(new byte[maxHeapBytes]);
+            // Probe each piece first, so that the attempts to read a cold file do not each copy its cached part.
+            if (CachedReads.mode() == CachedReads.Mode.ABORT)
+                for (long at = 0; at < size; at += maxHeapBytes) whole.read(at, piece.asSlice(0, 1));
             for (long at = 0; at < size; at += maxHeapBytes)
                 whole.read(at, piece.asSlice(0, Math.min(maxHeapBytes, size - at)));
             return whole.map(size, Arena.ofAuto());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Tuning;
 import java.io.IOException;
@@ -32,6 +33,10 @@ public final class StoredValue {
     public StoredValue(Disk disk, String name) {
         this.disk = disk;
         this.name = name;
+    }
+
+    boolean exists() {
+        return disk.exists(name);
     }
 
     /// Returns the value; empty if none was stored. Throws `IOException` if the file is damaged.
@@ -85,7 +90,7 @@ public final class StoredValue {
 
     /// Removes the value, durable on return.
     public void clear() throws IOException {
-        disk.delete(name);
+        CachedReads.blockingStep(() -> disk.delete(name));
         disk.fsyncNames();
     }
 

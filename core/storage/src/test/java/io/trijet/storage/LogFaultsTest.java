@@ -256,6 +256,8 @@ final class LogFaultsTest {
                         if (reset) log.resetTo(point);
                         else log.deleteBelow(middle);
                     });
+                    fixture.settle();
+                    died = !fixture.node.isUp();
                 } catch (NodeDied e) {
                     died = true;
                 }

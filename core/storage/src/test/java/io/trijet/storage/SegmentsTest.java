@@ -4,8 +4,6 @@ package io.trijet.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.Tuning;
-import io.trijet.world.SimulatedDisk;
-import io.trijet.world.World;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
@@ -20,9 +18,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SegmentsTest {
     private static final int BYTES = 4096;
 
+    private final LogFixture fixture = new LogFixture(1);
+
+    private Segments segments(Tuning tuning) {
+        var deletions = new SegmentDeletions(fixture.context(), fixture.segments(), fixture.failures::add);
+        return new Segments(fixture.segments(), BYTES, deletions, tuning);
+    }
+
     @Test
     void a_full_file_is_closed_when_many_others_were_read_and_one_that_is_written_stays_open() throws IOException {
-        var segments = new Segments(new SimulatedDisk(new World(1)), BYTES, Tuning.STANDARD);
+        var segments = segments(Tuning.STANDARD);
         for (int i = 0; i < 3 * Segments.MAX_OPEN.standard(); i++) segments.create((long) i * BYTES);
         for (var segment : segments.list()) if (segment.start() != BYTES) segment.fsynced(segment.end());
         var full = segments.list().get(0);
@@ -43,8 +48,8 @@ final class SegmentsTest {
     @ValueSource(ints = {1, 2, 3, 4, 5})
     void lookups_and_files_follow_a_sorted_map_while_both_ends_move(int seed) throws IOException {
         var random = new Random(seed);
-        var disk = new SimulatedDisk(new World(seed));
-        var segments = new Segments(disk, BYTES, _ -> seed);
+        var disk = fixture.segments();
+        var segments = segments(_ -> seed);
         var model = new TreeMap<Long, Segment>();
         for (int step = 0; step < 100; step++) {
             long end = model.isEmpty() ? 20L * BYTES : model.lastKey() + BYTES;
@@ -64,6 +69,7 @@ final class SegmentsTest {
                     model.put(end, segment);
                 }
             }
+            fixture.settle();
             var found = segments.at(position);
             assertThat(found).isEqualTo(Optional.ofNullable(model.get(position / BYTES * BYTES)));
             if (found.isPresent()) found.get().read(position, MemorySegment.ofArray(new byte[1]));

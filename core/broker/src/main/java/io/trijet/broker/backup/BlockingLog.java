@@ -60,6 +60,7 @@ final class BlockingLog implements AutoCloseable {
     void resetTo(LogPoint previous) throws IOException {
         thread.call(() -> {
             log.resetTo(previous);
+            log.finishDeleting();
             return previous;
         });
     }
@@ -126,6 +127,7 @@ final class BlockingLog implements AutoCloseable {
     void deleteBelow(long position) throws IOException {
         thread.call(() -> {
             log.deleteBelow(position);
+            log.finishDeleting();
             return position;
         });
     }

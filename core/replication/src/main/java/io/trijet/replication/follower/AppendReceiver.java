@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.follower;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.log.ColdRetry;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.snapshot.SnapshotReceiver;
@@ -40,13 +43,15 @@ public final class AppendReceiver {
     private final MemberParts parts;
     private final ReplicaContext context;
     private final SnapshotReceiver snapshot;
+    private final ColdRetry retry;
     private final CatchUpRounds catchUp = new CatchUpRounds();
     private long link;
     private boolean isAligned;
+    private boolean isStopped;
     private boolean isCorruptReported;
     private boolean awaitsSnapshot;
     private long leaderSafeEnd;
-    /// Whether the last append with new records did not fit on the disk.
+    /// Whether the last append with new records had to wait for disk space, or for the deletion of the old log.
     private boolean isFull;
     private long leaderEnd;
     private long reported;
@@ -60,6 +65,7 @@ public final class AppendReceiver {
         this.mode = mode;
         this.parts = parts;
         this.context = context;
+        this.retry = new ColdRetry(parts.local(), parts.lane(), parts.tuning());
         this.snapshot = new SnapshotReceiver(
                 parts.config().limits().checkpointBytes(), parts.store().newSpool(parts.tuning()));
     }
@@ -86,7 +92,7 @@ public final class AppendReceiver {
         }
         var log = parts.local().log();
         log.write();
-        discardSnapshot();
+        snapshot.discard();
         link = align.link();
         isAligned = false;
         long position = align.common().position();
@@ -100,10 +106,27 @@ public final class AppendReceiver {
             if (mayDiscard(position, align.lossy())) stopForRefetch(align.common());
             return;
         }
-        if (!isSame(align.common())) return;
-        boolean isRebuildable = parts.local().state().isRebuildable(position);
+        try {
+            if (isSame(align.common(), CachedReads.attempt(() -> log.pointAt(position))))
+                continueAt(
+                        align, CachedReads.attempt(() -> parts.local().state().isRebuildable(position)));
+        } catch (ColdReadException cold) {
+            retry.after(cold, () -> repeat(align));
+        }
+    }
+
+    /// Handles a request that has waited for the disk, unless the role has ended or the request was answered.
+    private void repeat(Align align) throws IOException {
+        if (!isStopped && !isAligned && align.link() == link) align(align);
+    }
+
+    /// Makes the log end at the point that both logs share, and responds, unless the truncation must wait.
+    private void continueAt(Align align, boolean isRebuildable) throws IOException {
+        var log = parts.local().log();
+        long position = align.common().position();
         boolean changes = !isRebuildable || position < log.end();
-        if (changes && mustWaitForRoom(log.end() - position)) return;
+        if (changes && mustWaitForRoom(log.unsavedTailBytes(position))) return;
+        if (!parts.local().truncation().prepare(position, () -> repeat(align))) return;
         if (parts.local().mustWaitForReaders(position)) return;
         if (!isRebuildable) {
             requestSnapshot(align);
@@ -156,9 +179,7 @@ public final class AppendReceiver {
                 + from + ": this node stops, and when restarted refetches its log from before the damage"));
     }
 
-    private boolean isSame(LogPoint common) throws IOException {
-        var log = parts.local().log();
-        var mine = common.position() == log.end() ? log.lastPoint() : log.pointAt(common.position());
+    private boolean isSame(LogPoint common, LogPoint mine) {
         if (mine.equals(common)) return true;
         parts.meter().add(ReplicationMetric.CHAIN_MISMATCHES, 1);
         context.fail(new IOException("the log of " + from + " has " + common + " where this log has " + mine
@@ -232,12 +253,12 @@ public final class AppendReceiver {
         } else if (here >= size) {
             parts.meter().add(ReplicationMetric.REPEATED, 1);
             report(false);
-        } else if (!log.hasRoom(size - here)) {
+        } else if (log.isResetting() || !log.hasRoom(size - here)) {
             // Without a response the leader retransmits it later. The existing log is still served
             // meanwhile.
             isFull = true;
             parts.meter().add(ReplicationMetric.APPENDS_PUT_OFF, 1);
-        } else if (here > 0 || isSame(append.previous())) {
+        } else if (here > 0 || isSame(append.previous(), log.lastPoint())) {
             copy(append, here);
         }
     }
@@ -356,10 +377,13 @@ public final class AppendReceiver {
         }
     }
 
-    /// Frees a partially received snapshot. Must be called before this receiver is dropped.
-    public void discardSnapshot() {
+    /// Frees a partially received snapshot, and abandons work that waits for the disk. Must be called before this
+    /// receiver is dropped.
+    public void stop() {
+        isStopped = true;
         try {
             snapshot.discard();
+            parts.local().truncation().cancel();
         } catch (IOException e) {
             context.fail(e);
         }
@@ -373,7 +397,7 @@ public final class AppendReceiver {
     /// replication since.
     void deleteReplica(DeleteReplica order) throws IOException {
         if (isOldLink(order.link())) return;
-        discardSnapshot();
+        snapshot.discard();
         link = order.link();
         isAligned = false;
         context.deleteReplica();
@@ -386,7 +410,8 @@ public final class AppendReceiver {
         boolean isHeld = at.position() >= log.startPosition()
                 && at.position() < parts.local().safeEnd();
         try {
-            return isHeld && log.pointAt(at.position()).equals(at);
+            return isHeld
+                    && CachedReads.blocking(() -> log.pointAt(at.position())).equals(at);
         } catch (CorruptRecordException _) {
             // No record starts at that position, so the logs differ.
             return false;

@@ -147,6 +147,7 @@ public final class FollowerRole implements ReplicaRole {
         boolean isLate = receiver != null || donate.link() <= donatedLink;
         if (isLate) return;
         donatedLink = donate.link();
+        if (donation != null) donation.stop();
         donation = new FollowerReplicator(opener.orElseThrow(), term, parts, context, OptionalLong.of(donate.link()));
         donation.startHandshake();
     }
@@ -171,7 +172,7 @@ public final class FollowerRole implements ReplicaRole {
 
     @Override
     public void end(String why) {
-        if (receiver != null) receiver.discardSnapshot();
+        if (receiver != null) receiver.stop();
         if (donation != null) donation.stop();
     }
 }

@@ -33,6 +33,7 @@ final class CatchUpThrottle {
 
     /// Updates the measured write rate from the log's current `end`, and returns true if sending must pause.
     boolean isPaused(long nowNanos, long end) {
+        long oldSpeed = speed();
         long passed = Math.min(nowNanos - sampledNanos, MAX_SAMPLE_NANOS);
         if (passed >= SECOND) {
             newPerSecond = writeRate(end, passed);
@@ -44,7 +45,19 @@ final class CatchUpThrottle {
             // new attempt gets a new throttle.
             newPerSecond = Math.max(QUIET_PER_SECOND, writeRate(end, passed));
         }
+        // Adapt the pause in progress too, because the first one begins before the write rate is known.
+        if (isUnlimited()) pausedUntil = nowNanos;
+        else if (nowNanos < pausedUntil && speed() > oldSpeed)
+            pausedUntil = nowNanos + (long) ((double) (pausedUntil - nowNanos) * oldSpeed / speed());
         return nowNanos < pausedUntil;
+    }
+
+    private boolean isUnlimited() {
+        return bytesPerSecond == 0 || newPerSecond < QUIET_PER_SECOND;
+    }
+
+    private long speed() {
+        return Math.max(bytesPerSecond, 2 * newPerSecond);
     }
 
     private long writeRate(long end, long passedNanos) {
@@ -52,9 +65,8 @@ final class CatchUpThrottle {
     }
 
     void sent(long bytes, long nowNanos) {
-        if (bytesPerSecond == 0 || newPerSecond < QUIET_PER_SECOND) return;
-        long speed = Math.max(bytesPerSecond, 2 * newPerSecond);
-        pausedUntil = Math.max(nowNanos, pausedUntil) + bytes * 1_000_000 / speed * 1_000;
+        if (isUnlimited()) return;
+        pausedUntil = Math.max(nowNanos, pausedUntil) + bytes * 1_000_000 / speed() * 1_000;
     }
 
     long pausedUntil() {

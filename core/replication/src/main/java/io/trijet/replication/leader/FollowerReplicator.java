@@ -2,8 +2,12 @@
 package io.trijet.replication.leader;
 
 import io.trijet.consensus.TermHistory;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMetric;
+import io.trijet.replication.log.ColdRetry;
+import io.trijet.replication.log.ReplicatedLog;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.snapshot.SnapshotRule;
@@ -38,6 +42,7 @@ public final class FollowerReplicator {
     private final MemberParts parts;
     private final ReplicaContext context;
     private final OptionalLong givenLink;
+    private final ColdRetry retry;
     private Progress progress = new Idle();
     private long sentNanos;
     private boolean isResuming;
@@ -91,6 +96,7 @@ public final class FollowerReplicator {
         this.parts = parts;
         this.context = context;
         this.givenLink = givenLink;
+        retry = new ColdRetry(parts.local(), parts.lane(), parts.tuning());
     }
 
     public NodeId to() {
@@ -168,7 +174,11 @@ public final class FollowerReplicator {
         }
         if (stream.isHeldBack(nowNanos) && !isTimed) {
             isTimed = true;
-            parts.lane().at(stream.heldUntil(), () -> {
+            // The pause may be shortened meanwhile, so check it at least once per heartbeat.
+            long dueNanos = Math.min(
+                    stream.heldUntil(),
+                    nowNanos + parts.config().pace().heartbeat().toNanos());
+            parts.lane().at(dueNanos, () -> {
                 isTimed = false;
                 resume();
             });
@@ -205,11 +215,21 @@ public final class FollowerReplicator {
             if (!isEmpty && context.canDeleteReplica(to)) context.send(to, new DeleteReplica(term, context.nextLink()));
             return;
         }
-        if (progress instanceof Handshaking(long nonce) && hello.isResponse() && hello.link() >= nonce)
-            align(hello.state());
+        try {
+            if (progress instanceof Handshaking(long nonce) && hello.isResponse() && hello.link() >= nonce)
+                align(hello.state());
+        } catch (ColdReadException cold) {
+            repeatAfter(cold, () -> hello(hello));
+        }
     }
 
-    private void align(MemberMessage.State state) throws IOException {
+    private void repeatAfter(ColdReadException cold, ReplicatedLog.Work step) {
+        retry.after(cold, () -> {
+            if (!isStopped) step.run();
+        });
+    }
+
+    private void align(MemberMessage.State state) throws IOException, ColdReadException {
         var log = parts.local().log();
         var ours = history(log.startPosition(), log.writtenEnd(), log.terms());
         var theirs = history(state.start().position(), state.last().position(), state.terms());
@@ -222,13 +242,14 @@ public final class FollowerReplicator {
         long link = givenLink.orElseGet(context::nextLink);
         sentNanos = parts.clock().nanos();
         if (common.isEmpty()) {
-            snapshot(link, SnapshotSender.ofWholeLog(parts, state));
+            snapshot(link, CachedReads.attempt(() -> SnapshotSender.ofWholeLog(parts, state)));
             return;
         }
+        long position = common.getAsLong();
         var message = new Align(
                 term,
                 link,
-                log.pointAt(common.getAsLong()),
+                CachedReads.attempt(() -> log.pointAt(position)),
                 state.last(),
                 parts.local().safeEnd(),
                 parts.store().remembered().lossy());
@@ -279,15 +300,20 @@ public final class FollowerReplicator {
         }
         switch (aligned.outcome()) {
             case AGAIN -> startHandshake();
-            case SEED -> snapshotState();
+            case SEED -> snapshotState(aligned);
             case DONE -> startStreaming(aligned);
         }
     }
 
     /// Sends a snapshot to a follower that has the log, but lacks the broker state.
-    private void snapshotState() throws IOException {
+    private void snapshotState(Aligned request) throws IOException {
         if (!(progress instanceof Aligning(var message, long start, int _))) return;
-        snapshot(givenLink.orElseGet(context::nextLink), SnapshotSender.ofState(parts, start, message.common()));
+        try {
+            var state = CachedReads.attempt(() -> SnapshotSender.ofState(parts, start, message.common()));
+            snapshot(givenLink.orElseGet(context::nextLink), state);
+        } catch (ColdReadException cold) {
+            repeatAfter(cold, () -> aligned(request));
+        }
     }
 
     private void startStreaming(Aligned aligned) throws IOException {
@@ -300,7 +326,7 @@ public final class FollowerReplicator {
         if (aligned.cutBytes() > 0) reportTruncation(aligned);
         logger.info("broker={} member={} streaming from={} term={}", parts.shard(), to, from, term);
         long onDisk = Math.min(aligned.progress(), from.position());
-        var stream = new ReplicationProgress(to, term, aligned.link(), from, onDisk, parts);
+        var stream = new ReplicationProgress(to, term, aligned.link(), from, onDisk, parts, this::resume);
         stream.trail(trails);
         progress = new Streaming(stream);
         logEndAtStreamStart = parts.local().log().end();

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.leader;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.ReadPriority;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.member.MemberParts;
@@ -17,12 +20,14 @@ import java.util.Optional;
 ///
 /// Owned by the shard's lane. Invariant: `onDisk <= writtenThere <= sentEnd` and `next <= sentEnd`. The data in flight
 /// is bounded; without progress it is retransmitted from the follower's position. Shipping costs one small record per
-/// chunk.
+/// chunk. While records are loaded into the page cache, only heartbeats are sent.
 final class ReplicationProgress {
     private static final MemorySegment NOTHING = MemorySegment.ofArray(new byte[0]);
     /// Sets the threshold for high load, which is reached when a batch has at least `chunkBytes / PARTS_OF_A_CHUNK`
     /// bytes.
     private static final int PARTS_OF_A_CHUNK = 64;
+
+    private static final int READ_AHEAD_PASSES = 4;
 
     private final NodeId to;
     private final long term;
@@ -30,6 +35,7 @@ final class ReplicationProgress {
     private final MemberParts parts;
     private final ReplicationConfig.Shipping shipping;
     private final CatchUpThrottle throttle;
+    private final Runnable whenLoaded;
     private LogPoint next;
     private long sentEnd;
     private long lastShipmentEnd;
@@ -47,8 +53,16 @@ final class ReplicationProgress {
     private boolean trails;
     private boolean confirms;
     private boolean isStalled;
+    private boolean isLoading;
+    /// True if sending must continue at `writtenThere`, once the record there has been read.
+    private boolean isRewindDue;
+    private long logEndAtTick;
+    /// True if records that were written a heartbeat ago are still not committed.
+    private boolean areCommitsWaiting;
 
-    ReplicationProgress(NodeId to, long term, long link, LogPoint from, long onDisk, MemberParts parts) {
+    ReplicationProgress(
+            NodeId to, long term, long link, LogPoint from, long onDisk, MemberParts parts, Runnable whenLoaded) {
+        this.whenLoaded = whenLoaded;
         this.to = to;
         this.term = term;
         this.link = link;
@@ -97,6 +111,36 @@ final class ReplicationProgress {
     /// Sends up to `passBytes` of new records, unless they are delayed for batching or throttled. Returns true if
     /// that limit left records unsent.
     boolean ship(long nowNanos) throws IOException {
+        if (isLoading) return false;
+        try {
+            seek();
+            return shipIfDue(nowNanos);
+        } catch (ColdReadException cold) {
+            load(cold);
+            return false;
+        }
+    }
+
+    /// Moves back to retransmit lost records, or skips the retransmission of records that have arrived meanwhile.
+    private void seek() throws IOException, ColdReadException {
+        if (isRewindDue || next.position() < writtenThere)
+            next = pointAt(writtenThere).orElse(next);
+        isRewindDue = false;
+    }
+
+    /// Loads the next records. A follower that is far behind yields to clients while commits do without it.
+    private void load(ColdReadException cold) {
+        boolean isNeeded =
+                areCommitsWaiting || unsent() <= parts.config().limits().inSyncLagBytes();
+        var priority = isNeeded ? ReadPriority.CLIENT : ReadPriority.BACKGROUND;
+        isLoading = true;
+        cold.load(parts.lane(), priority, (long) READ_AHEAD_PASSES * shipping.passBytes(), () -> {
+            isLoading = false;
+            whenLoaded.run();
+        });
+    }
+
+    private boolean shipIfDue(long nowNanos) throws IOException {
         boolean isThrottled = isThrottled();
         if (isThrottled && throttle.isPaused(nowNanos, parts.local().log().writtenEnd())) return false;
         if (isBatching(nowNanos)) return false;
@@ -142,13 +186,14 @@ final class ReplicationProgress {
     /// catch-up is throttled, or if load is high and commits do not need this follower. Under low load there is no
     /// such delay, so that metadata changes reach all members immediately.
     boolean isHeldBack(long nowNanos) {
-        if (nowNanos < throttle.pausedUntil()) return unsent() > 0;
+        if (isThrottled() && nowNanos < throttle.pausedUntil()) return true;
         boolean isUnderLoad = shippedBytes >= shipping.chunkBytes() / PARTS_OF_A_CHUNK;
         return trails && isUnderLoad && unsent() > 0 && nowNanos < heldUntil();
     }
 
     long heldUntil() {
         long trailing = shippedNanos + TrailingFollowers.INTERVAL_NANOS;
+        if (!isThrottled()) return trailing;
         return trails ? Math.max(throttle.pausedUntil(), trailing) : throttle.pausedUntil();
     }
 
@@ -164,12 +209,12 @@ final class ReplicationProgress {
         return false;
     }
 
-    /// Sends one chunk and returns its size in bytes; 0 if the next record is corrupt in the local log.
+    /// Sends one chunk and returns its size in bytes; 0 if the next record is corrupt or not cached.
     private int shipChunk(long nowNanos) throws IOException {
         var log = parts.local().log();
         int max = intactBytes();
         if (max == 0) return 0;
-        try (var view = log.transientView(next.position(), max)) {
+        try (var view = CachedReads.attempt(() -> log.transientView(next.position(), max))) {
             var bytes = view.bytes();
             long end = next.position() + bytes.byteSize();
             var after = pointAt(end);
@@ -180,6 +225,9 @@ final class ReplicationProgress {
             assertInvariants();
             parts.meter().add(ReplicationMetric.BYTES_SHIPPED, bytes.byteSize());
             return (int) bytes.byteSize();
+        } catch (ColdReadException cold) {
+            load(cold);
+            return 0;
         } catch (CorruptRecordException _) {
             // The log investigates the corruption itself.
             return 0;
@@ -198,11 +246,11 @@ final class ReplicationProgress {
 
     /// Returns the log point at `position`, which needs a lookup except at the log's end. Empty if the record there
     /// is corrupt.
-    private Optional<LogPoint> pointAt(long position) throws IOException {
+    private Optional<LogPoint> pointAt(long position) throws IOException, ColdReadException {
         var log = parts.local().log();
         if (position == log.end()) return Optional.of(log.lastPoint());
         try {
-            return Optional.of(log.pointAt(position));
+            return Optional.of(CachedReads.attempt(() -> log.pointAt(position)));
         } catch (CorruptRecordException e) {
             // The log investigates the corruption itself.
             return Optional.empty();
@@ -238,6 +286,8 @@ final class ReplicationProgress {
     }
 
     void tick(long nowNanos) throws IOException {
+        areCommitsWaiting = parts.local().safeEnd() < logEndAtTick;
+        logEndAtTick = parts.local().log().writtenEnd();
         boolean isIdle = onDisk == sentEnd;
         if (isIdle) movedNanos = nowNanos;
         boolean isStuck = nowNanos - movedNanos >= parts.config().pace().stall().toNanos();
@@ -256,11 +306,9 @@ final class ReplicationProgress {
     /// Retransmits from the last position that the follower is known to have received.
     void resend(long nowNanos) throws IOException {
         arrivedNanos = nowNanos;
-        if (next.position() == writtenThere) return;
+        if (isRewindDue || next.position() <= writtenThere) return;
         parts.meter().add(ReplicationMetric.BYTES_RESENT, next.position() - writtenThere);
-        var there = pointAt(writtenThere);
-        if (there.isEmpty()) return;
-        next = there.get();
+        isRewindDue = true;
         shipmentBeforeEnd = 0;
         lastShipmentEnd = 0;
         shippedBytes = 0;
@@ -287,8 +335,6 @@ final class ReplicationProgress {
             movedNanos = nowNanos;
             isStalled = false;
         }
-        // Skip the retransmission of records that have arrived meanwhile.
-        if (next.position() < writtenThere) next = pointAt(writtenThere).orElse(next);
         assertInvariants();
         parts.meter().observe(ReplicationMetric.ACK_ROUND_TRIP, Math.max(0, nowNanos - appended.echoNanos()));
         boolean isMissing = appended.isGap() && appended.written() == writtenThere && next.position() > writtenThere;

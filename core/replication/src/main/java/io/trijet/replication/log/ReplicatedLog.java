@@ -7,7 +7,6 @@ import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
-import io.trijet.environment.Tunable;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.FlushMode;
@@ -21,8 +20,6 @@ import io.trijet.replication.detector.FailureDetector;
 import io.trijet.replication.state.HardStateStore;
 import io.trijet.storage.Log;
 import io.trijet.storage.record.CorruptRecordException;
-import io.trijet.storage.record.RecordKind;
-import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -39,7 +36,6 @@ import org.slf4j.LoggerFactory;
 /// more.
 public final class ReplicatedLog {
     private static final Logger logger = LoggerFactory.getLogger(ReplicatedLog.class);
-    private static final Tunable SCAN_BYTES = new Tunable("ReplicatedLog.SCAN_BYTES", 1 << 20, 64);
 
     private final String shard;
     private final Log log;
@@ -54,7 +50,7 @@ public final class ReplicatedLog {
     private final ReplicatedState state;
     private final GroupCommit commit;
     private final FsyncTimer fsyncs;
-    private final int scanBytes;
+    private final TruncationPreparer truncation;
     /// The listener for replication events. This field and `pass` are null until `start` is called.
     private Replication.@Nullable Listener listener;
     private @Nullable Pass pass;
@@ -87,8 +83,12 @@ public final class ReplicatedLog {
         void progressed() throws IOException;
     }
 
+    /// A step of replication that uses the disk.
+    public interface Work {
+        void run() throws IOException;
+    }
+
     public ReplicatedLog(ReplicationParts parts, HardStateStore store) {
-        scanBytes = parts.environment().tuning().get(SCAN_BYTES);
         Environment environment = parts.environment();
         shard = parts.shard();
         log = parts.log();
@@ -98,7 +98,8 @@ public final class ReplicatedLog {
         meter = environment.meter();
         detector = parts.detector();
         checkpoints = parts.checkpoints();
-        state = new ReplicatedState(this, parts, store);
+        state = new ReplicatedState(this, parts, store, new ColdRetry(this, lane, environment.tuning()));
+        truncation = new TruncationPreparer(this, parts, lane);
         commit = new GroupCommit(
                 log,
                 lane,
@@ -136,6 +137,10 @@ public final class ReplicatedLog {
     /// Returns the broker state that belongs to this log.
     public ReplicatedState state() {
         return state;
+    }
+
+    public TruncationPreparer truncation() {
+        return truncation;
     }
 
     private Pass pass() {
@@ -196,15 +201,15 @@ public final class ReplicatedLog {
 
     /// Called before the whole log is discarded. If it has records that a forced recovery may have dropped from the
     /// cluster, saves them in `diverged/`. Returns false if the caller must retry, because the disk is full or
-    /// those records are still being sent to clients.
+    /// those records are still being copied or sent to clients.
     public boolean keepUnshared() throws IOException {
         long from = Math.max(sharedEnd.orElse(Long.MAX_VALUE), log.startPosition());
         if (from >= log.end()) return true;
-        if (!log.hasSpare(log.end() - from)) {
+        if (!log.hasSpare(log.unsavedTailBytes(from))) {
             meter.add(ReplicationMetric.CUTS_PUT_OFF, 1);
             return false;
         }
-        if (mustWaitForReaders(from)) return false;
+        if (!truncation.prepare(from, () -> {}) || mustWaitForReaders(from)) return false;
         truncateQuietly(from);
         state.emptyState();
         return true;
@@ -391,7 +396,7 @@ public final class ReplicatedLog {
         return log.damage().isEmpty() && log.corruptRanges().isEmpty();
     }
 
-    /// Truncates the log to `position`, saving the tail in `diverged/`. Returns the number of truncated messages.
+    /// Truncates the log to `position`, which `truncation` has prepared. Returns the number of truncated messages.
     public long truncateTo(long position) throws IOException {
         long messages = truncateQuietly(position);
         state.onTruncated(position);
@@ -402,8 +407,7 @@ public final class ReplicatedLog {
     public long truncateQuietly(long position) throws IOException {
         assert !leads : "the leader truncates its log from " + log.end() + " to " + position;
         state.invalidate();
-        log.write();
-        long messages = messagesFrom(position);
+        long messages = truncation.finish(position);
         // Lower the saved safe end first, so that it never covers records that are written there later.
         lowerMark(position);
         long bytes = log.truncateTo(position);
@@ -427,24 +431,18 @@ public final class ReplicatedLog {
         meter.add(ReplicationMetric.CUT_MESSAGES, messages);
     }
 
-    private long messagesFrom(long position) throws IOException {
-        long messages = 0;
-        long next = position;
-        while (next < log.end()) {
-            try (var view = log.view(next, scanBytes)) {
-                var records = RecordReader.verifying(view.bytes(), next);
-                while (records.next())
-                    if (records.kind() == RecordKind.MESSAGES) messages += checkpoints.messagesIn(records.payload());
-                next = records.end();
-            } catch (CorruptRecordException e) {
-                logger.warn(
-                        "broker={} the truncated tail is damaged, its message count is incomplete: {}",
-                        shard,
-                        e.getMessage());
-                return messages;
-            }
+    /// Runs `work` unless this member has stopped. A corrupt record below the persisted end is repaired, and the
+    /// failed work is retried later; any other I/O error stops the member.
+    public void attempt(Work work) {
+        if (isDead) return;
+        try {
+            work.run();
+        } catch (CorruptRecordException damage) {
+            logger.error("broker={} damaged=\"{}\"", shard, damage.getMessage());
+            log.suspect(damage.position());
+        } catch (IOException e) {
+            fail(e);
         }
-        return messages;
     }
 
     /// Stops all further notifications and writes.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.state.HardStateStore;
 import io.trijet.storage.Log;
@@ -23,13 +24,13 @@ public final class ReplicatedState {
     private boolean isAvailable;
     private boolean isEmptied;
 
-    ReplicatedState(ReplicatedLog owner, ReplicationParts parts, HardStateStore store) {
+    ReplicatedState(ReplicatedLog owner, ReplicationParts parts, HardStateStore store, ColdRetry retry) {
         this.owner = owner;
         this.store = store;
         log = parts.log();
         checkpoints = parts.checkpoints();
         kept = parts.kept();
-        installing = new SnapshotInstall(parts, store, new Installed());
+        installing = new SnapshotInstall(parts, store, retry, new Installed());
     }
 
     /// Resumes an interrupted snapshot install, and determines whether the state is available. `isAlone` is true if
@@ -133,7 +134,9 @@ public final class ReplicatedState {
 
     /// Returns true if the broker can retain its state without the records below `position`.
     private boolean retainsStateFrom(long position) throws IOException {
-        return isAvailable && hasCheckpoint(log.end()) && owner.listener().startAdvanced(position);
+        return isAvailable
+                && CachedReads.blocking(() -> hasCheckpoint(log.end()))
+                && owner.listener().startAdvanced(position);
     }
 
     /// Deletes this member's replica by resetting the log to an empty one at `origin`. Call only after its
@@ -185,7 +188,7 @@ public final class ReplicatedState {
         /// Rebuilds the state from local data if possible, for example from a log that starts at position 0.
         @Override
         public void losesState() throws IOException {
-            isAvailable = isRebuildable(log.end());
+            isAvailable = CachedReads.blocking(() -> isRebuildable(log.end()));
             isEmptied = !isAvailable;
             if (isAvailable) owner.listener().truncated(log.end());
         }

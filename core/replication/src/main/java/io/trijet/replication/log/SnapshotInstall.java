@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Meter;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.ReplicationMetric;
@@ -28,6 +30,7 @@ public final class SnapshotInstall {
     private final HardStateStore store;
     private final CheckpointSource checkpoints;
     private final KeptExchange kept;
+    private final ColdRetry retry;
     private final Meter meter;
     private final Listener listener;
     // The point that the log must reach before the snapshot's state is applied; empty if no install is in progress.
@@ -54,10 +57,11 @@ public final class SnapshotInstall {
         void losesState() throws IOException;
     }
 
-    public SnapshotInstall(ReplicationParts parts, HardStateStore store, Listener listener) {
+    public SnapshotInstall(ReplicationParts parts, HardStateStore store, ColdRetry retry, Listener listener) {
         shard = parts.shard();
         log = parts.log();
         this.store = store;
+        this.retry = retry;
         checkpoints = parts.checkpoints();
         kept = parts.kept();
         meter = parts.environment().meter();
@@ -128,24 +132,35 @@ public final class SnapshotInstall {
         if (!wasReset) resetLog(at);
         logger.info("broker={} snapshot={} state={} again=true reset={}", shard, at, stateAt, !wasReset);
         await(at, stateAt, false);
-        applyIfReady(_ -> true);
+        if (isReady()) apply(matchingSnapshot(), _ -> true);
     }
 
     /// Applies the snapshot's state once the log is durable up to the snapshot's position, and all messages
     /// retained beyond the log have been fetched. Discards the snapshot if the log does not match it.
     public void applyIfReady() throws IOException {
-        applyIfReady(listener::load);
+        try {
+            if (isReady()) apply(CachedReads.attempt(this::matchingSnapshot), listener::load);
+            else loading = Optional.empty();
+        } catch (ColdReadException cold) {
+            retry.after(cold, this::applyIfReady);
+        }
     }
 
-    private void applyIfReady(Predicate<MemorySegment> isLoaded) throws IOException {
-        if (awaited.isEmpty()) return;
-        var stateAt = awaited.get();
-        if (log.persistedEnd() < stateAt.position() || kept.isIncomplete()) {
-            loading = Optional.empty();
-            return;
-        }
-        if (isOfThisLog(stateAt)) {
-            if (loading.isEmpty()) loading = store.snapshot();
+    private boolean isReady() {
+        return awaited.isPresent() && log.persistedEnd() >= awaited.get().position() && !kept.isIncomplete();
+    }
+
+    /// Returns the stored snapshot, or empty if the log has diverged from it.
+    private Optional<HardStateStore.Snapshot> matchingSnapshot() throws IOException {
+        if (!isOfThisLog(awaited.orElseThrow())) return Optional.empty();
+        return loading.isPresent() ? loading : Optional.of(store.snapshot().orElseThrow());
+    }
+
+    private void apply(Optional<HardStateStore.Snapshot> matching, Predicate<MemorySegment> isLoaded)
+            throws IOException {
+        var stateAt = awaited.orElseThrow();
+        if (matching.isPresent()) {
+            loading = matching;
             var snapshot = loading.orElseThrow();
             if (!isLoaded.test(snapshot.state())) return;
             end();
@@ -180,9 +195,12 @@ public final class SnapshotInstall {
     /// periodically.
     public void deleteIfObsolete() throws IOException {
         var snapshot = store.snapshotStateAt();
-        if (awaited.isEmpty()
-                && snapshot.isPresent()
-                && hasCheckpoint(snapshot.get().position())) store.clearSnapshot();
+        if (awaited.isPresent() || snapshot.isEmpty()) return;
+        try {
+            if (CachedReads.attempt(() -> hasCheckpoint(snapshot.get().position()))) store.clearSnapshot();
+        } catch (ColdReadException cold) {
+            retry.after(cold, this::deleteIfObsolete);
+        }
     }
 
     private boolean hasCheckpoint(long position) throws IOException {

@@ -45,7 +45,6 @@ import io.trijet.replication.wire.MemberMessage.Takeover;
 import io.trijet.replication.wire.MemberMessage.ToFollower;
 import io.trijet.replication.wire.MemberMessage.ToLeader;
 import io.trijet.replication.wire.Voters;
-import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -92,10 +91,6 @@ abstract class ReplicatedMember
     private Optional<AppendDrain> drain = Optional.empty();
     private long links;
     private boolean isClosed;
-
-    interface Work {
-        void run() throws IOException;
-    }
 
     ReplicatedMember(ReplicationMode mode, ReplicationParts given, HardStateStore store) throws IOException {
         var environment = given.environment();
@@ -218,24 +213,8 @@ abstract class ReplicatedMember
         if (!isEnded()) drain.ifPresent(leaving -> leaving.check(now));
     }
 
-    void attempt(Work work) {
-        if (isEnded()) return;
-        try {
-            work.run();
-        } catch (IOException e) {
-            handleFailure(e);
-        }
-    }
-
-    /// Handles an I/O error. A corrupt record below the persisted end is repaired, and the failed work is retried
-    /// later; any other error stops the member.
-    private void handleFailure(IOException why) {
-        if (why instanceof CorruptRecordException damage) {
-            logger.error("broker={} damaged=\"{}\"", shard, damage.getMessage());
-            local.log().suspect(damage.position());
-        } else {
-            fail(why);
-        }
+    void attempt(ReplicatedLog.Work work) {
+        local.attempt(work);
     }
 
     // ---- Messages from other members

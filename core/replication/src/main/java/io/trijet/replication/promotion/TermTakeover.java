@@ -266,7 +266,9 @@ public final class TermTakeover implements ReplicaRole {
             return;
         }
         long now = parts.clock().nanos();
-        if (log.end() != moved.end || parts.local().state().isLoading()) {
+        if (log.end() != moved.end
+                || parts.local().state().isLoading()
+                || parts.local().truncation().isBusy()) {
             moved.end = log.end();
             moved.nanos = now;
         }
@@ -410,7 +412,7 @@ public final class TermTakeover implements ReplicaRole {
     }
 
     private void enter(Phase next) {
-        if (phase instanceof Fetching fetching) fetching.receiver().discardSnapshot();
+        if (phase instanceof Fetching fetching) fetching.receiver().stop();
         phase = next;
     }
 

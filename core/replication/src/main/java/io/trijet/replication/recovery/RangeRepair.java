@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationMetric;
+import io.trijet.replication.log.ColdRetry;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.PeerHandshakes;
 import io.trijet.replication.member.ReplicaContext;
@@ -26,9 +29,9 @@ import org.slf4j.LoggerFactory;
 ///
 /// Owned by the shard's lane. One range at a time, with each piece requested separately, so the serving member keeps no
 /// state. Term and link are irrelevant; only the points at both ends matter: two logs that have both points have the
-/// same records between them. Both sides verify every record, and nothing is written until all have arrived. A range
-/// that no member has because retention deleted it on the leader is discarded here too; in mode `raft`, while there is
-/// no leader, so is a range that retention deleted on any other member.
+/// same records between them. The receiver verifies every record, and nothing is written until all have arrived. A
+/// range that no member has because retention deleted it on the leader is discarded here too; in mode `raft`, while
+/// there is no leader, so is a range that retention deleted on any other member.
 public final class RangeRepair {
     private static final Logger logger = LoggerFactory.getLogger(RangeRepair.class);
     private static final int ATTEMPTS_PER_MEMBER = 3;
@@ -40,6 +43,7 @@ public final class RangeRepair {
     private final MemberParts parts;
     private final PeerHandshakes handshakes;
     private final ReplicaContext context;
+    private final ColdRetry retry;
     private @Nullable Fetching fetching;
     private int turn;
     private long backoffUntilNanos = Long.MIN_VALUE;
@@ -69,6 +73,7 @@ public final class RangeRepair {
         this.parts = parts;
         this.handshakes = handshakes;
         this.context = context;
+        retry = new ColdRetry(parts.local(), parts.lane(), parts.tuning());
     }
 
     /// Returns a corrupt range that no other member could provide although all were reachable, if there is one.
@@ -245,8 +250,12 @@ public final class RangeRepair {
     /// Serves another member's request for a range that is corrupt in its log.
     public void serve(NodeId from, FetchRange request) {
         long term = parts.store().remembered().term();
-        try (var view = piece(request)) {
+        try (var view = CachedReads.attempt(() -> piece(request))) {
             context.send(from, new Range(term, request.link(), request.offset(), view.bytes()));
+        } catch (ColdReadException cold) {
+            retry.after(cold, () -> {
+                if (!parts.local().isSuperseded()) serve(from, request);
+            });
         }
     }
 
@@ -257,7 +266,7 @@ public final class RangeRepair {
                 && request.until().position() <= log.persistedEnd()
                 && bytes <= CorruptRange.MAX_BYTES
                 && request.offset() < bytes;
-        // Verify the whole range for the first chunk only; the requester verifies all records again.
+        // Verify only the first chunk, which keeps this task short. The requester verifies all records.
         if (!isPossible || (request.offset() == 0 && !holds(request))) return new Piece(NOTHING, () -> {});
         long position = request.from().position() + request.offset();
         long max = Math.min(parts.config().shipping().chunkBytes(), bytes - request.offset());
@@ -274,13 +283,15 @@ public final class RangeRepair {
         }
     }
 
-    /// Returns true if the local log contains exactly the requested records, intact.
+    /// Returns true if the local log contains the requested records intact, as far as the first chunk reaches.
     private boolean holds(FetchRange request) {
         var log = parts.local().log();
         long next = request.from().position();
         int chain = request.from().chain();
         try {
             while (next < request.until().position()) {
+                if (next - request.from().position()
+                        >= parts.config().shipping().chunkBytes()) return true;
                 long room = request.until().position() - next;
                 try (var view = log.view(
                         next, (int) Math.min(room, parts.config().shipping().chunkBytes()))) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.site;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
@@ -137,7 +138,7 @@ public final class NodeSite implements Sites {
                             MemorySegment.ofArray(
                                     "trijet zone enforce deletes this file\n".getBytes(StandardCharsets.UTF_8)));
                 else if (disk.exists(RELAXED_FILE)) {
-                    disk.delete(RELAXED_FILE);
+                    CachedReads.blockingStep(() -> disk.delete(RELAXED_FILE));
                     disk.fsyncNames();
                 }
                 isRelaxed = wanted;

@@ -38,6 +38,15 @@ final class CatchUpThrottleTest {
         return Offset.offset(value);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0", "1048576"})
+    void the_first_pause_ends_early_once_the_write_rate_is_known(long newPerSecond) {
+        var throttle = new CatchUpThrottle(64 * 1024, 0, 0);
+        throttle.sent(MIB, 0);
+        assertThat(throttle.isPaused(100 * MILLI, newPerSecond / 10)).isTrue();
+        assertThat(throttle.isPaused(1_000 * MILLI, newPerSecond)).isFalse();
+    }
+
     @Test
     void without_new_messages_it_takes_what_it_can() {
         assertThat(speed(32 * MIB, 2_000) / MIB).isGreaterThan(900);

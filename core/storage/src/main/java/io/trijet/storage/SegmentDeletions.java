@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage;
+
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Disk;
+import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.ReadPriority;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/// Deletes the files of segments that have left the log. Unlinking a large file is slow, so an I/O thread does it.
+///
+/// A file is renamed before it is passed to that thread, because a truncated or reset log may need the name again
+/// before the deletion completes. Recovery deletes what a crash or shutdown leaves behind. Owned by the log's lane.
+final class SegmentDeletions {
+    private static final String PREFIX = "deleted-";
+
+    private final StorageContext context;
+    private final Disk disk;
+    private final Consumer<IOException> failed;
+    /// The start positions of the files that wait for their turn, and still have their names.
+    private final NavigableSet<Long> waiting = new TreeSet<>();
+
+    private Fsynced.Next whenDone = () -> {};
+    /// The number of asynchronous operations in progress.
+    private int busyCount;
+
+    private boolean needsFsync;
+    private boolean isStopped;
+
+    SegmentDeletions(StorageContext context, Disk disk, Consumer<IOException> failed) {
+        this.context = context;
+        this.disk = disk;
+        this.failed = failed;
+    }
+
+    /// Sets the listener that runs whenever the last deletion has become durable.
+    void onDone(Fsynced.Next listener) {
+        whenDone = listener;
+    }
+
+    /// Returns true until the space of all deleted segments is free.
+    boolean isBusy() {
+        return busyCount > 0;
+    }
+
+    /// Schedules the deletion of a segment's file. Its name stays in use until then, or until `freeNamesFrom`.
+    void add(long start) {
+        waiting.add(start);
+        if (isBusy()) return;
+        busyCount++;
+        context.lane().post(this::completed);
+    }
+
+    int countNamesFrom(long position) {
+        return waiting.tailSet(position).size();
+    }
+
+    /// Frees the names of the scheduled segments that begin at or above `position`, newest first, so that a crash
+    /// leaves no gap. Durable on return.
+    void freeNamesFrom(long position) throws IOException {
+        while (waiting.ceiling(position) != null) delete(waiting.removeLast());
+        disk.fsyncNames();
+    }
+
+    private void delete(long start) throws IOException {
+        var name = Segment.name(start);
+        needsFsync = true;
+        try {
+            disk.rename(name, PREFIX + name);
+        } catch (IOException _) {
+            // The file is missing, or the disk is too full for a new name.
+            CachedReads.blockingStep(() -> disk.delete(name));
+            return;
+        }
+        busyCount++;
+        disk.delete(PREFIX + name, context.lane(), this::completed, this::fail);
+    }
+
+    private void completed() {
+        busyCount--;
+        if (isStopped || isBusy()) return;
+        try {
+            if (!waiting.isEmpty()) prepareOldest();
+            else if (needsFsync) fsync();
+            else whenDone.run();
+        } catch (IOException e) {
+            fail(e);
+        }
+    }
+
+    /// Loads the metadata of the oldest file, so that the rename does not wait for the disk.
+    private void prepareOldest() {
+        busyCount++;
+        try {
+            CachedReads.attemptStep(
+                    () -> disk.open(Segment.name(waiting.first())).close());
+        } catch (ColdReadException cold) {
+            cold.load(context.lane(), ReadPriority.BACKGROUND, this::deleteOldest);
+            return;
+        } catch (IOException _) {
+            // A file that cannot be opened is deleted all the same.
+        }
+        context.lane().yieldThen(this::deleteOldest);
+    }
+
+    private void deleteOldest() {
+        try {
+            if (!isStopped && !waiting.isEmpty()) delete(waiting.removeFirst());
+            completed();
+        } catch (IOException e) {
+            fail(e);
+        }
+    }
+
+    private void fsync() {
+        needsFsync = false;
+        busyCount++;
+        disk.fsyncNames(context.lane(), Fsynced.then(this::completed, this::fail));
+    }
+
+    private void fail(IOException why) {
+        if (!isStopped) failed.accept(why);
+    }
+
+    /// Deletes the scheduled and the renamed files, and the segments that begin at `starts`. Blocks; durable on
+    /// return.
+    void deleteNow(List<Long> starts) throws IOException {
+        waiting.addAll(starts);
+        var names = new ArrayList<String>();
+        for (var name : disk.names()) if (name.startsWith(PREFIX)) names.add(name);
+        while (!waiting.isEmpty()) names.add(Segment.name(waiting.removeLast()));
+        var progress = new StartupProgress(context.clock(), "deleting segments", names.size(), "files");
+        for (var name : names) {
+            disk.delete(name);
+            progress.advance(1);
+        }
+        if (!names.isEmpty()) disk.fsyncNames();
+    }
+
+    void stop() {
+        isStopped = true;
+    }
+}
