@@ -523,6 +523,9 @@ final class AccessTest {
         cluster.pass(Duration.ofSeconds(3));
         assertThat(read(cluster.node(1))).startsWith("refused: the node stopped");
         write(cluster.node(1), "accessKey: admin");
+        var cache = cluster.node(1).machine.disk().pageCache();
+        cache.coldReadTakes(1_000_000);
+        cache.evictAll();
         cluster.pass(Duration.ofSeconds(3));
         assertThat(read(cluster.node(1))).startsWith("refused: expected the lines");
         assertThat(client(0, ADMIN).sendMessage("orders", "m").code()).isZero();

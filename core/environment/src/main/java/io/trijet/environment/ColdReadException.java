@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.environment;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -8,6 +9,14 @@ import java.util.stream.Stream;
 /// repeats its step afterwards.
 public final class ColdReadException extends Exception {
     private static final long serialVersionUID = 1;
+
+    /// The cached bytes after which `including` stops, because probing them takes the lane's time.
+    private static final int MAX_PROBED_BYTES = 1 << 20;
+
+    /// A read whose only purpose is to learn whether an item is cached. It returns the number of bytes read.
+    public interface Probe<T, E extends Exception> {
+        long read(T item) throws E;
+    }
 
     private final transient List<ColdRange> ranges;
 
@@ -25,14 +34,18 @@ public final class ColdReadException extends Exception {
 
     /// Returns this cold read together with those of the items that the caller will read next, so that a reader
     /// that must keep an order still loads in parallel.
-    public <T, E extends Exception> ColdReadException including(Stream<T> next, CachedReads.ItemRead<T, E> read)
-            throws E {
-        try {
-            CachedReads.attemptEach(next.toList(), read);
-            return this;
-        } catch (ColdReadException others) {
-            return of(List.of(this, others));
+    public <T, E extends Exception> ColdReadException including(Stream<T> next, Probe<T, E> probe) throws E {
+        var misses = new ArrayList<>(List.of(this));
+        long cachedBytes = 0;
+        for (T item : next.toList()) {
+            try {
+                cachedBytes += CachedReads.attempt(() -> probe.read(item));
+            } catch (ColdReadException cold) {
+                misses.add(cold);
+            }
+            if (cachedBytes >= MAX_PROBED_BYTES) break;
         }
+        return of(misses);
     }
 
     /// Loads the missing data in parallel, then runs `retry` once, in a later task of `lane`.

@@ -131,10 +131,11 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
         }
 
         /// Probes a later message, unless so many of its size would not fit on the page.
-        private void touch(int distance) throws IOException {
+        private long touch(int distance) throws IOException {
             var entry = entryAhead(distance);
-            if (entry.isPresent() && bytes + (long) distance * entry.get().size() <= MAX_BYTES)
-                source.finder.touch(entry.get().record());
+            boolean mayFit =
+                    entry.isPresent() && bytes + (long) distance * entry.get().size() <= MAX_BYTES;
+            return mayFit ? source.finder.touch(entry.get().record()) : 0;
         }
 
         /// Adds the next message to the page. Returns false if the page is full or must wait for the archive.

@@ -142,8 +142,9 @@ final class TransactionChecker implements Feature {
             }
             return Optional.empty();
         } catch (ColdReadException cold) {
-            return Optional.of(
-                    cold.including(due.stream().skip(1), next -> ifDue(next).ifPresent(decisions::touch)));
+            return Optional.of(cold.including(
+                    due.stream().skip(1),
+                    next -> ifDue(next).map(decisions::touch).orElse(0L)));
         }
     }
 

@@ -82,7 +82,9 @@ record TransactionLists(ShardContext context, Transactions.Parts parts, Transact
             return CachedReads.attempt(() -> read(stage, index));
         } catch (ColdReadException cold) {
             var page = Stream.iterate(index, next -> next < end(stage), next -> firstFrom(stage, next + 1));
-            throw cold.including(page.limit(PARALLEL_LOADS).skip(1), next -> read(stage, next));
+            throw cold.including(
+                    page.limit(PARALLEL_LOADS).skip(1),
+                    next -> read(stage, next) instanceof Lookup.Present(var message) ? message.storedBytes() : 0);
         }
     }
 

@@ -75,9 +75,9 @@ final class TransactionLog {
                 .map(bytes -> MessageCodec.decode(bytes, 0));
     }
 
-    /// Reads a half message only so that the caller's attempt learns whether it is cached.
-    void touch(PendingTransaction transaction) {
-        parts.finder().touch(transaction.record());
+    /// Reads a half message as a `ColdReadException.Probe`, and returns its size.
+    long touch(PendingTransaction transaction) {
+        return parts.finder().touch(transaction.record());
     }
 
     /// Commits a transaction by appending the real message, which is delivered once it is below the high watermark.

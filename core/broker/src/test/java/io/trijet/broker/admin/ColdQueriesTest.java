@@ -260,6 +260,17 @@ final class ColdQueriesTest {
     }
 
     @Test
+    void a_corrupt_message_fails_only_the_requests_that_read_it() {
+        assertThat(node.rot("0xxxxxxxx")).isTrue();
+        evict(MILLI);
+        var times = world.ask(node, line, RequestCode.QUERY_CONSUME_TIME_SPAN, Fields.of("group", "g", "topic", "T"));
+        assertThat(times.remark()).contains("cannot be read");
+        assertThat(world.ask(node, line, RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, reset(0))
+                        .remark())
+                .contains("cannot be read");
+    }
+
+    @Test
     void partial_results_may_not_exceed_the_memory_budget() {
         for (int i = 0; i < 30; i++) world.send("T", 0, "x".repeat(200_000), "KEYS\u0001large\u0002");
         world.settle();

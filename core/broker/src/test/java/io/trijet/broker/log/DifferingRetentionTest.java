@@ -14,6 +14,8 @@ import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.Retention;
+import io.trijet.storage.index.IndexConfig;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Three nodes whose files differ in what they delete. Segments have a MiB, and three of them are full.
 final class DifferingRetentionTest {
@@ -191,6 +195,35 @@ final class DifferingRetentionTest {
         assertThat(counted).containsExactly(40 + ConsumerWorld.number(answer, "minOffset"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_forecast_waits_for_a_cold_index_and_has_no_result_for_an_unreadable_one(boolean isUnreadable)
+            throws IOException {
+        var world = ConsumerWorld.configured(
+                ReplicationMode.SINGLE,
+                1,
+                settings -> keeping(LONG).apply(settings).with(new IndexConfig(30, 1 << 30)));
+        fill(world);
+        restart(world, 0, keeping(LONG));
+        world.world.runFor(10 * SECOND);
+        var disk = world.node(0).machine.disk();
+        var index = disk.directory("group-0").directory("queues");
+        if (isUnreadable) for (var name : index.names()) index.makeUnreadable(name, 0);
+        disk.pageCache().coldReadTakes(ConsumerWorld.MILLI);
+        disk.pageCache().evictAll();
+
+        var retention = world.node(0).broker().retention();
+        var change = new SettingsChange(new TreeMap<>(Map.of("retention", "5")), List.of());
+        var counted = new ArrayList<Long>();
+        retention
+                .forecasts()
+                .of(ConsumerWorld.SHARD)
+                .orElseThrow()
+                .count(retention.after(SettingScope.CLUSTER, change), counted::add);
+        world.world.runFor(SECOND);
+        assertThat(counted).hasSize(isUnreadable ? 0 : 1).doesNotContain(0L);
+    }
+
     @Test
     void every_node_names_those_that_differ() {
         var world = filled();
@@ -205,7 +238,8 @@ final class DifferingRetentionTest {
                     .contains("retention (30d on n0, n2; 5s on n1)", "30d, applies to all");
     }
 
-    /// The leader alone would not keep the topic beyond its log of 30 days, and lose it to the size that all agree on.
+    /// The leader alone would not keep the topic beyond its log of 30 days, and lose it to the size that all agree
+    /// on.
     @Test
     void a_topic_is_kept_beyond_the_log_if_its_time_is_longer_than_that_of_any_node() {
         var world = ConsumerWorld.configured(ReplicationMode.RAFT, 3, keeping(LONG, 1 << 20));

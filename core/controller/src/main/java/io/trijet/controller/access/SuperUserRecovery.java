@@ -4,7 +4,10 @@ package io.trijet.controller.access;
 import io.trijet.cluster.config.UserSecrets;
 import io.trijet.dispatch.access.AccessControl;
 import io.trijet.dispatch.route.RequestRouter;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk;
+import io.trijet.environment.ReadPriority;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.HeapBytes;
@@ -66,6 +69,9 @@ public final class SuperUserRecovery implements Feature {
             if (pending == null) claimFile();
             if (pending != null) submit(pending);
             isUnreadable = false;
+        } catch (ColdReadException cold) {
+            // The next second reads the file again.
+            cold.load(context.lane(), ReadPriority.CLIENT, () -> {});
         } catch (IOException e) {
             if (!isUnreadable)
                 LOG.warn("cannot use file {} in the data directory reason=\"{}\"", SuperUserFile.NAME, e.toString());
@@ -73,10 +79,10 @@ public final class SuperUserRecovery implements Feature {
         }
     }
 
-    private void claimFile() throws IOException {
+    private void claimFile() throws IOException, ColdReadException {
         boolean isReady = parts.catalog.isKnown() && parts.leadership.leader().isPresent();
         if (!isReady) return;
-        var text = HeapBytes.text(data.read(SuperUserFile.NAME));
+        var text = HeapBytes.text(CachedReads.attempt(() -> data.read(SuperUserFile.NAME)));
         switch (SuperUserFile.parse(text)) {
             case SuperUserFile.Requested(var user) -> {
                 write(new SuperUserFile.Taken());

@@ -175,20 +175,20 @@ public final class MessageFinder {
         }
     }
 
-    /// Reads the record at `record` only so that the caller's attempt learns whether it is cached.
-    public void touch(long record) {
-        if (!log.holds(record)) return;
-        try {
-            log.read(record, record + RecordLayout.HEADER_BYTES, Integer.BYTES).close();
+    /// Reads a record as a `ColdReadException.Probe`, and returns the size of its first message.
+    public long touch(long record) {
+        if (!log.holds(record)) return 0;
+        try (var head = log.read(record, record + RecordLayout.HEADER_BYTES, Integer.BYTES)) {
+            return MessageCodec.storedBytes(head.bytes(), 0);
         } catch (CorruptRecordException _) {
             // The read that needs the record reports the damage.
+            return 0;
         }
     }
 
-    /// Makes the reads of `find`, without its permission check, so that the caller's attempt learns whether they
-    /// are cached.
-    public void touch(Request.OfMessage request) {
-        var _ = bytesOf(request.physicalOffset());
+    /// Makes the reads of `find` as a `ColdReadException.Probe`, and returns the message's size.
+    public long touch(Request.OfMessage request) {
+        return bytesOf(request.physicalOffset()).map(MemorySegment::byteSize).orElse(0L);
     }
 
     /// Returns the store time of a queue's message in milliseconds, or 0 if the message is unavailable.

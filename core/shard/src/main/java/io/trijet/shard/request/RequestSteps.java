@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the steps of one request that reads stored data, so that the lane never waits for the disk.
 ///
@@ -48,9 +49,7 @@ public final class RequestSteps {
 
     private final ShardContext context;
     private final Owner owner;
-    private Consumer<IOException> whenUnreadable = why -> {
-        throw new UncheckedIOException(why);
-    };
+    private @Nullable Consumer<IOException> whenUnreadable;
     private ReadPriority priority = ReadPriority.CLIENT;
     private long readAheadBytes;
     private LongSupplier retainedBytes = () -> 0;
@@ -103,6 +102,7 @@ public final class RequestSteps {
         } catch (ColdReadException cold) {
             load(cold, step);
         } catch (IOException e) {
+            if (whenUnreadable == null) throw new UncheckedIOException(e);
             whenUnreadable.accept(e);
         }
     }
