@@ -5,6 +5,7 @@ import io.trijet.shard.state.StateSnapshot;
 import io.trijet.storage.index.LogIndex;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 
 /// All indexes of a shard that are derived from its log. Each has its own position, and never receives a message twice.
 /// Owned by the shard's lane.
@@ -80,6 +81,24 @@ public final class DerivedIndexes implements AutoCloseable {
     /// Removes every message whose record lies at or above `position`, where the log was truncated.
     public void truncateAfter(long position) throws IOException {
         for (var part : parts) part.index.truncateAfter(position);
+    }
+
+    /// Returns true if `topicBegins` needs no disk for this record. Otherwise runs `retry` later.
+    public boolean prepareTopicStarts(Map<String, Long> starts, long record, Runnable retry) throws IOException {
+        for (var part : parts) if (!part.feeder.prepareTopicStarts(starts, record, retry)) return false;
+        return true;
+    }
+
+    /// Returns true if `logBegins` needs no disk for this record. Otherwise runs `retry` later.
+    public boolean prepareLogStart(long record, Runnable retry) throws IOException {
+        for (var part : parts) if (!part.feeder.prepareLogStart(record, retry)) return false;
+        return true;
+    }
+
+    /// Returns true if `deleteBelow` needs no disk for this position. Otherwise runs `retry` later.
+    public boolean prepareDeletion(long position, Runnable retry) throws IOException {
+        for (var part : parts) if (!part.index.prepareDeletion(position, retry)) return false;
+        return true;
     }
 
     /// Removes the messages whose record lies below `position`, which the log has deleted.

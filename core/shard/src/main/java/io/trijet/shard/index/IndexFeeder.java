@@ -3,6 +3,7 @@ package io.trijet.shard.index;
 
 import io.trijet.shard.state.StateSnapshot;
 import java.io.IOException;
+import java.util.Map;
 
 /// Adds the committed records of the log to one index, in log order. Owned by the shard's lane.
 public interface IndexFeeder {
@@ -18,6 +19,16 @@ public interface IndexFeeder {
 
     /// Called when the record at `record` sets the log start to `start`.
     default void logBegins(long start, long record) throws IOException {}
+
+    /// Prepares `topicBegins` for all starts of one record, in the manner of `LogIndex.prepareDeletion`.
+    default boolean prepareTopicStarts(Map<String, Long> starts, long record, Runnable retry) throws IOException {
+        return true;
+    }
+
+    /// Prepares `logBegins`, in the manner of `LogIndex.prepareDeletion`.
+    default boolean prepareLogStart(long record, Runnable retry) throws IOException {
+        return true;
+    }
 
     /// Clears the index, so that indexing resumes at `position`. The checkpoint supplies what the index needs to
     /// know about earlier messages, such as each queue's next offset.

@@ -5,6 +5,7 @@ import io.trijet.shard.state.StateSnapshot;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueEntry;
 import java.io.IOException;
+import java.util.Map;
 
 /// Feeds the consume queues. Notifies `arrivals` of each message once it can be served.
 public final class QueueFeeder implements IndexFeeder {
@@ -38,6 +39,16 @@ public final class QueueFeeder implements IndexFeeder {
     @Override
     public void logBegins(long start, long record) throws IOException {
         queues.logBegins(start, record);
+    }
+
+    @Override
+    public boolean prepareTopicStarts(Map<String, Long> starts, long record, Runnable retry) throws IOException {
+        return queues.prepareTopicStarts(starts, record, retry);
+    }
+
+    @Override
+    public boolean prepareLogStart(long record, Runnable retry) throws IOException {
+        return queues.prepareLogStart(record, retry);
     }
 
     @Override

@@ -10,7 +10,7 @@ import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.Retention;
 import io.trijet.storage.index.ConsumeQueues;
-import io.trijet.storage.index.QueueEntry;
+import io.trijet.storage.index.OldestMessage;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.TimerIndex;
 import java.io.IOException;
@@ -37,6 +37,9 @@ public final class DelayedSpace {
     private final TimerIndex index;
     private final ConsumeQueues queues;
     private final TimerTally tally;
+    /// The oldest message outside the internal delay topics.
+    private final OldestMessage oldestOther;
+
     private long diskBytes;
     private long freeBytes;
 
@@ -48,6 +51,7 @@ public final class DelayedSpace {
         index = indexes.timers();
         queues = indexes.queues();
         this.tally = tally;
+        oldestOther = new OldestMessage(queues, topic -> !WaitingMessage.isTopic(topic));
     }
 
     /// Returns the reason to reject a producer's delayed message, or empty if there is space for it.
@@ -136,12 +140,7 @@ public final class DelayedSpace {
         if (!isDiskFull && spentBytes < pending.bytes() / WORTHWHILE_FRACTION) return start;
         long bound = Math.min(start + spentBytes, Math.min(needed, copyableBelow()));
         long below = log.startAfterDeleting(Math.max(start, bound));
-        for (var queue : queues.ranges().keySet()) {
-            if (below == start) break;
-            if (!WaitingMessage.isTopic(queue.topic()))
-                below = log.startAfterDeleting(Math.clamp(firstPositionInLog(queue), start, below));
-        }
-        return below;
+        return below == start ? start : log.startAfterDeleting(Math.clamp(firstOtherPosition(), start, below));
     }
 
     private long storedTimerCount() {
@@ -151,12 +150,11 @@ public final class DelayedSpace {
                 .sum();
     }
 
-    private long firstPositionInLog(QueueKey queue) {
-        long first = Math.max(queues.minOffset(queue), queues.firstInLog(queue));
+    private long firstOtherPosition() {
         try {
-            return queues.get(queue, first).map(QueueEntry::record).orElse(Long.MAX_VALUE);
+            return oldestOther.lowerBound();
         } catch (IOException e) {
-            throw new UncheckedIOException("first message of queue " + queue, e);
+            throw new UncheckedIOException("oldest message of " + context.name(), e);
         }
     }
 

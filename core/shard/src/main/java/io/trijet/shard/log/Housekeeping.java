@@ -5,7 +5,10 @@ import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.retention.ClusterRetention;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Lane;
+import io.trijet.environment.ReadPriority;
 import io.trijet.replication.Replication;
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.shard.ShardContext;
@@ -90,6 +93,10 @@ public final class Housekeeping {
     private long stateFrom;
     /// True if retention could delete more once the indexes are written to disk.
     private boolean areIndexesAwaited;
+    /// True while the reads for a deletion are in progress.
+    private boolean isPreparing;
+
+    private boolean isStopped;
     private Lane.@Nullable Timer timer;
 
     public Housekeeping(ShardContext context, FailureDetector detector, ClusterRetention cluster, Sources sources) {
@@ -175,6 +182,7 @@ public final class Housekeeping {
     }
 
     public void stop() {
+        isStopped = true;
         if (timer != null) timer.cancel();
         sources.archive.close();
         sources.keeper.close();
@@ -238,7 +246,7 @@ public final class Housekeeping {
     private void retain() throws IOException {
         areIndexesAwaited = wantedStart > sources.indexes.durablePosition();
         if (sources.appender.isOpen()) logStart();
-        delete();
+        delete(Long.MAX_VALUE);
         measureReclaimable();
     }
 
@@ -251,9 +259,10 @@ public final class Housekeeping {
         reclaimableBytes = Math.max(0, reclaimableBelow.applyAsLong(sealedEnd) - sources.delayed.maxBytes());
     }
 
-    private void delete() throws IOException {
+    private void delete(long limit) throws IOException {
+        if (isPreparing || isStopped) return;
         try {
-            deleteUnneeded();
+            deleteUnneeded(limit);
         } catch (CorruptRecordException e) {
             // Deletion reads the record at the new log start, which is corrupt. It is retried after the
             // repair.
@@ -339,15 +348,37 @@ public final class Housekeeping {
                         context.number(), sources.replication.view().voters().now());
     }
 
-    private void deleteUnneeded() throws IOException {
-        long allowed = Math.min(wantedStart, unsynced.advance(persistedEnd()));
+    private void deleteUnneeded(long limit) throws IOException {
+        long allowed = Math.min(Math.min(wantedStart, limit), unsynced.advance(persistedEnd()));
         if (sources.indexes.position() < stateFrom) return;
         sources.keeper.deleteUnserved();
         long start = sources.log.startPosition();
         long position = sources.log.startAfterDeleting(Math.min(allowed, needed()));
-        if (position > start && !sources.keeper.isKeptBelow(position, this::resumeDeletion)) return;
+        if (position > start && !sources.keeper.isKeptBelow(position, () -> resumeDeletion(position))) return;
+        if (position > start && !prepareDeletion(position)) return;
         if (position > start) deleteBelow(position, start);
         sources.keeper.compact();
+    }
+
+    /// Returns true if deleting below `position` needs no cold read. Otherwise starts the reads, after which every
+    /// condition for the deletion is checked again.
+    private boolean prepareDeletion(long position) throws IOException {
+        Runnable retry = () -> {
+            isPreparing = false;
+            resumeDeletion(position);
+        };
+        isPreparing = !sources.indexes.prepareDeletion(position, retry) || !loadFirstRecord(position, retry);
+        return !isPreparing;
+    }
+
+    private boolean loadFirstRecord(long position, Runnable retry) throws IOException {
+        try {
+            CachedReads.attemptStep(() -> sources.log.pointAt(position));
+            return true;
+        } catch (ColdReadException cold) {
+            cold.load(context.lane(), ReadPriority.BACKGROUND, retry);
+            return false;
+        }
     }
 
     private void deleteBelow(long position, long start) throws IOException {
@@ -361,11 +392,11 @@ public final class Housekeeping {
         context.meter().add(BrokerMetric.LOG_BYTES_DELETED, kept - start);
     }
 
-    /// Resumes deleting old segments, once their messages with a longer retention have been copied to separate
-    /// files.
-    private void resumeDeletion() {
+    /// Resumes a deletion that has waited for reads, or for the copy of messages with a longer retention. It goes
+    /// no further than `position`, because on a busy log a moving target might never be reached.
+    private void resumeDeletion(long position) {
         try {
-            delete();
+            if (sources.log.isOpen()) delete(position);
         } catch (IOException e) {
             throw new UncheckedIOException("housekeeping of " + config.self(), e);
         }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Lane;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.MessageCursor;
 import io.trijet.replication.ReplicationMode;
@@ -13,6 +15,7 @@ import io.trijet.shard.message.NextQueueOffsets;
 import io.trijet.shard.state.StateChangeCodec;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.Log;
+import io.trijet.storage.StartupProgress;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordKind;
 import io.trijet.storage.record.RecordReader;
@@ -30,12 +33,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Owned by the shard's lane. Records are usually indexed in the pass that committed them; a longer scan yields between
 /// small steps. Each derived structure tracks its own position, so a scan may begin below it without giving it a record
-/// twice.
+/// twice. Indexing pauses while it loads a cold part of the log, or the index entries that the next record needs.
 public final class Indexer {
     /// The number of bytes indexed immediately, without yielding, when the safe end (high watermark) advances.
     private static final Tunable FIRST_STEP_BYTES = new Tunable("Indexer.FIRST_STEP_BYTES", 1 << 18, 64);
 
     private static final Tunable STEP_BYTES = new Tunable("Indexer.STEP_BYTES", 1 << 16, 64);
+    private static final Tunable READ_AHEAD_BYTES = new Tunable("Indexer.READ_AHEAD_BYTES", 4 << 20, 0);
     /// The sentinel for `stateEnd` which means that the indexer applies no state changes. It is used on the leader,
     /// which applies each change when it appends it.
     private static final long ALL = Long.MAX_VALUE;
@@ -50,6 +54,7 @@ public final class Indexer {
             Appender appender,
             LongConsumer logStart) {}
 
+    private final ShardContext context;
     private final Log log;
     private final LogWalker walker;
     private final Lane lane;
@@ -65,6 +70,9 @@ public final class Indexer {
     private long scanned;
     private long scanTo;
     private @Nullable Runnable whenScanned;
+    /// The progress of the replay after `restart`; null until it begins.
+    private @Nullable StartupProgress replay;
+
     private boolean stepPosted;
     private boolean hasCaughtUp;
     private boolean isBlocked;
@@ -73,6 +81,7 @@ public final class Indexer {
     public Indexer(ShardContext context, Log log, Targets targets) {
         stepBytes = context.tuned(STEP_BYTES);
         firstStepBytes = context.tuned(FIRST_STEP_BYTES);
+        this.context = context;
         this.log = log;
         this.isRepairable = context.config().mode() != ReplicationMode.SINGLE;
         this.walker = new LogWalker(log);
@@ -114,6 +123,7 @@ public final class Indexer {
         walked = Math.max(walked, log.startPosition());
         unblock();
         safeEnd = walked;
+        replay = null;
         hasCaughtUp = false;
     }
 
@@ -150,6 +160,10 @@ public final class Indexer {
             advance(bytes);
         } catch (CorruptRecordException e) {
             stopAt(e);
+        } catch (ColdReadException cold) {
+            stepPosted = true;
+            long aheadBytes = Math.clamp(log.writtenEnd() - walked, 0, context.tuned(READ_AHEAD_BYTES));
+            cold.load(lane, ReadPriority.CLIENT, aheadBytes, this::stepOrFail);
         }
     }
 
@@ -177,7 +191,7 @@ public final class Indexer {
         isBlocked = false;
     }
 
-    private void advance(int bytes) throws IOException {
+    private void advance(int bytes) throws IOException, ColdReadException {
         stepPosted = false;
         boolean isWalk = walked < safeEnd;
         if (isWalk) indexSome(bytes);
@@ -186,7 +200,7 @@ public final class Indexer {
         hasCaughtUp |= catchesUp;
         // Also notify on catching up, because there may never be anything else to scan.
         if (isWalk || catchesUp) whenWalked.run();
-        if (walked < safeEnd || whenScanned != null) {
+        if (!stepPosted && (walked < safeEnd || whenScanned != null)) {
             stepPosted = true;
             lane.yieldThen(this::stepOrFail);
         }
@@ -200,14 +214,23 @@ public final class Indexer {
         }
     }
 
-    private void indexSome(int bytes) throws IOException {
-        walked = walker.walk(walked, safeEnd, bytes, this::index);
+    private void indexSome(int bytes) throws IOException, ColdReadException {
+        long from = walked;
+        walked = walker.walk(from, safeEnd, bytes, this::indexIfPrepared);
         targets.indexes.fedTo(walked);
+        if (!hasCaughtUp) reportReplay(from);
+    }
+
+    private void reportReplay(long from) {
+        if (replay == null)
+            replay = new StartupProgress(
+                    context.clock(), "indexing the log of " + context.name(), log.end() - from, "bytes");
+        replay.advance(walked - from);
     }
 
     /// Scans the next part of the uncommitted records after this node has become the leader. The last of them,
     /// which opens the new term, may still be in the write buffer; a later step then finishes the scan.
-    private void scanSome(int bytes) throws IOException {
+    private void scanSome(int bytes) throws IOException, ColdReadException {
         if (scanned < 0) scanned = walked;
         scanned = walker.walk(scanned, Math.min(scanTo, log.writtenEnd()), bytes, this::scan);
         if (scanned < scanTo) return;
@@ -215,6 +238,20 @@ public final class Indexer {
         var done = whenScanned;
         whenScanned = null;
         if (done != null) done.run();
+    }
+
+    /// Indexes a record, unless it moves the starts of queues and their entries must be read first.
+    private boolean indexIfPrepared(RecordReader record) throws IOException {
+        boolean isPrepared = switch (record.kind()) {
+            case LOG_START -> targets.indexes.prepareLogStart(record.position(), this::stepOrFail);
+            case TOPIC_START ->
+                targets.indexes.prepareTopicStarts(
+                        LoggedStarts.decode(record.payload()), record.position(), this::stepOrFail);
+            case MESSAGES, STATE, TERM_OPENING, PADDING, VOTERS, CONFIGURATION -> true;
+        };
+        if (isPrepared) index(record);
+        else stepPosted = true;
+        return isPrepared;
     }
 
     private void index(RecordReader record) throws IOException {
@@ -245,9 +282,10 @@ public final class Indexer {
         stateEnd = record.end();
     }
 
-    private void scan(RecordReader record) {
+    private boolean scan(RecordReader record) {
         if (record.kind() == RecordKind.STATE) apply(record);
         if (record.kind() == RecordKind.MESSAGES) scanMessages(record.payload());
+        return true;
     }
 
     private void scanMessages(MemorySegment payload) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.storage.Log;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordReader;
@@ -20,22 +22,25 @@ final class LogWalker {
 
     /// Callback for each record, with the reader positioned at that record.
     interface Visitor {
-        void visit(RecordReader record) throws IOException;
+        /// Returns false to end the walk before this record, which the next walk visits again.
+        boolean visit(RecordReader record) throws IOException;
     }
 
     /// Visits the records in `[from, to)`, up to `stepBytes` but at least one record, and returns the position
     /// reached. `to` must be a record boundary. Stops before a corrupt record, or throws if that is the first
-    /// record.
-    long walk(long from, long to, int stepBytes, Visitor visitor) throws IOException {
+    /// record. A cold read ends the walk before any record is visited.
+    long walk(long from, long to, int stepBytes, Visitor visitor) throws IOException, ColdReadException {
         if (from >= to) return from;
         int bytes = (int) Math.min(stepBytes, to - from);
-        try (var view = log.transientView(from, bytes)) {
+        try (var view = CachedReads.attempt(() -> log.transientView(from, bytes))) {
             boolean isOld = from < checkedTo;
             var records =
                     isOld ? RecordReader.verifying(view.bytes(), from) : RecordReader.trusting(view.bytes(), from);
             try {
-                while (records.next()) visitor.visit(records);
-                checkedTo = Math.max(checkedTo, records.end());
+                while (records.next()) {
+                    checkedTo = Math.max(checkedTo, records.end());
+                    if (!visitor.visit(records)) return records.position();
+                }
             } catch (CorruptRecordException e) {
                 // Return the progress made, so that no record is visited twice.
                 if (records.end() == from) throw e;

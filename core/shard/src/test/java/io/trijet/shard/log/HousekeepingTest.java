@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.cluster.retention.TestReports;
 import io.trijet.shard.ShardFixture;
+import io.trijet.shard.append.AppendListener;
 import io.trijet.storage.Retention;
+import io.trijet.storage.record.RecordKind;
+import io.trijet.world.SimulatedPageCache;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +51,51 @@ final class HousekeepingTest {
         long end = shard.log.end();
         shard.runSeconds(3);
         assertThat(shard.log.end()).as("the start is logged once").isEqualTo(end);
+    }
+
+    @Test
+    void a_deletion_is_cancelled_by_a_truncation_while_its_index_entries_are_loaded() {
+        shard.startHousekeeping();
+        shard.runSeconds(3);
+        var cache = coolIndexedLog();
+        cache.coldReadTakes(Duration.ofSeconds(4).toNanos());
+        shard.housekeeping.deleteBelow(2 * SEGMENT);
+        shard.runSeconds(2);
+        assertThat(cache.loadCount()).isEqualTo(1);
+
+        shard.on(() -> shard.housekeeping.truncated(SEGMENT));
+        shard.runSeconds(30);
+
+        assertThat(shard.log.startPosition()).isZero();
+        assertThat(shard.minOffset("logs")).isZero();
+    }
+
+    @Test
+    void a_topic_start_that_needs_cold_entries_is_indexed_before_the_records_that_follow() {
+        coolIndexedLog();
+        var starts = MemorySegment.ofArray(LoggedStarts.encode(new TreeMap<>(Map.of("logs", (long) SEGMENT))));
+
+        shard.on(() -> shard.appender.append(
+                RecordKind.TOPIC_START,
+                (int) starts.byteSize(),
+                (target, _) -> target.copyFrom(starts),
+                AppendListener.NOBODY));
+        shard.send("logs", 2);
+
+        assertThat(shard.minOffset("logs")).isEqualTo(3);
+        assertThat(shard.indexes.all().position()).isEqualTo(shard.log.end());
+    }
+
+    /// Writes the index files, and empties the page cache.
+    private SimulatedPageCache coolIndexedLog() {
+        shard.on(shard.indexes.queues()::flush);
+        shard.on(shard.indexes.keys()::flush);
+        shard.on(shard.indexes.timers()::flush);
+        shard.runSeconds(1);
+        var cache = shard.node.disk().pageCache();
+        cache.coldReadTakes(1_000_000);
+        cache.evictAll();
+        return cache;
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.trijet.shard.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.DamagePolicy;
@@ -34,13 +35,13 @@ final class LogWalkerTest {
             try {
                 walkTwice(new StorageContext(
                         environment.disk(), machine.lane("group"), environment.clock(), environment.meter()));
-            } catch (IOException e) {
+            } catch (IOException | ColdReadException e) {
                 throw new AssertionError(e);
             }
         });
     }
 
-    private void walkTwice(StorageContext context) throws IOException {
+    private void walkTwice(StorageContext context) throws IOException, ColdReadException {
         var identity = new LogIdentity("cluster", "group");
         var config = StorageConfig.withSegments(64 * 1024);
         CommitLog.format(context, identity, config);
@@ -50,10 +51,10 @@ final class LogWalkerTest {
         log.write();
         long end = log.end();
         var visited = new AtomicInteger();
-        walker.walk(0, end, STEP_BYTES, _ -> visited.incrementAndGet());
+        walker.walk(0, end, STEP_BYTES, _ -> visited.incrementAndGet() > 0);
         pushOutOfMemory(log, config);
         machine.disk().directory("log").rot("00000000000000000000", 34, 0);
-        assertThatThrownBy(() -> walker.walk(0, end, STEP_BYTES, _ -> visited.incrementAndGet()))
+        assertThatThrownBy(() -> walker.walk(0, end, STEP_BYTES, _ -> visited.incrementAndGet() > 0))
                 .isInstanceOf(CorruptRecordException.class);
         assertThat(visited).hasValue(1);
         log.close();

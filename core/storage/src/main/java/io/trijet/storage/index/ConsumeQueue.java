@@ -129,6 +129,11 @@ final class ConsumeQueue {
         return run.to() > storedFrom && run.from() < storedTo;
     }
 
+    /// Returns true if finding the queue's offset at this log position needs an index file.
+    boolean isStoredAround(long position) {
+        return storedFrom < position && position < storedTo;
+    }
+
     private void trimPendingTo(int remaining) {
         if (remaining < pending.count()) pending.truncateTo(remaining);
         if (remaining == 0) pending = EntryBuffer.NONE;
@@ -194,7 +199,7 @@ final class ConsumeQueue {
         }
         var oldest = runs.at(position);
         if (oldest.from() <= storedFrom) return;
-        storedFirst = runs.extent(this, oldest).firstOffset();
+        storedFirst = runs.boundary(this, position).firstInRun();
         storedBetween(oldest.from(), storedTo);
     }
 
@@ -202,7 +207,7 @@ final class ConsumeQueue {
         if (!hasStored() || position >= storedTo) return pendingFirst + pendingBelow(position);
         return position <= storedFrom
                 ? storedFirst
-                : runs.extent(this, runs.at(position)).firstAtOrAbove(position);
+                : runs.boundary(this, position).offset();
     }
 
     private int pendingBelow(long position) {

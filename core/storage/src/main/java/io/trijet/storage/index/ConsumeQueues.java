@@ -2,11 +2,14 @@
 package io.trijet.storage.index;
 
 import io.trijet.environment.CachedReads;
+import io.trijet.storage.StartupProgress;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -35,10 +38,10 @@ public final class ConsumeQueues extends RunIndex {
     private static final int MAGIC = 0x54524A51;
 
     private final EntryCache cache = new EntryCache(() -> memory.allowanceBytes() / 8, tuning);
-    private final QueueRuns runs = new QueueRuns(files, cache, tuning);
     private final RowBlocks blocks = new RowBlocks(EntryBuffer.WORDS, tuning);
     private final QueueRanges ranges = new QueueRanges();
     private final KnownQueues queues = new KnownQueues(ranges);
+    private final QueueRuns runs = new QueueRuns(files, queues, cache, tuning);
     private final DeletedQueues deleted = new DeletedQueues(queues, ranges);
     private final TopicStarts starts = new TopicStarts(queues, ranges);
     private final OlderOffsets older = new OlderOffsets(deleted, starts, ranges);
@@ -47,6 +50,9 @@ public final class ConsumeQueues extends RunIndex {
     private TablePages mergedPages = new TablePages();
 
     private long keptFrom;
+    private long rewindCount;
+    /// The position of the last record for which boundaries were prepared.
+    private long preparedAt;
     /// The number of entries that have not been written to an index file yet.
     private int pending;
 
@@ -58,7 +64,7 @@ public final class ConsumeQueues extends RunIndex {
             Consumer<IOException> failed)
             throws IOException {
         super(context, files, config, memory, EntryLayout.BYTES, failed);
-        runs.load(queues);
+        runs.load(context.clock());
         ranges.restart(queues.values());
         for (var deletion : deleted.deletions().entrySet()) hide(deletion.getKey(), deletion.getValue());
         for (var start : starts.all().entrySet()) hide(start.getKey(), start.getValue());
@@ -145,7 +151,8 @@ public final class ConsumeQueues extends RunIndex {
     /// deleted queue at the same log record, but a leader with a damaged index or another version may do so
     /// earlier.
     private boolean isForgottenByLeader(ConsumeQueue queue, long queueOffset) throws IOException {
-        return queueOffset > queue.maxOffset() && isEmptyFrom(queue, deleted.logStart());
+        // This rare search of one queue may block, because a record cannot be indexed in part.
+        return queueOffset > queue.maxOffset() && CachedReads.blocking(() -> isEmptyFrom(queue, deleted.logStart()));
     }
 
     /// Applies a topic deletion from the record at `at`, and hides the topic's messages. Its queues stay known
@@ -160,6 +167,7 @@ public final class ConsumeQueues extends RunIndex {
     }
 
     private void recomputeHidden(String topic) throws IOException {
+        rewindCount++;
         deleted.queuesOf(topic).forEach(ConsumeQueue::showAll);
         hide(topic, Math.max(keptFrom, servedFrom(topic)));
     }
@@ -194,13 +202,44 @@ public final class ConsumeQueues extends RunIndex {
     /// because only visible messages are copied out of the log for longer retention.
     public void topicBegins(String topic, long start, long at) throws IOException {
         if (at < position) return;
-        long before = topicStart(topic);
+        boolean mayShow = mayShow(topic, start);
         starts.put(topic, start);
-        // A repeated start must not reveal messages: it may lie below a deletion that is no longer remembered.
-        boolean mayShow = start != TopicStarts.OF_THE_LOG && (before == TopicStarts.OF_THE_LOG || start < before);
         if (mayShow) recomputeHidden(topic);
         else hide(topic, start);
         older.refresh(topic);
+    }
+
+    private boolean mayShow(String topic, long start) {
+        long before = topicStart(topic);
+        // A repeated start must not reveal messages: it may lie below a deletion that is no longer remembered.
+        return start != TopicStarts.OF_THE_LOG && (before == TopicStarts.OF_THE_LOG || start < before);
+    }
+
+    /// Prepares `topicBegins` for the starts in the record at `at`, in the manner of `prepareDeletion`.
+    public boolean prepareTopicStarts(Map<String, Long> newStarts, long at, Runnable retry) throws IOException {
+        if (at < position) return true;
+        var hiddenBelow = new LinkedHashMap<ConsumeQueue, Long>();
+        newStarts.forEach((topic, start) -> {
+            Long below = mayShow(topic, start) ? Math.max(start, Math.max(keptFrom, deletedAt(topic))) : start;
+            for (var queue : deleted.queuesOf(topic)) hiddenBelow.put(queue, below);
+        });
+        preparedAt = at;
+        return runs.forRecord.prepare(this, hiddenBelow.keySet(), queue -> hiddenBelow.getOrDefault(queue, 0L), retry);
+    }
+
+    /// Prepares `logBegins` for the record at `at`, in the manner of `prepareDeletion`.
+    public boolean prepareLogStart(long at, Runnable retry) throws IOException {
+        if (at < position) return true;
+        next.finishOrAbort();
+        long before = deleted.logStart();
+        preparedAt = at;
+        return runs.forRecord.prepare(this, deleted.deletedBelow(before), _ -> before, retry);
+    }
+
+    /// Returns the number of truncations, resets and lowered topic starts. Only these can make an older message a
+    /// queue's first.
+    long rewindCount() {
+        return rewindCount;
     }
 
     /// Returns the topic's own start position, or `TopicStarts.OF_THE_LOG` if it has none.
@@ -283,8 +322,9 @@ public final class ConsumeQueues extends RunIndex {
 
     @Override
     void account() {
+        if (position > preparedAt) runs.forRecord.clear();
         long working = unstoredBytes() + blocks.trimSpare(maxUnstoredBytes()) + cache.trim() + writerBytes();
-        memory.set(queues.heapBytes() + runs.heapBytes(), working);
+        memory.set(queues.heapBytes() + runs.heapBytes(), working + runs.preparedBytes());
     }
 
     @Override
@@ -379,27 +419,37 @@ public final class ConsumeQueues extends RunIndex {
         return found;
     }
 
+    @Override
+    public boolean prepareDeletion(long below, Runnable retry) throws IOException {
+        return runs.forDeletion.prepare(this, queues.values(), _ -> below, retry);
+    }
+
     /// Deletes the entries of records below the given position. Their offsets are never reused.
     @Override
     public void deleteBelow(long below) throws IOException {
         keptFrom = Math.max(keptFrom, below);
+        var progress = new StartupProgress(
+                context.clock(), "finding the queue starts", queues.values().size(), "queues");
         try {
             for (var queue : queues.values()) {
                 long before = queue.minOffset();
                 queue.deleteBelow(below, runs);
                 if (queue.minOffset() != before) ranges.changed(queue);
+                progress.advance(1);
             }
         } catch (DamagedRunException e) {
             throw discard(e);
         }
-        if (files.wouldDeleteBelow(below)) merger.abort();
+        runs.forDeletion.clear();
+        if (!files.wouldDeleteBelow(below)) return;
+        merger.abort();
         files.deleteBelow(below);
         runs.dropClosed();
     }
 
     /// Marks the damaged index file and all later ones to be rebuilt at the next startup. Preserves each queue's
     /// end offset as of the start of that file, because offsets must never be reused.
-    private IOException discard(DamagedRunException damage) throws IOException {
+    IOException discard(DamagedRunException damage) throws IOException {
         // The node stops after this, so it may wait for the disk.
         return CachedReads.blocking(() -> discardNow(damage));
     }
@@ -435,6 +485,7 @@ public final class ConsumeQueues extends RunIndex {
         pending = queues.values().stream().mapToInt(ConsumeQueue::pendingCount).sum();
         ranges.restart(queues.values());
         position = cut;
+        rewindCount++;
         for (var topic : undeleted) recomputeHidden(topic);
         older.refresh(queues.values());
         // Flush now, because messages that have left the log could not be reindexed after a crash.
@@ -469,6 +520,7 @@ public final class ConsumeQueues extends RunIndex {
         queues.removeIf(_ -> true);
         pending = 0;
         position = start;
+        rewindCount++;
         keptFrom = start;
         maxOffsets.forEach(queues::create);
         older.refresh(queues.values());

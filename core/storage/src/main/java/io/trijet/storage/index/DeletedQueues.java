@@ -121,15 +121,25 @@ final class DeletedQueues {
     List<ConsumeQueue> logBegins(long start, Predicate<String> isKept) {
         long before = logStart();
         all.remember(LOG_START, start);
-        var deletions = all.values().stream()
-                .filter(one -> isDeletion(one.key()) && one.maxOffset() < before)
-                .toList();
-        if (deletions.isEmpty()) return List.of();
-        for (var deletion : deletions) {
+        var candidates = deletedBelow(before);
+        for (var deletion : deletionsBelow(before)) {
             var topic = topicOf(deletion);
             if (!isKept.test(topic) || deletion.maxOffset() < deletedAt(topic)) all.remove(deletion.key());
         }
-        var topics = deletions.stream().map(DeletedQueues::topicOf).collect(Collectors.toSet());
+        return candidates;
+    }
+
+    private List<ConsumeQueue> deletionsBelow(long position) {
+        return all.values().stream()
+                .filter(one -> isDeletion(one.key()) && one.maxOffset() < position)
+                .toList();
+    }
+
+    /// Returns the queues of the topics that were deleted below the log position `position`.
+    List<ConsumeQueue> deletedBelow(long position) {
+        var topics =
+                deletionsBelow(position).stream().map(DeletedQueues::topicOf).collect(Collectors.toSet());
+        if (topics.isEmpty()) return List.of();
         return all.values().stream()
                 .filter(one -> topics.contains(one.key().topic()))
                 .toList();

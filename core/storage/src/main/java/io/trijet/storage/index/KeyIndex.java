@@ -159,7 +159,7 @@ public final class KeyIndex extends RunIndex {
         startPosition = Math.max(startPosition, below);
         if (files.wouldDeleteBelow(below)) merger.abort();
         files.deleteBelow(below);
-        runs.removeIf(run -> !files.runs().contains(run.file()));
+        runs.removeIf(run -> run.file().isClosed());
     }
 
     @Override

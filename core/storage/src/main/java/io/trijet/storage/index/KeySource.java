@@ -34,14 +34,21 @@ final class KeySource {
         return run.count();
     }
 
-    int firstSlot(int bucket) throws IOException {
-        if (bucket < firstBucket || bucket >= endBucket) readDirectory(bucket);
+    /// Returns true if `firstSlot` knows this bucket and the next.
+    boolean hasBucket(int bucket) {
+        return bucket >= firstBucket && bucket + 1 < endBucket;
+    }
+
+    int firstSlot(int bucket) {
         return Math.clamp(directory[bucket - firstBucket], 0, run.count());
     }
 
-    /// Loads the entry in `slot` if necessary, and returns its index in `words`.
-    int load(int slot) throws IOException {
-        if (slot < loadedFrom || slot >= loadedUntil) readEntries(slot);
+    boolean hasEntry(int slot) {
+        return slot >= loadedFrom && slot < loadedUntil;
+    }
+
+    /// Returns the index in `words` of an entry that is loaded.
+    int indexOf(int slot) {
         return (slot - loadedFrom) * KeyEntries.WORDS;
     }
 
@@ -49,14 +56,16 @@ final class KeySource {
         return words;
     }
 
-    private void readDirectory(int bucket) throws DamagedRunException {
+    void loadBucket(int bucket) throws DamagedRunException {
+        if (hasBucket(bucket)) return;
         int count = Math.min(directory.length, run.buckets() + 1 - bucket);
         MemorySegment.copy(read(4L * bucket, 4 * count), RunFile.INT, 0, directory, 0, count);
         firstBucket = bucket;
         endBucket = bucket + count;
     }
 
-    private void readEntries(int slot) throws DamagedRunException {
+    void loadEntry(int slot) throws DamagedRunException {
+        if (hasEntry(slot)) return;
         int count = Math.min(words.length / KeyEntries.WORDS, run.count() - slot);
         var read = read(run.entryAt(slot), count * KeyEntries.BYTES);
         MemorySegment.copy(read, RunFile.LONG, 0, words, 0, count * KeyEntries.WORDS);

@@ -34,6 +34,12 @@ public interface LogIndex extends AutoCloseable {
     /// earlier entries.
     void truncateAfter(long position) throws IOException;
 
+    /// Returns true if `deleteBelow(position)` would read no file when called in this task. Otherwise reads what it
+    /// needs in later tasks, and then runs `retry`, which must call this method again.
+    default boolean prepareDeletion(long position, Runnable retry) throws IOException {
+        return true;
+    }
+
     /// Removes the entries of records below `position`, which were deleted from the log.
     void deleteBelow(long position) throws IOException;
 

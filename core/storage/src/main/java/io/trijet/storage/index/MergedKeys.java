@@ -81,24 +81,41 @@ final class MergedKeys implements RunFile.Content {
     }
 
     @Override
+    public void read(RunWriter out) throws IOException {
+        if (bucket == width) readBack(out);
+        else if (slot < end) sources.get(source - 1).loadEntry(slot);
+        else if (source < sources.size()) sources.get(source).loadBucket(bucketInSource());
+    }
+
+    @Override
     public boolean write(RunWriter out) throws IOException {
-        if (bucket == width) return readBack(out);
-        for (int looked = 0; looked < pieceEntries && bucket < width; looked++) {
+        if (bucket == width) return unread > 0;
+        for (int looked = 0; looked < pieceEntries && bucket < width && isNextLoaded(); looked++) {
             if (slot < end) lookAtNext(sources.get(source - 1));
-            else if (source < sources.size()) enter(sources.get(source++));
+            else if (source < sources.size()) enter(sources.get(source));
             else nextBucket(out);
         }
         return true;
     }
 
-    private void enter(KeySource run) throws IOException {
-        int there = bucket & (run.buckets() - 1);
+    private boolean isNextLoaded() {
+        if (slot < end) return sources.get(source - 1).hasEntry(slot);
+        return source == sources.size() || sources.get(source).hasBucket(bucketInSource());
+    }
+
+    private int bucketInSource() {
+        return bucket & (sources.get(source).buckets() - 1);
+    }
+
+    private void enter(KeySource run) {
+        int there = bucketInSource();
         slot = run.firstSlot(there);
         end = run.firstSlot(there + 1);
+        source++;
     }
 
     private void lookAtNext(KeySource run) throws IOException {
-        int at = run.load(slot++);
+        int at = run.indexOf(slot++);
         var words = run.words();
         int there = KeyRun.bucket(words[at], buckets);
         if ((there & (width - 1)) != bucket || !KeyEntries.isSound(words, at)) return;
@@ -128,12 +145,11 @@ final class MergedKeys implements RunFile.Content {
         last.end();
     }
 
-    /// Reads the next chunk of the merged file to compute its checksum, and returns true if more remains. The file
+    /// Reads the next chunk of the merged file to compute its checksum. The file
     /// was written out of order, so the checksum needs this separate pass.
-    private boolean readBack(RunWriter out) throws IOException {
+    private void readBack(RunWriter out) throws IOException {
         int bytes = (int) Math.min(unread, RunWriter.PIECE_BYTES);
-        out.readBack(bytes);
+        if (bytes > 0) out.readBack(bytes);
         unread -= bytes;
-        return unread > 0;
     }
 }

@@ -15,10 +15,17 @@ final class MergedTimers implements RunFile.Content {
     private final boolean hasOlder;
     private final TimerRun.Summary newest;
     private final int pieceEntries;
+    /// The entries that were read and not written yet.
+    private final MemorySegment piece;
+
+    private int filledBytes;
+    private int lookedCount;
+    private boolean isOver;
     private long count;
 
     MergedTimers(TimerMerge merge, boolean hasOlder, TimerRun.Summary newest, Tuning tuning) {
         pieceEntries = tuning.get(PIECE_ENTRIES);
+        piece = MemorySegment.ofArray(new byte[pieceEntries * TimerRun.BYTES]);
         this.merge = merge;
         this.hasOlder = hasOlder;
         this.newest = newest;
@@ -30,15 +37,23 @@ final class MergedTimers implements RunFile.Content {
     }
 
     @Override
-    public boolean write(RunWriter out) throws IOException {
-        for (int looked = 0; looked < pieceEntries; looked++) {
-            if (!merge.next()) return false;
-            boolean isKept = merge.isUncancelled() && (hasOlder || !merge.isMark());
+    public void read(RunWriter out) throws IOException {
+        for (; lookedCount < pieceEntries && !isOver; lookedCount++) {
+            isOver = !merge.next();
+            boolean isKept = !isOver && merge.isUncancelled() && (hasOlder || !merge.isMark());
             if (!isKept) continue;
-            TimerRun.write(out.next(TimerRun.BYTES), merge.key(), merge.isMark());
+            TimerRun.write(piece.asSlice(filledBytes), merge.key(), merge.isMark());
+            filledBytes += TimerRun.BYTES;
             count++;
         }
-        return true;
+    }
+
+    @Override
+    public boolean write(RunWriter out) throws IOException {
+        out.next(filledBytes).copyFrom(piece.asSlice(0, filledBytes));
+        filledBytes = 0;
+        lookedCount = 0;
+        return !isOver;
     }
 
     @Override

@@ -9,6 +9,8 @@ import java.util.zip.CRC32C;
 /// versions all are verified together when the first one is read.
 final class QueueExtent {
     private static final int PIECE_ENTRIES = 2048;
+    /// The number of blocks that a search picks by interpolation, before it falls back to bisection.
+    private static final int INTERPOLATIONS = 4;
 
     private final RunFile run;
     private final QueueTable.Line line;
@@ -42,8 +44,12 @@ final class QueueExtent {
         return queueOffset >= firstOffset() && queueOffset < end();
     }
 
+    private long indexOf(long queueOffset) {
+        return line.firstEntry() + queueOffset - line.firstOffset();
+    }
+
     QueueEntry get(long queueOffset) throws DamagedRunException {
-        long index = line.firstEntry() + queueOffset - line.firstOffset();
+        long index = indexOf(queueOffset);
         try {
             var block = cache.block(run, index / cache.blockEntries());
             long at = index % cache.blockEntries();
@@ -59,22 +65,55 @@ final class QueueExtent {
 
     /// Returns the first offset whose record lies at or above `position`; the extent's end if there is none.
     long firstAtOrAbove(long position) throws DamagedRunException {
-        if (run.from() >= position) return firstOffset();
-        if (run.to() <= position) return end();
-        long low = firstOffset();
-        long high = end();
-        while (low < high) {
-            long middle = (low + high) >>> 1;
-            if (get(middle).record() < position) low = middle + 1;
-            else high = middle;
+        return new Search(position).result();
+    }
+
+    /// A search for `firstAtOrAbove` that continues where it stopped after a cold read. For a queue with steady
+    /// traffic, interpolation reads one or two blocks where bisection would read eight.
+    final class Search {
+        private final long position;
+        private long low;
+        private long high;
+        private long lowRecord = run.from();
+        private long highRecord = run.to();
+        private int probeCount;
+
+        Search(long position) {
+            this.position = position;
+            high = run.from() >= position ? firstOffset() : end();
+            low = run.to() <= position ? high : firstOffset();
         }
-        return low;
+
+        long result() throws DamagedRunException {
+            for (; low < high; probeCount++) {
+                double share =
+                        probeCount < INTERPOLATIONS ? (double) (position - lowRecord) / (highRecord - lowRecord) : 0.5;
+                long guess = Math.clamp(low + (long) (share * (high - low)), low, high - 1);
+                long blockStart = guess - indexOf(guess) % cache.blockEntries();
+                narrow(Math.min(high, blockStart + cache.blockEntries()) - 1);
+                narrow(blockStart);
+                narrow(guess);
+            }
+            return low;
+        }
+
+        private void narrow(long queueOffset) throws DamagedRunException {
+            if (queueOffset < low || queueOffset >= high) return;
+            long record = get(queueOffset).record();
+            if (record < position) {
+                low = queueOffset + 1;
+                lowRecord = record;
+            } else {
+                high = queueOffset;
+                highRecord = record;
+            }
+        }
     }
 
     /// Reads the entries from `queueOffset` on into `target`, without checking them.
     void read(long queueOffset, MemorySegment target) throws DamagedRunException {
         try {
-            run.read((line.firstEntry() + queueOffset - line.firstOffset()) * EntryLayout.BYTES, target);
+            run.read(indexOf(queueOffset) * EntryLayout.BYTES, target);
         } catch (IOException e) {
             throw damaged(e.toString());
         }

@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Clock;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
+import io.trijet.storage.StartupProgress;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IntSummaryStatistics;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the extents of queues in the runs. It reads their tables through a cache, so memory does not grow with the
@@ -23,16 +18,21 @@ final class QueueRuns {
 
     private final RunFiles files;
     private final EntryCache cache;
-    private final Map<RunFile, TablePages> tables = new HashMap<>();
+    private final KnownQueues queues;
+    private final TablePagesCache tables;
     private final @Nullable Recent[] recent;
-    private final int pageLines;
-    private long tableHeapBytes;
+
+    /// The boundaries for the next deletion of the log.
+    final PreparedBoundaries forDeletion = new PreparedBoundaries(this, ReadPriority.BACKGROUND);
+    /// The boundaries for the next record to be indexed, for which consumers wait.
+    final PreparedBoundaries forRecord = new PreparedBoundaries(this, ReadPriority.CLIENT);
 
     /// A cache entry: the range of index entries that was last read for a queue. `number` identifies the queue.
     private record Recent(int number, QueueExtent extent) {}
 
-    QueueRuns(RunFiles files, EntryCache cache, Tuning tuning) {
-        pageLines = tuning.get(TablePages.LINES);
+    QueueRuns(RunFiles files, KnownQueues queues, EntryCache cache, Tuning tuning) {
+        this.queues = queues;
+        tables = new TablePagesCache(queues, tuning);
         this.files = files;
         this.cache = cache;
         recent = new Recent[tuning.get(RECENT_EXTENTS)];
@@ -40,63 +40,64 @@ final class QueueRuns {
 
     /// Fills the empty `queues` from the index files. Each file lists all queues known when it was written. So a
     /// queue that is missing from one file was deleted, and a queue of the same name in a later file is a new one.
-    void load(KnownQueues queues) throws IOException {
+    void load(Clock clock) throws IOException {
         if (files.runs().isEmpty()) return;
-        for (var page : pagesOf(files.runs().getLast()))
+        for (var page : tables.pagesOf(files.runs().getLast()))
             for (var line : QueueTable.read(page)) queues.create(line.key(), line.firstOffset());
+        var progress = new StartupProgress(
+                clock, "loading the consume queues", files.runs().size(), "files");
         var listed = new BitSet();
-        for (var run : files.runs()) listed = load(run, queues, listed);
+        for (var run : files.runs()) {
+            listed = load(run, listed);
+            progress.advance(1);
+        }
     }
 
     /// Loads one index file's table of queues, and returns the numbers of the queues that it lists.
-    private BitSet load(RunFile run, KnownQueues queues, BitSet listedBefore) throws IOException {
+    private BitSet load(RunFile run, BitSet listedBefore) throws IOException {
         var listed = new BitSet();
-        var pages = new TablePages();
-        for (var page : pagesOf(run)) {
-            var numbers = new IntSummaryStatistics();
-            for (var line : QueueTable.read(page)) {
-                var queue = queues.get(line.key());
-                if (queue == null) continue;
-                boolean continues = listedBefore.get(queue.number()) && line.firstOffset() == queue.maxOffset();
-                if (!continues) queue.restartAt(line.firstOffset());
-                queue.stored(run, line.count());
-                listed.set(queue.number());
-                numbers.accept(queue.number());
-            }
-            pages.add(page, numbers);
-        }
-        added(run, pages);
+        tables.read(run, (queue, line) -> {
+            boolean continues = listedBefore.get(queue.number()) && line.firstOffset() == queue.maxOffset();
+            if (!continues) queue.restartAt(line.firstOffset());
+            queue.stored(run, line.count());
+            listed.set(queue.number());
+        });
         return listed;
     }
 
-    private List<MemorySegment> pagesOf(RunFile run) throws DamagedRunException {
-        var pages = new ArrayList<MemorySegment>();
-        for (var rest = run.table();
-                rest.byteSize() > 0;
-                rest = rest.asSlice(pages.getLast().byteSize())) pages.add(QueueTable.head(rest, pageLines));
-        return pages;
-    }
-
     void added(RunFile run, TablePages pages) {
-        tables.put(run, pages);
-        tableHeapBytes += pages.heapBytes();
+        tables.add(run, pages);
     }
 
     /// Forgets the index files that were deleted or replaced.
     void dropClosed() {
-        if (!tables.keySet().retainAll(new HashSet<>(files.runs()))) return;
-        tableHeapBytes =
-                tables.values().stream().mapToLong(TablePages::heapBytes).sum();
+        tables.dropClosed();
         Arrays.fill(recent, null);
         cache.clear();
     }
 
     long heapBytes() {
-        return tableHeapBytes;
+        return tables.heapBytes();
     }
 
-    TablePages table(RunFile run) {
-        return Objects.requireNonNull(tables.get(run));
+    long preparedBytes() {
+        return forDeletion.heapBytes() + forRecord.heapBytes();
+    }
+
+    TablePages table(RunFile run) throws DamagedRunException {
+        return tables.get(run);
+    }
+
+    /// Returns the boundary of a queue that is stored around `position`. Reads it unless it was prepared.
+    QueueBoundary boundary(ConsumeQueue queue, long position) throws DamagedRunException {
+        var run = at(position);
+        var prepared = forDeletion.get(queue, run, position);
+        if (prepared == null) prepared = forRecord.get(queue, run, position);
+        if (prepared != null) return prepared;
+        var boundary = new QueueBoundary(queue, run, position);
+        boundary.locate(this);
+        boundary.search();
+        return boundary;
     }
 
     /// Returns the first index file that ends above `position`, which must exist.

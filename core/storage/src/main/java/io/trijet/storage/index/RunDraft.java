@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Clock;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
 import java.io.IOException;
@@ -30,25 +32,32 @@ final class RunDraft {
     }
 
     /// Writes until the clock reaches `untilNanos`. Returns false once all data is written.
-    boolean write(Clock clock, long untilNanos) throws IOException {
-        while (clock.nanos() < untilNanos) if (!writePiece()) return false;
+    boolean write(Clock clock, long untilNanos) throws IOException, ColdReadException {
+        while (clock.nanos() < untilNanos) {
+            CachedReads.attemptStep(() -> content.read(out));
+            if (!content.write(out)) return false;
+        }
         return true;
     }
 
     /// Writes the next chunk. Returns false once all data is written.
     boolean writePiece() throws IOException {
+        content.read(out);
         return content.write(out);
     }
 
     /// Writes the remaining data and returns the complete index file, which is not durable yet.
     RunFile end() throws IOException {
         boolean hasMore = true;
-        while (hasMore) hasMore = content.write(out);
+        while (hasMore) hasMore = writePiece();
         int checksum = out.end();
-        int tableChecksum = out.endTable(content.table());
+        var rest = content.table();
+        int tableChecksum = out.endTable(rest);
         int tableBytes = content.tableBytes();
         file.write(0, RunFile.header(magic, span, tableBytes, tableChecksum, checksum));
-        return new RunFile(span, file, tableBytes, false);
+        var run = new RunFile(span, file, tableBytes, false);
+        run.rememberIfSmall(rest);
+        return run;
     }
 
     /// Closes the unfinished file without deleting it.
@@ -58,6 +67,7 @@ final class RunDraft {
 
     void abort() throws IOException {
         close();
-        disk.delete(name);
+        // The next draft needs the name at once. The file was open, so its metadata is in memory.
+        CachedReads.blockingStep(() -> disk.delete(name));
     }
 }

@@ -8,8 +8,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /// One immutable file (run) of an index: the entries for the records in `[from, to)` of the log.
 ///
@@ -35,6 +37,8 @@ final class RunFile {
     private static final int TABLE_CRC = 36;
     private static final int DATA_CRC = 40;
     private static final int PIECE_BYTES = 1 << 16;
+    /// The size up to which a table stays in memory. The fixed-size tables of keys and timers fit.
+    private static final int SMALL_TABLE_BYTES = 40;
 
     /// Table format of one kind of index.
     interface Layout {
@@ -45,6 +49,10 @@ final class RunFile {
     /// The content of a new run (sorted index file).
     interface Content {
         int tableBytes();
+
+        /// Reads what the next call of `write` needs, and writes nothing. After a cold read, the next call
+        /// continues where this one stopped.
+        default void read(RunWriter out) throws IOException {}
 
         /// Writes the next chunk of data to `out`. Returns false once all data is written.
         boolean write(RunWriter out) throws IOException;
@@ -58,10 +66,15 @@ final class RunFile {
     record Span(long sequence, long from, long to) {}
 
     private final Span span;
-    private final DiskFile file;
     private final int tableBytes;
     private final long dataBytes;
     private boolean durable;
+    private boolean isClosed;
+    /// The open file; null while its descriptor is released.
+    private @Nullable DiskFile file;
+
+    private @Nullable OpenRuns openRuns;
+    private byte @Nullable [] smallTable;
 
     RunFile(Span span, DiskFile file, int tableBytes, boolean durable) throws IOException {
         this.span = span;
@@ -127,6 +140,7 @@ final class RunFile {
 
     /// Rewrites and fsyncs the whole file. Returns false if the data does not match its checksum.
     private boolean rewrite() throws IOException {
+        var open = file();
         var crc = new CRC32C();
         long dataStart = (long) HEADER_BYTES + tableBytes;
         long size = dataStart + dataBytes;
@@ -134,33 +148,46 @@ final class RunFile {
         for (long at = 0; at < size; ) {
             long end = at < dataStart ? dataStart : size;
             var piece = buffer.asSlice(0, Math.min(PIECE_BYTES, end - at));
-            file.read(at, piece);
-            file.write(at, piece);
+            open.read(at, piece);
+            open.write(at, piece);
             if (at >= dataStart) crc.update(piece.asByteBuffer());
             at += piece.byteSize();
         }
-        file.fsync();
+        open.fsync();
         var stored = MemorySegment.ofArray(new byte[4]);
-        file.read(DATA_CRC, stored);
+        open.read(DATA_CRC, stored);
         return (int) crc.getValue() == stored.get(INT, 0);
     }
 
-    /// Reads and verifies the table, which is not cached.
+    /// Reads and verifies the table.
     MemorySegment table() throws DamagedRunException {
+        if (smallTable != null) return MemorySegment.ofArray(smallTable);
         var stored = MemorySegment.ofArray(new byte[4]);
         try {
-            file.read(TABLE_CRC, stored);
+            file().read(TABLE_CRC, stored);
         } catch (IOException e) {
             throw damagedTable(e.toString());
         }
-        return table(0, tableBytes, stored.get(INT, 0));
+        var table = table(0, tableBytes, stored.get(INT, 0));
+        rememberIfSmall(table);
+        return table;
+    }
+
+    /// Keeps `part` in memory if it is the whole table, and small.
+    void rememberIfSmall(MemorySegment part) {
+        if (tableBytes <= SMALL_TABLE_BYTES && part.byteSize() == tableBytes)
+            smallTable = part.toArray(ValueLayout.JAVA_BYTE);
+    }
+
+    int tableBytes() {
+        return tableBytes;
     }
 
     /// Reads a part of the table and verifies it against `expectedChecksum`.
     MemorySegment table(int offset, int bytes, int expectedChecksum) throws DamagedRunException {
         var part = MemorySegment.ofArray(new byte[bytes]);
         try {
-            file.read((long) HEADER_BYTES + offset, part);
+            file().read((long) HEADER_BYTES + offset, part);
         } catch (IOException e) {
             throw damagedTable(e.toString());
         }
@@ -177,7 +204,7 @@ final class RunFile {
         if (offset < 0 || offset + target.byteSize() > dataBytes)
             throw new IOException("index file " + name() + " has " + dataBytes
                     + " bytes of data, but the read requested " + offset + " + " + target.byteSize());
-        file.read(HEADER_BYTES + tableBytes + offset, target);
+        file().read(HEADER_BYTES + tableBytes + offset, target);
     }
 
     long dataBytes() {
@@ -221,8 +248,25 @@ final class RunFile {
         return span.to();
     }
 
-    DiskFile file() {
-        return file;
+    /// Returns the open file, which is valid until another file of the index is used.
+    DiskFile file() throws IOException {
+        if (isClosed) throw new IOException("index file " + name() + " is closed");
+        var open = file != null ? file : Objects.requireNonNull(openRuns).reopen(this);
+        file = open;
+        if (openRuns != null) openRuns.used(this);
+        return open;
+    }
+
+    /// Lets `limit` close and reopen the file from now on. It must have its final name, and no fsync in flight.
+    void limitBy(OpenRuns limit) throws IOException {
+        openRuns = limit;
+        limit.used(this);
+    }
+
+    void releaseDescriptor() throws IOException {
+        var open = file;
+        file = null;
+        if (open != null) open.close();
     }
 
     boolean isDurable() {
@@ -233,7 +277,14 @@ final class RunFile {
         durable = true;
     }
 
+    /// Returns true once the file is no longer part of its index.
+    boolean isClosed() {
+        return isClosed;
+    }
+
     void close() throws IOException {
-        file.close();
+        isClosed = true;
+        if (openRuns != null) openRuns.closed(this);
+        releaseDescriptor();
     }
 }

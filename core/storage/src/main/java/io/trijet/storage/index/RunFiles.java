@@ -3,6 +3,7 @@ package io.trijet.storage.index;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.storage.StartupProgress;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
 import java.io.IOException;
@@ -40,17 +41,18 @@ final class RunFiles implements AutoCloseable {
     private final int magic;
     private final Consumer<IOException> failed;
     private final ArrayList<RunFile> runs = new ArrayList<>();
-    /// The names of the input files of finished merges. They are deleted once the merged file's rename is durable.
-    private final ArrayList<String> replaced = new ArrayList<>();
+    private final OpenRuns openRuns;
+    private final ObsoleteRuns obsolete;
 
     private long nextSequence;
-    private boolean closed;
 
     private RunFiles(StorageContext context, Disk disk, int magic, Consumer<IOException> failed) {
         this.context = context;
         this.disk = disk;
         this.magic = magic;
         this.failed = failed;
+        openRuns = new OpenRuns(disk, context.tuning());
+        obsolete = new ObsoleteRuns(disk, context.lane(), failed);
     }
 
     static RunFiles open(
@@ -63,10 +65,13 @@ final class RunFiles implements AutoCloseable {
 
     private void openAll(String directory, RunFile.Layout layout) throws IOException {
         var dropped = new ArrayList<String>();
+        var replaced = new ArrayList<String>();
         disk.delete(DRAFT);
         disk.delete(NEXT);
         var names = RunFile.namesIn(disk);
+        var progress = new StartupProgress(context.clock(), "opening the index of " + directory, names.size(), "files");
         for (int i = 0; i < names.size(); i++) {
+            progress.advance(1);
             boolean isFsynced = i < names.size() - MAX_UNSYNCED;
             var run = dropped.isEmpty()
                     ? RunFile.open(disk, magic, layout, names.get(i), isFsynced)
@@ -76,6 +81,7 @@ final class RunFiles implements AutoCloseable {
                 run.get().close();
             } else if (run.isPresent() && follows(run.get())) {
                 runs.add(run.get());
+                run.get().limitBy(openRuns);
                 nextSequence = run.get().sequence() + 1;
             } else {
                 dropped.add(names.get(i));
@@ -84,7 +90,7 @@ final class RunFiles implements AutoCloseable {
         }
         for (int i = dropped.size() - 1; i >= 0; i--) deleteLast(dropped.get(i), runs.isEmpty() && i == 0);
         if (!names.isEmpty()) disk.fsyncNames();
-        deleteReplaced(List.copyOf(replaced));
+        for (var name : replaced) disk.delete(name);
         if (dropped.isEmpty()) return;
         context.meter().add(StorageMetric.INDEX_RUNS_DROPPED, dropped.size());
         LOG.warn(
@@ -122,7 +128,7 @@ final class RunFiles implements AutoCloseable {
     /// Returns the log position up to which all index files are durable.
     long durablePosition() {
         long position = 0;
-        for (var run : runs) {
+        for (var run : runs.subList(Math.max(0, runs.size() - MAX_UNSYNCED), runs.size())) {
             if (!run.isDurable()) return Math.max(position, run.from());
             position = run.to();
         }
@@ -158,7 +164,10 @@ final class RunFiles implements AutoCloseable {
         disk.rename(NEXT, run.name());
         nextSequence++;
         runs.add(run);
-        var named = settling(run, run::durable);
+        var named = settling(run, () -> {
+            run.durable();
+            run.limitBy(openRuns);
+        });
         run.file().fsync(context.lane(), settling(run, () -> disk.fsyncNames(context.lane(), named)));
         return run;
     }
@@ -167,15 +176,11 @@ final class RunFiles implements AutoCloseable {
     private Fsynced settling(RunFile run, Fsynced.Next next) {
         return Fsynced.then(
                 () -> {
-                    if (isLive(run)) next.run();
+                    if (!run.isClosed()) next.run();
                 },
                 why -> {
-                    if (isLive(run)) failed.accept(why);
+                    if (!run.isClosed()) failed.accept(why);
                 });
-    }
-
-    private boolean isLive(RunFile run) {
-        return !closed && runs.contains(run);
     }
 
     private void fsyncNow(RunFile run) throws IOException {
@@ -192,7 +197,8 @@ final class RunFiles implements AutoCloseable {
         return new RunDraft(disk, DRAFT, magic, new RunFile.Span(first.sequence(), first.from(), to), content);
     }
 
-    /// Replaces the `old` index files with the merged file `run`, which must be fsynced, and closes them.
+    /// Replaces the `old` index files with the merged file `run`, which must be fsynced, and closes them. They are
+    /// deleted once its name is durable.
     void replace(List<RunFile> old, RunFile run) throws IOException {
         assert Collections.indexOfSubList(runs, old) >= 0
                 : "the " + old.size() + " sources of run " + run.name() + " are no longer consecutive runs";
@@ -201,51 +207,23 @@ final class RunFiles implements AutoCloseable {
         int at = runs.indexOf(old.getFirst());
         runs.subList(at, at + old.size()).clear();
         runs.add(at, run);
-        for (var one : old) {
-            if (one.sequence() != run.sequence()) replaced.add(one.name());
-            one.close();
-        }
-    }
-
-    /// Deletes replaced files once the name of the merged file is durable.
-    void deleteReplacedWhenDurable() {
-        var names = List.copyOf(replaced);
-        disk.fsyncNames(
-                context.lane(),
-                Fsynced.then(
-                        () -> {
-                            if (!closed) deleteReplaced(names);
-                        },
-                        failed));
-    }
-
-    private void deleteReplaced(List<String> names) throws IOException {
-        for (var name : names) if (replaced.remove(name)) disk.delete(name);
-    }
-
-    /// Durably deletes the files that a merge replaced. Called before index files are deleted at either end, so
-    /// that a leftover file cannot be mistaken for the oldest valid one.
-    private void deleteReplacedNow() throws IOException {
-        if (replaced.isEmpty()) return;
-        disk.fsyncNames();
-        deleteReplaced(List.copyOf(replaced));
-        disk.fsyncNames();
+        for (var one : old) one.close();
+        run.limitBy(openRuns);
+        obsolete.add(old.stream().skip(1).map(RunFile::name).toList());
     }
 
     boolean wouldDeleteBelow(long position) {
         return runs.size() > 1 && runs.get(1).isDurable() && runs.get(1).to() <= position;
     }
 
-    /// Deletes the index files that cover only the log below `position`. The newest of them stays, because its
-    /// state, such as the queues' end offsets, is needed if the next file must be rebuilt.
+    /// Deletes the index files that cover only the log below `position`, in the background. The newest of them
+    /// stays, because its state, such as the queues' end offsets, is needed if the next file must be rebuilt.
     void deleteBelow(long position) throws IOException {
-        boolean changed = false;
         while (wouldDeleteBelow(position)) {
-            if (!changed) deleteReplacedNow();
-            delete(runs.removeFirst());
-            changed = true;
+            var oldest = runs.removeFirst();
+            oldest.close();
+            obsolete.add(List.of(oldest.name()));
         }
-        if (changed) disk.fsyncNames();
     }
 
     /// Makes the next startup drop this index file and all newer ones.
@@ -255,7 +233,7 @@ final class RunFiles implements AutoCloseable {
 
     /// Deletes the newest file. A crash before the next `fsyncNames` may bring it back.
     void dropLast() throws IOException {
-        deleteReplacedNow();
+        obsolete.deleteNow();
         var run = runs.removeLast();
         deleteLast(run.name(), runs.isEmpty());
         run.close();
@@ -263,7 +241,7 @@ final class RunFiles implements AutoCloseable {
 
     /// Replaces the newest file by one that ends at `to`, durable on return.
     RunFile shortenLast(long to, RunFile.Content content) throws IOException {
-        deleteReplacedNow();
+        obsolete.deleteNow();
         var old = List.of(runs.getLast());
         var run = draft(old, to, content).end();
         run.file().fsync();
@@ -283,14 +261,9 @@ final class RunFiles implements AutoCloseable {
         fsyncNow(add(begin(position, position, content)));
     }
 
-    private void delete(RunFile run) throws IOException {
-        disk.delete(run.name());
-        run.close();
-    }
-
     @Override
     public void close() throws IOException {
-        closed = true;
+        obsolete.stop();
         for (var run : runs) run.close();
         runs.clear();
     }

@@ -64,8 +64,8 @@ abstract class RunIndex implements LogIndex {
     /// Called when the next index file is aborted, so that the effects of `begin` can be undone.
     void aborted() {}
 
-    /// Returns the content of an index file that merges the `old` files.
-    abstract RunFile.Content merged(List<RunFile> old) throws IOException;
+    /// Returns the content of an index file that merges the `old` files. Reads no file.
+    abstract RunFile.Content merged(List<RunFile> old);
 
     /// Called when the index file `run`, written from the last result of `merged`, is durable and has replaced the
     /// `old` files.
@@ -115,7 +115,8 @@ abstract class RunIndex implements LogIndex {
 
     /// Returns the total buffer size of the index files that are being written.
     final long writerBytes() {
-        return (next.isBegun() ? RunWriter.PIECE_BYTES : 0L) + (merger.sourceCount() > 0 ? RunWriter.PIECE_BYTES : 0L);
+        return (next.isBegun() ? RunWriter.PIECE_BYTES : 0L)
+                + (merger.sourceCount() > 0 ? 2L * RunWriter.PIECE_BYTES : 0L);
     }
 
     @Override
@@ -141,6 +142,10 @@ abstract class RunIndex implements LogIndex {
         if (position == files.position()) return;
         begin();
         next.finish();
+    }
+
+    final boolean isClosed() {
+        return isClosed;
     }
 
     @Override

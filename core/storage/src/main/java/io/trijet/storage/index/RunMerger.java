@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane.Timer;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
@@ -30,6 +32,8 @@ final class RunMerger {
     /// pauses between merge steps are shortened.
     private static final Tunable BACKLOG_RUNS =
             new Tunable("RunMerger.BACKLOG_RUNS", 8 * MergeRule.FANOUT.standard(), 1);
+
+    private static final Tunable READ_AHEAD_BYTES = new Tunable("RunMerger.READ_AHEAD_BYTES", 1 << 20, 0);
 
     private final StorageContext context;
     private final RunFiles files;
@@ -59,12 +63,17 @@ final class RunMerger {
         runOrAbort(() -> {
             if (!files.hasRoom(old.stream().mapToLong(RunFile::fileBytes).sum())) return;
             draft = files.draft(old, old.getLast().to(), index.merged(old));
-            long of = attempt;
-            // A posted task cannot be cancelled, and another merge may have begun by the time it runs.
-            context.lane().post(() -> {
-                if (of == attempt) step();
-            });
+            context.lane().post(nextStep());
         });
+    }
+
+    /// Returns a task that continues the current merge. It cannot be cancelled, and another merge may have begun by
+    /// the time it runs.
+    private Runnable nextStep() {
+        long of = attempt;
+        return () -> {
+            if (of == attempt) step();
+        };
     }
 
     private interface Work {
@@ -114,12 +123,17 @@ final class RunMerger {
         var writing = draft;
         if (writing == null) return;
         runOrAbort(() -> {
-            if (writing.write(context.clock(), context.clock().nanos() + STEP_NANOS)) pause();
-            else finish(writing.end());
+            long untilNanos = context.clock().nanos() + STEP_NANOS;
+            try {
+                if (writing.write(context.clock(), untilNanos)) pause();
+                else finish(writing.end());
+            } catch (ColdReadException cold) {
+                cold.load(context.lane(), ReadPriority.BACKGROUND, context.tuned(READ_AHEAD_BYTES), nextStep());
+            }
         });
     }
 
-    private void finish(RunFile run) {
+    private void finish(RunFile run) throws IOException {
         long of = attempt;
         run.file().fsync(context.lane(), Fsynced.then(() -> settle(run, of), why -> {
             if (of == attempt) failed.accept(why);
@@ -132,7 +146,6 @@ final class RunMerger {
         forget();
         files.replace(merged, run);
         index.replaced(merged, run);
-        files.deleteReplacedWhenDurable();
         context.meter().add(StorageMetric.INDEX_RUNS_MERGED, merged.size());
         maybeMerge();
     }

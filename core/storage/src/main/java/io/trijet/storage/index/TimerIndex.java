@@ -82,7 +82,7 @@ public final class TimerIndex extends RunIndex {
     }
 
     @Override
-    RunFile.Content merged(List<RunFile> old) throws IOException {
+    RunFile.Content merged(List<RunFile> old) {
         var merged = runs.stream().filter(run -> old.contains(run.file())).toList();
         boolean hasOlder = runs.getFirst() != merged.getFirst();
         return new MergedTimers(
@@ -383,7 +383,7 @@ public final class TimerIndex extends RunIndex {
         if (position < below) resetTo(below);
         if (files.wouldDeleteBelow(below)) merger.abort();
         files.deleteBelow(below);
-        if (runs.removeIf(run -> !files.runs().contains(run.file()))) readAgainFrom(passed);
+        if (runs.removeIf(run -> run.file().isClosed())) readAgainFrom(passed);
     }
 
     @Override
@@ -423,7 +423,7 @@ public final class TimerIndex extends RunIndex {
     /// Marks the damaged index file and all later ones to be rebuilt from the log at the next startup.
     IOException discard(DamagedRunException damage) throws IOException {
         LOG.error("{}", damage.getMessage());
-        CachedReads.blockingStep(merger::abort);
+        merger.abort();
         var before = new Summary(0, begin, TimerKey.FIRST);
         for (var run : runs) {
             if (run.file().equals(damage.run())) break;

@@ -350,6 +350,7 @@ final class ConsumeQueuesTest {
         feed(queues, 57);
         world.runFor(1_000_000_000);
         queues.deleteBelow(3500);
+        world.runFor(1_000_000_000);
         assertThat(node.disk().directory("group-0").directory("queues").names())
                 .containsExactly(RunFile.name(2), RunFile.name(3), RunFile.name(4));
     }

@@ -156,6 +156,7 @@ final class KeyIndexTest {
         feed(keys, 57);
         world.runFor(1_000_000_000);
         keys.deleteBelow(3500);
+        world.runFor(1_000_000_000);
         assertThat(records(keys, "topic#0", 100, 0, Long.MAX_VALUE)).containsExactly(5600L, 4900L, 4200L, 3500L);
         assertThat(node.disk().directory("group-0").directory("keys").names()).hasSize(3);
     }

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.index;
+
+import io.trijet.environment.ReadPriority;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/// The boundaries that one change to many queues needs, such as the deletion of a segment. They are found beforehand,
+/// in steps, so that the change itself is atomic and reads no file. Owned by the shard's lane.
+final class PreparedBoundaries {
+    /// The heap size of a `QueueBoundary` and its map entry.
+    private static final int BOUNDARY_BYTES = 96;
+
+    private final QueueRuns runs;
+    private final ReadPriority priority;
+    private Map<ConsumeQueue, QueueBoundary> boundaries = Map.of();
+
+    PreparedBoundaries(QueueRuns runs, ReadPriority priority) {
+        this.runs = runs;
+        this.priority = priority;
+    }
+
+    /// Returns true if the boundary of each queue at its position is known. Otherwise finds the missing ones, and
+    /// then runs `retry`. That must call this method again, because files may have been written or merged
+    /// meanwhile.
+    boolean prepare(
+            ConsumeQueues index,
+            Collection<ConsumeQueue> queues,
+            ToLongFunction<ConsumeQueue> positionOf,
+            Runnable retry)
+            throws IOException {
+        var needed = new HashMap<ConsumeQueue, QueueBoundary>();
+        var missing = new ArrayList<QueueBoundary>();
+        for (var queue : queues) {
+            long position = positionOf.applyAsLong(queue);
+            if (!queue.isStoredAround(position)) continue;
+            var run = runs.at(position);
+            var boundary = get(queue, run, position);
+            if (boundary == null) {
+                boundary = new QueueBoundary(queue, run, position);
+                missing.add(boundary);
+            }
+            needed.put(queue, boundary);
+        }
+        boundaries = needed;
+        return new ReadSteps<>(index, missing, priority, batch -> find(index, batch)).run(retry);
+    }
+
+    private void find(ConsumeQueues index, List<QueueBoundary> batch) throws IOException {
+        try {
+            // Neighbouring queues share a page of the table, so only their entries are loaded in parallel.
+            for (var boundary : batch) boundary.locate(runs);
+            NestedReads.each(batch, QueueBoundary::search);
+        } catch (DamagedRunException e) {
+            throw index.discard(e);
+        }
+    }
+
+    @Nullable
+    QueueBoundary get(ConsumeQueue queue, RunFile run, long position) {
+        var known = boundaries.get(queue);
+        return known != null && known.answers(run, position) ? known : null;
+    }
+
+    void clear() {
+        boundaries = Map.of();
+    }
+
+    long heapBytes() {
+        return (long) BOUNDARY_BYTES * boundaries.size();
+    }
+}
