@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.trijet.runtime.buffer.BufferPool;
+import io.trijet.runtime.pagecache.MappedWrites;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -143,7 +144,11 @@ public final class SocketWriter {
             queued.addAndGet(size);
             borrowed += size;
             count(BufferPool.MIN_WRITE_BYTES);
-            channel.write(Unpooled.wrappedBuffer(body.asByteBuffer())).addListener(_ -> {
+            // TLS copies the body at the end of this pass, while its pages are still cached.
+            var written = hasTls()
+                    ? channel.write(Unpooled.wrappedBuffer(body.asByteBuffer()))
+                    : MappedWrites.write(channel, body);
+            written.addListener(_ -> {
                 onSent(size);
                 borrowed -= size;
                 count(-BufferPool.MIN_WRITE_BYTES);
@@ -152,6 +157,10 @@ public final class SocketWriter {
             });
             scheduleWrite();
         }
+    }
+
+    private boolean hasTls() {
+        return channel.pipeline().get(SslHandler.class) != null;
     }
 
     private void encrypted(long bytes) {
@@ -205,7 +214,7 @@ public final class SocketWriter {
         isWriteScheduled = false;
         try {
             handOver();
-            if (borrowed > 0 && channel.pipeline().get(SslHandler.class) != null) encrypted(borrowed);
+            if (borrowed > 0 && hasTls()) encrypted(borrowed);
             if (!isDropping) channel.flush();
         } catch (RuntimeException e) {
             fail(e);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
@@ -102,6 +103,20 @@ abstract class ColdDiskContract {
             load(miss(file, 100, MIDDLE), 0);
             attemptRead(file, 100, MIDDLE);
             var _ = miss(file, 100, MIDDLE + (64 << 10));
+        }
+    }
+
+    @Test
+    void independent_reads_are_retried_once_after_the_last_load() throws Exception {
+        try (var file = coldFile("f")) {
+            var positions = List.of(0, MIDDLE, MIDDLE, FILE_BYTES - 1);
+            var cold = ColdReadException.of(
+                    positions.stream().map(position -> miss(file, position, 1)).toList());
+            var retryCount = new AtomicInteger();
+            cold.load(lane(), ReadPriority.BACKGROUND, retryCount::incrementAndGet);
+            runUntil(() -> retryCount.get() > 0);
+            for (int position : positions) attemptRead(file, position, 1);
+            assertThat(retryCount).hasValue(1);
         }
     }
 

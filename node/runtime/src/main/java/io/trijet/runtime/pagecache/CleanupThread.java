@@ -40,9 +40,9 @@ public final class CleanupThread {
         THREAD.execute(() -> {
             try {
                 Files.deleteIfExists(file);
-                IoExecutors.post(lane, deleted);
+                IoExecutors.post(lane::post, deleted);
             } catch (IOException e) {
-                IoExecutors.post(lane, () -> failed.accept(e));
+                IoExecutors.post(lane::post, () -> failed.accept(e));
             }
         });
     }

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,9 @@ public final class ColdReads {
 
     /// The position that stands for a file's metadata in the queue of loads.
     private static final long METADATA = -1;
+
+    /// The file that stands for the address space in the queue of loads. It is never opened.
+    private static final Path MEMORY = Path.of("/proc/self/mem");
 
     private static volatile Meter meter = Meter.NONE;
 
@@ -68,7 +72,7 @@ public final class ColdReads {
             HISTORY.lookedUp(file, System.nanoTime());
         };
         throw CachedReads.miss((priority, _, lane, loaded) ->
-                submit(new Load(file, METADATA, 0, 0, priority, lookup), () -> IoExecutors.post(lane, loaded)));
+                submit(new Load(file, METADATA, 0, 0, priority, lookup), () -> IoExecutors.post(lane::post, loaded)));
     }
 
     /// Aborts the current attempt, if any, unless the range is cached. Returns true if this has also filled
@@ -101,6 +105,13 @@ public final class ColdReads {
         }
     }
 
+    /// Loads a mapped range for a client, then runs `loaded` on `loop`.
+    static void loadMapped(long address, long bytes, Executor loop, Runnable loaded) {
+        long end = PageCache.pageEnd(address + bytes);
+        var load = new Load(MEMORY, PageCache.pageStart(address), end, end, ReadPriority.CLIENT, PageCache::populate);
+        submit(load, () -> IoExecutors.post(loop, loaded));
+    }
+
     private static void warn(SharedChannel file, String reason) {
         if (!HAS_WARNED.get() && !HAS_WARNED.getAndSet(true))
             LOG.warn("cold reads block the event loop file={} reason=\"{}\"", file.path(), reason);
@@ -127,7 +138,7 @@ public final class ColdReads {
                     new Load(file.path(), PageCache.pageStart(from), pageEnd(to), readAheadTo, priority, this::read),
                     () -> {
                         HISTORY.loaded(file.path(), from, to, missNanos, System.nanoTime());
-                        IoExecutors.post(lane, loaded);
+                        IoExecutors.post(lane::post, loaded);
                     });
         }
 

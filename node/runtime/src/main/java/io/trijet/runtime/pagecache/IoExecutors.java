@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime.pagecache;
 
-import io.trijet.environment.Lane;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -26,12 +25,12 @@ final class IoExecutors {
         return pool;
     }
 
-    /// Posts a callback, unless the lane's event loop has shut down.
-    static void post(Lane lane, Runnable callback) {
+    /// Posts a callback, unless the event loop has shut down.
+    static void post(Executor loop, Runnable callback) {
         try {
-            lane.post(callback);
+            loop.execute(callback);
         } catch (RejectedExecutionException e) {
-            LOG.debug("I/O completed after shutdown lane={}", lane, e);
+            LOG.debug("I/O completed after shutdown", e);
         }
     }
 }

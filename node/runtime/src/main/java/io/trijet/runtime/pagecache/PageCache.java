@@ -21,7 +21,9 @@ final class PageCache {
     private static final int SYS_OPENAT2 = 437;
     private static final int PROT_READ = 1;
     private static final int MAP_SHARED = 1;
+    private static final int MADV_WILLNEED = 3;
     private static final int MADV_DONTNEED = 4;
+    private static final int MADV_POPULATE_READ = 22;
     private static final int POSIX_FADV_RANDOM = 1;
     private static final int POSIX_FADV_DONTNEED = 4;
     private static final int RWF_NOWAIT = 8;
@@ -108,6 +110,13 @@ final class PageCache {
     /// Makes the kernel read only the requested pages through this descriptor.
     static void disableReadAhead(int descriptor) {
         Libc.FADVISE.callInt(descriptor, 0, 0, POSIX_FADV_RANDOM);
+    }
+
+    /// Loads the mapped pages `[from, to)`, and waits for them since Linux 5.14. Unlike accessing them, this is
+    /// harmless if they are unreadable or no longer mapped.
+    static void populate(long from, long to) {
+        Libc.MADVISE.callInt(from, to - from, MADV_WILLNEED);
+        Libc.MADVISE.callInt(from, to - from, MADV_POPULATE_READ);
     }
 
     /// Removes a mapped range from the page tables, because `evict` skips pages that are in use there.
