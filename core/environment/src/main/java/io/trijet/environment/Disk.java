@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /// A name is a plain file name without separators. Data that was not fsynced may be lost or corrupted by a power
 /// failure. That includes file names: they are durable only after `fsyncNames` (POSIX: fsync of the directory).
 ///
-/// `open` and the `read` methods wait for data that is not in the page cache, except within `CachedReads.attempt`.
+/// `open`, `exists` and `read` wait for data that is not in the page cache, except within `CachedReads.attempt`.
 public interface Disk {
     /// Creates a new file of `size` zero bytes. Fails if the name exists. Neither size nor name is durable
     /// yet.

@@ -112,7 +112,9 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     @Override
     public boolean exists(String name) {
-        return Files.isRegularFile(file(name));
+        var path = file(name);
+        coldReads.checkLookup(path);
+        return Files.isRegularFile(path);
     }
 
     @Override

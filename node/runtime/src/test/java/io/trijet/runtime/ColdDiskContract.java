@@ -42,15 +42,16 @@ abstract class ColdDiskContract {
         return MemorySegment.ofArray(bytes);
     }
 
+    /// Creates a file whose pages are dirty, so that the kernel cannot evict them.
     DiskFile cachedFile(String name) throws IOException {
         var file = disk().create(name, FILE_BYTES);
         file.write(0, content);
-        file.fsync();
         return file;
     }
 
     DiskFile coldFile(String name) throws IOException {
         var file = cachedFile(name);
+        file.fsync();
         evict(file);
         return file;
     }

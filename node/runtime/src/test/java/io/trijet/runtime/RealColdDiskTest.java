@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Lane;
 import io.trijet.environment.ReadPriority;
@@ -125,6 +126,13 @@ final class RealColdDiskTest extends ColdDiskContract {
             attemptRead(reopened, 0, FILE_BYTES);
         }
         assertThat(meter.count(ServerMetric.COLD_READS_BLOCKING)).isZero();
+    }
+
+    @Test
+    void an_unknown_name_is_looked_up_by_an_io_thread() throws Exception {
+        assertThatThrownBy(() -> CachedReads.attempt(() -> disk.open("f"))).isInstanceOf(ColdReadException.class);
+        assertThatThrownBy(() -> CachedReads.attempt(() -> disk.exists("f"))).isInstanceOf(ColdReadException.class);
+        assertThat(readWithLoads(() -> disk.exists("f"))).isFalse();
     }
 
     @Test
