@@ -189,7 +189,7 @@ public final class ShardFixture {
                 ShardFixture::fail);
         var queues = indexes.queues();
         checkpoints = Checkpoints.open(files, ShardFixture::fail);
-        var kept = KeptMessages.open(files, MessageKeys::read);
+        var kept = KeptMessages.open(files, MessageKeys::read, IndexMemory.standalone());
         var keeper = new MessageKeeper(files, log, queues, kept, SEGMENT_BYTES, ShardFixture::fail);
         var wiring = new Wiring();
         var archive = new KeptArchive(files, environment.objects(), log, kept, SEGMENT_BYTES, wiring);

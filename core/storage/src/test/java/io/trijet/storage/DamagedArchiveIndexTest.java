@@ -5,6 +5,7 @@ import static io.trijet.storage.KeptFixture.QUEUES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.storage.kept.ExpiredKeptFiles;
 import io.trijet.storage.kept.KeptFetchRequest;
 import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptPoint;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /// Damage in the index that a replica has of an archived file, and in a file that is to be archived.
@@ -165,7 +165,8 @@ final class DamagedArchiveIndexTest {
         assertThatThrownBy(() -> test.read(QUEUES.get(0))).hasMessageContaining("it is in the archive");
         scrub();
         assertThat(damage()).isEmpty();
-        test.replica.fixture.on(() -> test.replica.kept.deleteBelow(new TreeMap<>()));
+        test.replica.fixture.on(() -> ExpiredKeptFiles.delete(test.replica.kept, _ -> Long.MAX_VALUE));
+        test.replica.fixture.settle();
         assertThat(files.names()).containsExactly(name);
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.storage.index.TopicStarts;
+import io.trijet.storage.kept.ExpiredKeptFiles;
 import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptPoint;
 import io.trijet.world.NodeDied;
@@ -61,15 +62,16 @@ final class KeptDeletionTest {
 
         test.fixture.on(() -> {
             test.queues.topicBegins("audit", start, test.queues.position());
-            test.kept.deleteBelow(test.queues.topicStarts());
+            ExpiredKeptFiles.delete(test.kept, test.queues::topicStart);
         });
+        test.fixture.settle();
         restart();
         test.fixture.on(() -> test.queues.topicBegins("audit", start, test.queues.position()));
         test.assertKeptFrom(4 * (int) offset);
     }
 
     @Test
-    void a_power_cut_while_files_are_cleared_leaves_no_gap_before_the_last_one() throws IOException {
+    void a_power_cut_while_files_are_cleared_leaves_all_or_none() throws IOException {
         for (int call = 0; ; call++) {
             var replica = new KeptFixture(call);
             replica.write(140);
@@ -80,7 +82,7 @@ final class KeptDeletionTest {
             if (!isInterrupted(replica, call, replica.exchange::clear)) return;
 
             var left = files(replica).names();
-            assertThat(left).containsExactlyElementsOf(before.subList(0, left.size()));
+            assertThat(left).isIn(before, List.of());
         }
     }
 
@@ -116,6 +118,7 @@ final class KeptDeletionTest {
         node.disk().faults().crashAtCall(call, node::cutPower);
         try {
             replica.fixture.on(work);
+            replica.fixture.settle();
         } catch (NodeDied _) {
             // The power cut interrupts the call.
         }
@@ -194,6 +197,7 @@ final class KeptDeletionTest {
     void a_copy_of_a_log_that_was_replaced_meanwhile_is_discarded(boolean awaitsState, boolean isRenamed)
             throws IOException {
         test.fixture.on(() -> test.keeper.isKeptBelow(SEGMENT_BYTES, () -> test.delete(SEGMENT_BYTES)));
+        test.fixture.world.runUntil(() -> !files(test).names().isEmpty(), 1_000_000_000);
         var draft = files(test).names();
         if (isRenamed)
             assertThat(test.fixture.world.runUntil(() -> !files(test).names().equals(draft), 1_000_000_000))

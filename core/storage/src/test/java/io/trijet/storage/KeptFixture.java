@@ -4,6 +4,7 @@ package io.trijet.storage;
 import static io.trijet.storage.LogFixture.SEGMENT_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.IndexConfig;
 import io.trijet.storage.index.IndexMemory;
@@ -49,7 +50,7 @@ final class KeptFixture {
         fixture = new LogFixture(seed);
         log = fixture.format();
         queues = openQueues();
-        kept = KeptMessages.open(fixture.context(), KeptFixture::keys);
+        kept = KeptMessages.open(fixture.context(), KeptFixture::keys, IndexMemory.standalone());
         keeper = keeper();
         exchange = exchange();
         fixture.on(() -> queues.topicBegins("audit", 0, 0));
@@ -75,7 +76,7 @@ final class KeptFixture {
     void open() throws IOException {
         log = fixture.open();
         queues = openQueues();
-        kept = KeptMessages.open(fixture.context(), KeptFixture::keys);
+        kept = KeptMessages.open(fixture.context(), KeptFixture::keys, IndexMemory.standalone());
         keeper = keeper();
         exchange = exchange();
         fixture.on(this::index);
@@ -195,8 +196,10 @@ final class KeptFixture {
 
     void delete(long start) {
         try {
-            log.deleteBelow(start);
-            queues.deleteBelow(start);
+            CachedReads.blockingStep(() -> {
+                log.deleteBelow(start);
+                queues.deleteBelow(start);
+            });
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -307,7 +307,7 @@ final class KeptRepairTest {
         files(test).truncate(name, OlderKeptFiles.tableAt(bytes));
         var shortened = files(test).read(name);
         scrub(test);
-        test.fixture.settle();
+        test.takeFrom(replica(2, 3));
         files(test).replace(name, shortened);
         test.fixture.powerCut();
         test.open();

@@ -101,7 +101,7 @@ final class ShardAssembly {
                 files, settings.index(), node.indexMemory(), this::transactions, arrivals, ShardAssembly::stop);
         var checkpoints = Checkpoints.open(files, ShardAssembly::stop);
         fitToLog(log, indexes, checkpoints);
-        var kept = KeptMessages.open(files, MessageKeys::read);
+        var kept = KeptMessages.open(files, MessageKeys::read, node.indexMemory());
         indexes.keys().setOlderKeys(kept.keys());
         long segmentBytes = settings.storage().segmentBytes();
         var keeper = new MessageKeeper(files, log, indexes.queues(), kept, segmentBytes, ShardAssembly::stop);

@@ -151,7 +151,7 @@ final class KeptBackupTest {
         return thread.call(() -> {
             try (var kept = KeptMessages.open(thread.context(restored))) {
                 var records = new ArrayList<Long>();
-                for (var entry : kept.queues().get(QUEUE, 0, 1000)) {
+                for (var entry : kept.queues(_ -> 0).get(QUEUE, 0, 1000)) {
                     assertThat(kept.record(entry.record()).byteSize()).isEqualTo(RECORD_BYTES);
                     records.add(entry.record());
                 }

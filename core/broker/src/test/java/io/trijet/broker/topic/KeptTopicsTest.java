@@ -181,6 +181,23 @@ final class KeptTopicsTest {
     }
 
     @Test
+    void a_new_replica_is_filled_from_cold_disks_without_blocking_a_lane() {
+        createTopic("audit", "+reserve.time=720");
+        createTopic("logs", "");
+        world.heartbeat(world.leader(), line, "reader", "readers", "audit", "*");
+        writeForAnHour();
+        world.node(1).replaceDisk();
+        for (int number = 0; number < NODES; number++) {
+            var cache = world.node(number).machine().disk().pageCache();
+            cache.coldReadTakes(1_000_000);
+            cache.whenLaneBlocked(what -> assertThat(what).doesNotContain("kept/"));
+            world.world.observe(SECOND / 20, cache::evictAll);
+        }
+        world.world.runFor(20 * SECOND);
+        assertAllIsRead();
+    }
+
+    @Test
     void a_damaged_copy_is_not_served_and_comes_anew_from_another_node() {
         createTopic("audit", "+reserve.time=720");
         createTopic("logs", "");

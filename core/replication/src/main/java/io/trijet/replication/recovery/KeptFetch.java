@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.ReadPriority;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationMetric;
@@ -42,6 +45,9 @@ public final class KeptFetch {
     /// for example by a full disk, the repair moves on so that the copies are eventually deleted.
     private static final int REWRITE_HEARTBEATS = 6000;
 
+    /// The read-ahead in a file that another member fetches.
+    private static final long READ_AHEAD_BYTES = 4 << 20;
+
     private static final NodeId NOBODY = new NodeId("none");
 
     private final Membership membership;
@@ -72,6 +78,9 @@ public final class KeptFetch {
         int turn;
         NodeId source = NOBODY;
         long link;
+        /// The position after which the last request asked for files.
+        long requestedFrom;
+
         long requestedNanos;
         long timeoutNanos;
         /// Whether received data is being written to disk.
@@ -123,6 +132,7 @@ public final class KeptFetch {
 
     /// Starts, retries or ends a fetch. Called with every heartbeat.
     public void tick(long nowNanos) throws IOException {
+        if (kept.isStoring()) return;
         var next = next(nowNanos);
         var fetch = current;
         if (fetch != null && next != null && fetch.goal == next.goal && fetch.range.equals(next.range)) {
@@ -168,7 +178,7 @@ public final class KeptFetch {
         return all;
     }
 
-    private void end() throws IOException {
+    private void end() {
         if (current == null) return;
         current = null;
         kept.abortTransfer();
@@ -198,7 +208,7 @@ public final class KeptFetch {
         sendRequest(fetch, nowNanos);
     }
 
-    private void backOff(Fetch fetch, long nowNanos) throws IOException {
+    private void backOff(Fetch fetch, long nowNanos) {
         end();
         if (backoff.failed(fetch.range, fetch.hasTransferred, nowNanos))
             logger.error(
@@ -225,15 +235,30 @@ public final class KeptFetch {
             if (parts.channel().versionOf(fetch.source) < MemberCodec.WITH_KEPT || !context.isReachable(fetch.source))
                 continue;
             fetch.turn = turn;
-            long term = parts.store().remembered().term();
-            context.send(
-                    fetch.source,
-                    new FetchKept(term, fetch.link, kept.nextRequest(requestedPoint(fetch), fetch.range.to())));
+            send(fetch);
             return;
         }
         if (fetch.isRepair()) backOff(fetch, nowNanos);
         // No member has completed a handshake yet, so retry at the next heartbeat.
         else fetch.timeoutNanos = 0;
+    }
+
+    private void send(Fetch fetch) {
+        long link = fetch.link;
+        try {
+            var point = CachedReads.attempt(() -> point(fetch));
+            fetch.requestedFrom = point.end();
+            var request = kept.nextRequest(requestedPoint(fetch, point), fetch.range.to());
+            context.send(fetch.source, new FetchKept(parts.store().remembered().term(), link, request));
+        } catch (ColdReadException cold) {
+            cold.load(parts.lane(), ReadPriority.BACKGROUND, () -> {
+                if (current == fetch && fetch.link == link && isRunning()) send(fetch);
+            });
+        }
+    }
+
+    private boolean isRunning() {
+        return !parts.local().isDead() && parts.local().log().isOpen();
     }
 
     private boolean isLedByOlderVersion() {
@@ -245,8 +270,7 @@ public final class KeptFetch {
     /// Returns the point from which to request files. A new replica needs files only up to the start of its own
     /// commit log. Once it has those, it requests no more data, only a confirmation that nothing is missing.
     /// Otherwise it might never finish, because under load new files can appear faster than they are fetched.
-    private KeptPoint requestedPoint(Fetch fetch) {
-        var point = point(fetch);
+    private static KeptPoint requestedPoint(Fetch fetch, KeptPoint point) {
         boolean needsFiles = fetch.isRepair() || point.end() < fetch.range.to();
         return needsFiles ? point : new KeptPoint(Long.MAX_VALUE, point.record(), point.crc());
     }
@@ -323,7 +347,7 @@ public final class KeptFetch {
         boolean isLastChance =
                 !fetch.isRepair() && fetch.rejected >= membership.others().size();
         if (fetch.goal == Goal.FILE) kept.receiveCopy(piece, fetch.range, outcome);
-        else kept.receive(piece, point(fetch).end(), isLastChance, outcome);
+        else kept.receive(piece, fetch.requestedFrom, isLastChance, outcome);
     }
 
     private void taken(Fetch fetch, KeptExchange.ReceiveResult taken, long bytes) throws IOException {
@@ -338,8 +362,7 @@ public final class KeptFetch {
                 parts.meter().add(ReplicationMetric.KEPT_FILES_REFUSED, 1);
                 logger.error("broker={} received a damaged file of kept messages from={}", parts.shard(), fetch.source);
                 fetch.rejected++;
-                if (fetch.rejected >= membership.others().size()
-                        && fetch.provenTo < kept.point().end()) {
+                if (fetch.rejected >= membership.others().size() && fetch.provenTo < kept.end()) {
                     // The file here may be the only intact copy, so the fetch continues after it.
                     fetch.provenTo = Long.MAX_VALUE;
                     fetch.rejected = 0;
@@ -401,15 +424,30 @@ public final class KeptFetch {
     /// local state is incomplete. `isSource` is true if the requester replicates from this member, so that the
     /// local log is the most recent.
     public void serve(NodeId from, FetchKept ask, boolean isSource) throws IOException {
+        long term = parts.store().remembered().term();
+        try {
+            // A deposed leader would mistake records beyond its own log for a diverged history.
+            var answer = CachedReads.attempt(() -> answer(ask, isSource && ask.term() <= term));
+            if (answer instanceof KeptFetchResponse.Piece piece)
+                parts.meter()
+                        .add(ReplicationMetric.KEPT_BYTES_GIVEN, piece.bytes().byteSize());
+            context.send(from, new Kept(term, ask.link(), answer));
+        } catch (ColdReadException cold) {
+            var before = leadership.get();
+            cold.load(parts.lane(), ReadPriority.BACKGROUND, READ_AHEAD_BYTES, () -> {
+                try {
+                    if (isRunning())
+                        serve(from, ask, isSource && leadership.get().equals(before));
+                } catch (IOException e) {
+                    context.fail(e);
+                }
+            });
+        }
+    }
+
+    private KeptFetchResponse answer(FetchKept ask, boolean isCurrent) throws IOException {
+        if (!parts.local().state().isAvailable()) return new KeptFetchResponse.Whole(0);
         int max = parts.config().shipping().chunkBytes();
-        // A deposed leader would mistake records beyond its own log for a diverged history.
-        boolean isCurrent = isSource && ask.term() <= parts.store().remembered().term();
-        KeptFetchResponse answer;
-        if (!parts.local().state().isAvailable()) answer = new KeptFetchResponse.Whole(0);
-        else if (isCurrent) answer = kept.handleFollowerFetch(ask.ask(), max);
-        else answer = kept.handleFetch(ask.ask(), max, false);
-        if (answer instanceof KeptFetchResponse.Piece piece)
-            parts.meter().add(ReplicationMetric.KEPT_BYTES_GIVEN, piece.bytes().byteSize());
-        context.send(from, new Kept(parts.store().remembered().term(), ask.link(), answer));
+        return isCurrent ? kept.handleFollowerFetch(ask.ask(), max) : kept.handleFetch(ask.ask(), max, false);
     }
 }

@@ -6,7 +6,10 @@ import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.cluster.retention.ComparedSetting;
 import io.trijet.cluster.retention.RetentionAgreement;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.ObjectStorage;
+import io.trijet.environment.ReadPriority;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
@@ -72,7 +75,7 @@ public final class Archiver {
     /// The object name reserved for the next upload; empty if none is chosen.
     private Optional<Reservation> reservation = Optional.empty();
 
-    /// True while an upload is in flight, or its log record is pending.
+    /// True while an upload waits for a cold read or is in flight, or its log record is pending.
     private boolean isStoring;
 
     /// The archive's file count when it was last checked for expired and lost files. The next two fields hold its
@@ -165,10 +168,17 @@ public final class Archiver {
             var state = sources.machine.state();
             var archived = state.archived();
             if (isFull(archived.size() + state.releasedObjects().size())) return;
-            var next = sources.archive.next(context.config().limits().get(Limit.ARCHIVE_AFTER), end(archived));
+            long maxBytes = context.config().limits().get(Limit.ARCHIVE_AFTER);
+            var next = CachedReads.attempt(() -> sources.archive.next(maxBytes, end(archived)));
             if (next.isEmpty()) reservation = Optional.empty();
             else if (isReserved(next.get())) store(archive, next.get());
             else next.get().content().close();
+        } catch (ColdReadException cold) {
+            isStoring = true;
+            cold.load(context.lane(), ReadPriority.BACKGROUND, () -> {
+                isStoring = false;
+                if (sources.log.isOpen()) everySecond();
+            });
         } catch (CorruptRecordException e) {
             // Retry later: the corrupt file will be fetched again from another member.
             backOff();
@@ -224,10 +234,10 @@ public final class Archiver {
         return newest;
     }
 
-    private void store(ObjectStorage archive, KeptArchive.Upload upload) throws IOException {
+    private void store(ObjectStorage archive, KeptArchive.Upload upload) throws IOException, ColdReadException {
         try {
-            store(archive, upload, newestMillis(upload.lastRecord()));
-        } catch (CorruptRecordException e) {
+            store(archive, upload, CachedReads.attempt(() -> newestMillis(upload.lastRecord())));
+        } catch (CorruptRecordException | ColdReadException e) {
             upload.content().close();
             throw e;
         }

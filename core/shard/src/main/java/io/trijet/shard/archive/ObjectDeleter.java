@@ -8,13 +8,15 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
+import io.trijet.storage.kept.ArchivedFile;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,16 +75,19 @@ final class ObjectDeleter {
         var safe = machine.safeState();
         var latest = machine.state();
         if (safe.releasedObjects().isEmpty()) return List.of();
-        var needed = new HashSet<String>();
-        safe.archived().values().forEach(file -> needed.add(file.object()));
-        latest.archived().values().forEach(file -> needed.add(file.object()));
-        reserved.ifPresent(needed::add);
         return latest.releasedObjects().entrySet().stream()
                 .filter(released -> isPastGrace(released.getValue()))
                 .map(Map.Entry::getKey)
-                .filter(object -> safe.releasedObjects().containsKey(object) && !needed.contains(object))
+                .filter(object -> safe.releasedObjects().containsKey(object) && !reserved.equals(Optional.of(object)))
+                .filter(object -> !isListed(object, safe.archived()) && !isListed(object, latest.archived()))
                 .limit(context.tuned(MAX_OBJECTS))
                 .toList();
+    }
+
+    private static boolean isListed(String object, SortedMap<Long, ArchivedFile> files) {
+        var end = ObjectNames.endOf(object);
+        var candidates = end.isPresent() ? Stream.ofNullable(files.get(end.getAsLong())) : files.values().stream();
+        return candidates.anyMatch(file -> file.object().equals(object));
     }
 
     private boolean isPastGrace(long releasedMillis) {

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -52,17 +53,20 @@ final class InheritedRetention {
 
     /// Returns the log position from which the topic's messages must be retained. If this replica cannot read the
     /// first needed message, returns 0 to retain everything. The message's file may be corrupt or still being
-    /// fetched here, yet intact on other replicas.
-    long neededFrom(String topic, long logStart) {
+    /// fetched here, yet intact on other replicas. Returns empty while an index entry is being loaded.
+    OptionalLong neededFrom(String topic, long logStart, NeededPositions positions) {
         long start = queues.topicStart(topic);
         boolean isKept = start != TopicStarts.OF_THE_LOG && start < logStart;
         long lowest = NOTHING;
+        boolean isKnown = true;
         for (var queue : QueueKey.ofTopic(queues.ranges(), topic).keySet()) {
             long first = Math.max(firstNeeded(queue), isKept ? 0 : queues.minOffset(queue));
-            if (first < queues.maxOffset(queue))
-                lowest = Math.min(lowest, position(queue, first).orElse(0L));
+            if (first >= queues.maxOffset(queue)) continue;
+            var position = positions.atOrBelow(queue, first);
+            isKnown &= position.isPresent();
+            lowest = Math.min(lowest, position.orElse(NOTHING));
         }
-        return lowest;
+        return isKnown ? OptionalLong.of(lowest) : OptionalLong.empty();
     }
 
     /// Returns whether all needed messages of the topic are known to lie below the position `end`.

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueCursor;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -21,6 +24,10 @@ final class TopicCount {
     private final Map<QueueKey, Long> next = new HashMap<>();
 
     private final PriorityQueue<QueueCursor> cursors = new PriorityQueue<>();
+    /// The queues of this round that have no cursor yet.
+    private final ArrayDeque<QueueKey> unopened = new ArrayDeque<>();
+    /// The log position at which this round ends.
+    private long to;
 
     TopicCount(ConsumeQueues queues, String topic, long maxBytes) {
         this.queues = queues;
@@ -38,14 +45,17 @@ final class TopicCount {
 
     /// Starts a round that counts the messages added since the last one. Messages below the log position `begin`
     /// have been deleted, and are subtracted from the topic's size.
-    void begin(long begin) throws IOException {
+    void begin(long begin) {
         size.removeBelow(begin);
         cursors.clear();
-        long to = queues.position();
-        for (var queue : QueueKey.ofTopic(queues.ranges(), topic).keySet()) {
-            long offset = next.getOrDefault(queue, 0L);
-            if (offset < queues.maxOffset(queue)) add(new QueueCursor(queues, queue, offset, to));
-        }
+        to = queues.position();
+        unopened.clear();
+        unopened.addAll(QueueKey.ofTopic(queues.ranges(), topic).keySet());
+    }
+
+    private void open(QueueKey queue) throws IOException {
+        long offset = next.getOrDefault(queue, 0L);
+        if (offset < queues.maxOffset(queue)) add(new QueueCursor(queues, queue, offset, to));
     }
 
     private void add(QueueCursor cursor) {
@@ -53,27 +63,34 @@ final class TopicCount {
         else next.put(cursor.queue(), cursor.offset());
     }
 
-    /// Counts up to `maxMessages` more messages. Returns false when the round is complete.
-    boolean countSome(int maxMessages) throws IOException {
+    /// Counts up to `maxMessages` more messages. Returns false when the round is complete. After a cold read, it
+    /// continues where it stopped.
+    boolean countSome(int maxMessages) throws IOException, ColdReadException {
+        for (; !unopened.isEmpty(); unopened.remove()) CachedReads.attemptStep(() -> open(unopened.element()));
         for (int i = 0; i < maxMessages; i++) {
             var cursor = cursors.poll();
             if (cursor == null) return false;
-            size.add(cursor.entry().record(), cursor.entry().size());
-            advance(cursor);
+            count(cursor);
         }
         return true;
     }
 
-    /// Advances the cursor. A corrupt entry ends the round, and is retried in the next one.
-    private void advance(QueueCursor cursor) throws IOException {
+    /// Counts the cursor's message and advances it. A corrupt entry ends the round, and is retried in the next one.
+    private void count(QueueCursor cursor) throws IOException, ColdReadException {
+        var entry = cursor.entry();
         try {
-            cursor.advance();
+            CachedReads.attemptStep(cursor::advance);
+        } catch (ColdReadException cold) {
+            cursors.add(cursor);
+            throw cold;
         } catch (CorruptRecordException e) {
+            size.add(entry.record(), entry.size());
             next.put(cursor.queue(), cursor.offset());
             cursors.forEach(other -> next.put(other.queue(), other.offset()));
             cursors.clear();
             throw e;
         }
+        size.add(entry.record(), entry.size());
         add(cursor);
     }
 }

@@ -4,6 +4,9 @@ package io.trijet.shard.log;
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.cluster.retention.ComparedSetting;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Attributes;
 import io.trijet.protocol.body.TopicConfig;
@@ -27,12 +30,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,12 +86,17 @@ public final class TopicRetention {
     private final SortedMap<String, Long> retentions = new TreeMap<>();
     private final TopicSizes sizes;
     private final InheritedRetention inherited;
+    private final NeededPositions neededPositions;
     /// The longest retention time of any topic, which retry topics inherit. It covers all shards, because a
     /// consumer may send a failed message back to a different shard than it came from.
     private long longestMillis;
 
     private long topicsVersion = -1;
     private final ArrayDeque<String> left = new ArrayDeque<>();
+    /// The search for the first topic in `left`, if a cold read has interrupted it.
+    private @Nullable ExpirySearch search;
+
+    private boolean isLoading;
     private long roundNanos;
     /// The topic start positions that are appended but not yet indexed. Their records end at `loggedEnd`.
     private final Map<String, Long> logged = new HashMap<>();
@@ -106,6 +114,7 @@ public final class TopicRetention {
         this.sources = sources;
         this.sizes = new TopicSizes(context, sources.log, sources.queues, this::begin);
         this.inherited = new InheritedRetention(sources.queues, sources.state);
+        this.neededPositions = new NeededPositions(context, sources.log, sources.queues);
         this.roundNanos = context.clock().nanos();
     }
 
@@ -128,11 +137,27 @@ public final class TopicRetention {
             sizes.count();
         }
         var found = new TreeMap<String, Long>();
-        while (!left.isEmpty() && context.clock().nanos() - now < STEP_NANOS) advanceStart(left.removeFirst(), found);
+        if (!isLoading) advanceStarts(now, found);
         sizes.forEachStart((topic, start) -> {
             if (start > begin(topic)) found.merge(topic, start, Math::max);
         });
         log(found);
+    }
+
+    private void advanceStarts(long beganNanos, Map<String, Long> found) {
+        try {
+            while (!left.isEmpty() && context.clock().nanos() - beganNanos < STEP_NANOS) {
+                advanceStart(left.getFirst(), found);
+                left.removeFirst();
+                search = null;
+            }
+        } catch (ColdReadException cold) {
+            isLoading = true;
+            cold.load(context.lane(), ReadPriority.BACKGROUND, () -> {
+                isLoading = false;
+                if (sources.log.isOpen()) everySecond();
+            });
+        }
     }
 
     /// Called on the leader before the log is deleted below `position`. Topics with a longer retention must not
@@ -154,8 +179,11 @@ public final class TopicRetention {
                     start != TopicStarts.OF_THE_LOG && start < position && !isKeptOutsideLog(topic, start, before);
             if (isOver && !isInGracePeriod(topic, start >= before)) found.put(topic, TopicStarts.OF_THE_LOG);
         });
-        if (longestMillis > 0) for (var heir : inherited.inheritingTopics()) keepNeeded(heir, position, found);
-        if (!log(found)) return false;
+        boolean isKnown = true;
+        if (longestMillis > 0)
+            for (var heir : inherited.inheritingTopics()) isKnown &= keepNeeded(heir, position, found);
+        if (!isKnown || !log(found)) return false;
+        neededPositions.forget();
         orphanedSinceNanos.keySet().removeIf(topic -> start(topic) == TopicStarts.OF_THE_LOG);
         loggedBegin = position;
         return true;
@@ -171,14 +199,18 @@ public final class TopicRetention {
 
     /// Protects the messages still needed in a retry topic or similar topic, `heir`, before the log is deleted
     /// below `position`. If the deletion would reach the first such message, the topic gets its own start position
-    /// there. Otherwise it needs none. Any change is added to `found`.
-    private void keepNeeded(String heir, long position, Map<String, Long> found) {
-        if (!inherits(heir)) return;
+    /// there. Otherwise it needs none. Any change is added to `found`. Returns false while that message's position
+    /// is being loaded.
+    private boolean keepNeeded(String heir, long position, Map<String, Long> found) {
+        if (!inherits(heir)) return true;
         orphanedSinceNanos.remove(heir);
-        if (begin(heir) >= position) return;
-        long needed = Math.max(begin(heir), inherited.neededFrom(heir, logStart()));
+        if (begin(heir) >= position) return true;
+        var neededFrom = inherited.neededFrom(heir, logStart(), neededPositions);
+        if (neededFrom.isEmpty()) return false;
+        long needed = Math.max(begin(heir), neededFrom.getAsLong());
         long start = needed < position ? needed : TopicStarts.OF_THE_LOG;
         if (start != start(heir)) found.put(heir, start);
+        return true;
     }
 
     private boolean inherits(String topic) {
@@ -205,6 +237,8 @@ public final class TopicRetention {
             logged.clear();
             topicsVersion = -1;
             sizes.forget();
+            search = null;
+            neededPositions.forget();
         }
         // Previous leaders may have logged a start that is not indexed yet.
         boolean isReady = sources.appender.isOpen()
@@ -304,7 +338,7 @@ public final class TopicRetention {
     }
 
     /// Computes a new start position past the topic's expired messages, and adds it to `found`.
-    private void advanceStart(String topic, Map<String, Long> found) {
+    private void advanceStart(String topic, Map<String, Long> found) throws ColdReadException {
         if (!retentions.containsKey(topic) && !inherits(topic)) return;
         long keepMillis = retentions.getOrDefault(
                 topic, Math.max(longestMillis, cluster.limits().keep().toMillis()));
@@ -313,14 +347,13 @@ public final class TopicRetention {
             return;
         }
         try {
-            long end = begin(topic);
-            for (var queue : QueueKey.ofTopic(sources.queues.ranges(), topic).keySet())
-                end = Math.max(end, endOfExpired(queue, keepMillis));
-            end = Math.min(pastExpiredFile(end, keepMillis), inherited.expiresBelow(topic));
+            if (search == null || !search.isFor(topic, keepMillis))
+                search = new ExpirySearch(context, sources, topic, keepMillis);
+            long end = Math.min(search.finish(begin(topic)), inherited.expiresBelow(topic));
             if (end <= begin(topic)) return;
             // If all needed messages have expired, move the start up to the log's. Only then can the topic
             // be recognized as empty, and its start position be cleared.
-            boolean isOver = inherits(topic) && inherited.endsBelow(topic, end);
+            boolean isOver = inherits(topic) && CachedReads.attempt(() -> inherited.endsBelow(topic, end));
             found.put(topic, isOver ? Math.max(end, logStart()) : end);
         } catch (CorruptRecordException e) {
             if (e instanceof ArchivedRecordException archived && archived.isBeingFetched()) return;
@@ -332,46 +365,6 @@ public final class TopicRetention {
         } catch (IOException e) {
             throw new UncheckedIOException("retention of topic " + topic, e);
         }
-    }
-
-    /// Advances a topic's start position to the end of the archived file that it lies in, if that whole file has
-    /// expired. Otherwise returns `start` unchanged.
-    ///
-    /// A file is deleted only when all its topics start after it. Without this step, an idle topic's start would
-    /// stay just after its last message, and pin the file forever.
-    private long pastExpiredFile(long start, long keepMillis) {
-        boolean isExpired = isOld(sources.archive.newestMillis(start - 1), keepMillis);
-        return isExpired ? sources.archive.endOfFileAt(start - 1) : start;
-    }
-
-    /// Returns the end position of the queue's last expired message, or 0 if there is none. Earlier messages are at
-    /// least as old.
-    private long endOfExpired(QueueKey queue, long keepMillis) throws IOException {
-        long low = sources.queues.minOffset(queue);
-        long high = sources.queues.maxOffset(queue);
-        if (low == high || !isOld(queue, low, keepMillis)) return 0;
-        // Exponential search from the oldest message, because usually few have expired since the last check.
-        for (long step = 1; high - low > step; step *= 2) {
-            if (isOld(queue, low + step, keepMillis)) low += step;
-            else high = low + step;
-        }
-        while (high - low > 1) {
-            long middle = low + (high - low) / 2;
-            if (isOld(queue, middle, keepMillis)) low = middle;
-            else high = middle;
-        }
-        return sources.queues
-                .get(queue, low)
-                .map(last -> last.position() + last.size())
-                .orElse(0L);
-    }
-
-    private boolean isOld(QueueKey queue, long queueOffset, long keepMillis) throws IOException {
-        return isOld(sources.times.at(queue, queueOffset), keepMillis);
-    }
-
-    private boolean isOld(OptionalLong stored, long keepMillis) {
-        return stored.isPresent() && context.clock().ageMillis(stored.getAsLong()) > keepMillis;
     }
 
     /// Appends the topics' new start positions to the log. Returns false and appends nothing if the disk is full,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.storage.Log;
@@ -26,6 +28,7 @@ final class TopicSizes {
     private static final Logger logger = LoggerFactory.getLogger(TopicSizes.class);
     private static final long STEP_NANOS = Duration.ofNanos(500_000).toNanos();
     private static final long PAUSE_NANOS = Duration.ofMillis(2).toNanos();
+    private static final long READ_AHEAD_BYTES = 64 << 10;
     /// The number of messages counted between two clock reads.
     private static final Tunable BATCH_MESSAGES = new Tunable("TopicSizes.BATCH_MESSAGES", 256, 1);
     /// The maximum number of messages counted in one step.
@@ -92,22 +95,29 @@ final class TopicSizes {
     private void step() {
         if (isPosted || !log.isOpen()) return;
         long until = context.clock().nanos() + STEP_NANOS;
-        for (int counted = 0; counted < stepMessages && context.clock().nanos() < until; counted += batchMessages)
-            if (!countBatch()) return;
+        try {
+            for (int counted = 0; counted < stepMessages && context.clock().nanos() < until; counted += batchMessages)
+                if (!countBatch()) return;
+            context.after(PAUSE_NANOS, this::resume);
+        } catch (ColdReadException cold) {
+            cold.load(context.lane(), ReadPriority.BACKGROUND, READ_AHEAD_BYTES, this::resume);
+        }
         isPosted = true;
-        context.after(PAUSE_NANOS, () -> {
-            isPosted = false;
-            step();
-        });
+    }
+
+    private void resume() {
+        isPosted = false;
+        step();
     }
 
     /// Counts the next batch of messages. Returns false if no work remains.
-    private boolean countBatch() {
+    private boolean countBatch() throws ColdReadException {
         var count = current == null ? waiting.poll() : current;
         if (count == null) return false;
         try {
             if (current == null) count.begin(begins.applyAsLong(count.topic()));
-            current = count.countSome(batchMessages) ? count : null;
+            current = count;
+            if (!count.countSome(batchMessages)) current = null;
         } catch (CorruptRecordException e) {
             current = null;
             logger.warn(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /// Each condition for deleting an object from the archive, with all the others met.
 final class ObjectDeleterTest {
     private static final long GRACE_MILLIS = 60_000;
-    private static final String OBJECT = "cluster/broker-a/object";
+    private static final String OBJECT = ObjectNames.of("cluster", "broker-a").next(0, 100, () -> 7);
     private static final ArchivedFile FILE = new ArchivedFile(OBJECT, 0, 100, 100, 0, 0, 0);
 
     private final ShardFixture shard;

@@ -40,18 +40,20 @@ public final class IndexMemory {
         return Math.min(shareBytes, MemoryShare.INDEXES.reservedBytes(heapBytes)) / 4 / KeyEntries.BYTES;
     }
 
-    Portion open() {
+    public Portion open() {
         return new Portion();
     }
 
     /// One index's share of the node's index memory. Used only by the shard's thread.
-    final class Portion {
+    public final class Portion {
         private final MemoryAccount account = budget.open(MemoryShare.INDEXES);
         private long residentBytes;
         private boolean isActive;
 
+        private Portion() {}
+
         /// Returns the memory that the index may use for unwritten entries, caches and merges.
-        long allowanceBytes() {
+        public long allowanceBytes() {
             return (shareBytes - Math.min(allResidentBytes.get(), maxResidentBytes)) / Math.max(1, activeCount.get());
         }
 
@@ -63,7 +65,7 @@ public final class IndexMemory {
 
         /// Records the index's memory usage in bytes. `resident` is data that must stay in memory, which has a
         /// node-wide limit. `working` is buffers and caches, which have a limit per index.
-        void set(long resident, long working) {
+        public void set(long resident, long working) {
             if (resident != residentBytes) allResidentBytes.addAndGet(resident - residentBytes);
             residentBytes = resident;
             if (working > 0 && !isActive) activeCount.incrementAndGet();
@@ -71,7 +73,7 @@ public final class IndexMemory {
             if (account.heldBytes() != resident + working) account.set(resident + working);
         }
 
-        void close() {
+        public void close() {
             set(0, 0);
             if (isActive) activeCount.decrementAndGet();
             isActive = false;

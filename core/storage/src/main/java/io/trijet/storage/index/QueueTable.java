@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The table of a run of consume queues: lists every known queue and its entries in the run.
@@ -77,6 +78,14 @@ public final class QueueTable {
             lines.add(new Line(key, in.getLong(), in.getInt(), in.getInt(), in.getInt()));
         }
         return lines;
+    }
+
+    /// Returns the offset of each line in a checked table, followed by the table's size.
+    public static int[] lineBounds(MemorySegment table) {
+        var in = table.asByteBuffer();
+        var bounds = IntStream.builder();
+        for (int at = 0; at < in.limit(); at += FIXED_BYTES + Short.toUnsignedInt(in.getShort(at))) bounds.add(at);
+        return bounds.add(in.limit()).build().toArray();
     }
 
     /// Returns the first `lineCount` lines of a checked table, or all if it has fewer.

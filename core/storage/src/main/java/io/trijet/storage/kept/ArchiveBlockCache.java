@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.ObjectStorage;
 import io.trijet.environment.Tunable;
@@ -242,7 +243,8 @@ final class ArchiveBlockCache {
         if (open == null) return;
         try {
             open.close();
-            kept.disk().delete(NAME);
+            // A failed read leads here from within its attempt, which must not abort the renaming.
+            CachedReads.blockingStep(() -> kept.directory().discard(NAME));
         } catch (IOException e) {
             LOG.warn("closing the archive cache file failed why={}", e.toString());
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.ObjectStorage;
 import java.io.IOException;
@@ -51,7 +52,8 @@ final class ArchivedContent implements ObjectStorage.Content {
         if (position != check.position())
             throw new IOException("out-of-order read at " + position + ", expected " + check.position());
         try {
-            file.read(position, target);
+            // The archive's own thread reads the content, so no lane waits here.
+            CachedReads.blockingStep(() -> file.read(position, target));
         } catch (IOException e) {
             fault = Optional.of("it cannot be read at offset " + position + ": " + e.getMessage());
             throw e;

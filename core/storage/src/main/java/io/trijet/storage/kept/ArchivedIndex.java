@@ -42,7 +42,7 @@ final class ArchivedIndex {
     /// renamed into place.
     interface Outcome {
         /// Called when the index file is durable under its final name.
-        void copied(KeptFile file) throws IOException;
+        void copied(long sequence, KeptHeader header) throws IOException;
 
         /// Called when the index cannot be downloaded, possibly only temporarily.
         void failed(String why);
@@ -105,7 +105,7 @@ final class ArchivedIndex {
             fail("not enough disk space for its index");
             return;
         }
-        kept.disk().delete(NAME);
+        kept.directory().discard(NAME);
         var target = kept.disk().create(NAME, 0);
         file = target;
         target.write(0, frame);
@@ -143,7 +143,11 @@ final class ArchivedIndex {
                 Fsynced.then(
                         () -> {
                             target.close();
-                            nameOnceLogIsFsynced();
+                            kept.directory()
+                                    .read(
+                                            () -> !isOver,
+                                            () -> KeptHeader.ofWritten(kept.disk(), NAME),
+                                            this::nameOnceLogIsFsynced);
                         },
                         this::diskFailed));
     }
@@ -151,26 +155,22 @@ final class ArchivedIndex {
     /// Waits until the log is fsynced, and then renames the downloaded index into place, which discards the local
     /// copy of the messages. Without the wait, a crash could lose the only log record that says where the messages
     /// are archived.
-    private void nameOnceLogIsFsynced() {
+    private void nameOnceLogIsFsynced(KeptHeader header) {
         if (isOver) return;
         try {
-            if (log.persistedEnd() >= listedEnd) name(kept.nextName());
-            else context.lane().at(context.clock().nanos() + POLL_NANOS, this::nameOnceLogIsFsynced);
+            if (log.persistedEnd() >= listedEnd)
+                kept.directory().publish(NAME, sequence -> named(sequence, header), this::diskFailed);
+            else context.lane().at(context.clock().nanos() + POLL_NANOS, () -> nameOnceLogIsFsynced(header));
         } catch (IOException e) {
             diskFailed(e);
         }
     }
 
-    private void name(String name) throws IOException {
-        kept.disk().rename(NAME, name);
-        kept.disk().fsyncNames(context.lane(), Fsynced.then(() -> named(name), this::diskFailed));
-    }
-
     /// Reports the finished file even if the download was aborted meanwhile, because the file now exists under its
     /// final name.
-    private void named(String name) throws IOException {
+    private void named(long sequence, KeptHeader header) throws IOException {
         isOver = true;
-        outcome.copied(kept.openWritten(name));
+        outcome.copied(sequence, header);
     }
 
     private void fail(String why) {

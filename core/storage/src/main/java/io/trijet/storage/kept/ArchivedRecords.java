@@ -11,7 +11,7 @@ interface ArchivedRecords {
     /// The implementation without archive access, for files that are only copied or transferred.
     ArchivedRecords NONE = new ArchivedRecords() {
         @Override
-        public MemorySegment record(KeptFile file, Place place) throws CorruptRecordException {
+        public MemorySegment record(KeptShape file, Place place) throws CorruptRecordException {
             throw new ArchivedRecordException(place.record(), "it is in the archive", false);
         }
 
@@ -21,7 +21,7 @@ interface ArchivedRecords {
         }
 
         @Override
-        public OptionalInt indexChecksum(KeptFile file) {
+        public OptionalInt indexChecksum(KeptShape file) {
             return OptionalInt.empty();
         }
     };
@@ -31,7 +31,7 @@ interface ArchivedRecords {
 
     /// Reads and verifies an archived record without blocking. Throws `ArchivedRecordException` if it has not been
     /// fetched yet or cannot be read.
-    MemorySegment record(KeptFile file, Place place) throws CorruptRecordException;
+    MemorySegment record(KeptShape file, Place place) throws CorruptRecordException;
 
     /// Returns true if the shard's replicated state lists the file as archived, or if that state is not known yet.
     /// The local index of such a file must not be deleted, even if all its messages have expired.
@@ -39,5 +39,5 @@ interface ArchivedRecords {
 
     /// Returns the index checksum that was recorded in the log when the file was archived; empty if no archive
     /// object is known for the file.
-    OptionalInt indexChecksum(KeptFile file);
+    OptionalInt indexChecksum(KeptShape file);
 }

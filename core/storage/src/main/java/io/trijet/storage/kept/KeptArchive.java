@@ -2,10 +2,12 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.ObjectStorage;
+import io.trijet.environment.Tunable;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
 import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.index.TopicStarts;
 import io.trijet.storage.record.ArchivedRecordException;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordLayout;
@@ -13,7 +15,6 @@ import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,8 @@ import org.slf4j.LoggerFactory;
 public final class KeptArchive implements ArchivedRecords {
     private static final Logger LOG = LoggerFactory.getLogger(KeptArchive.class);
     private static final long BACKOFF_NANOS = Duration.ofSeconds(10).toNanos();
+    /// The number of files that a periodic check examines. The next check continues after them.
+    private static final Tunable CHECKED_FILES = new Tunable("KeptArchive.CHECKED_FILES", 1024, 32);
 
     private final StorageContext context;
     private final Optional<ObjectStorage> archive;
@@ -47,18 +50,23 @@ public final class KeptArchive implements ArchivedRecords {
     /// The archived files, keyed by their end position.
     private SortedMap<Long, ArchivedFile> files = Collections.emptySortedMap();
     /// The files whose readers are waiting for a download from the archive, keyed by object name.
-    private final Map<String, KeptFile> awaited = new HashMap<>();
+    private final Map<String, KeptShape> awaited = new HashMap<>();
     /// True once `files` has been set from the broker's state.
     private boolean isKnown;
     /// The index download in progress; null if there is none.
     private @Nullable ArchivedIndex copying;
 
     private long backoffUntilNanos;
+    /// The log positions at which the checks for lost, expired and missing files continue.
+    private long lostFrom;
+
+    private long expiredFrom;
+    private long missingFrom;
 
     /// Callbacks that notify the shard of archive events.
     public interface Listener {
         /// Called when a local file with messages of the given topics has been replaced by the index of its
-        /// archived copy.
+        /// archived copy. It runs within `CachedReads.attempt`, and is repeated after a cold read.
         void moved(Set<String> topics);
 
         /// Called when a download from the archive has completed or failed, so that waiting readers of the
@@ -102,42 +110,50 @@ public final class KeptArchive implements ArchivedRecords {
         files = all;
         if (isKnown) return;
         isKnown = true;
-        for (var file : List.copyOf(kept.files())) if (file.isArchived()) report(file);
+        if (kept.files().archivedDataBytes() > 0) kept.sets().keys().forEach(listener::readable);
     }
 
     /// Marks as damaged the archived files that have unexpired messages but no known location in the archive, so
     /// that they are repaired from other replicas. A location is lost if a node is promoted without the log record
     /// that held it.
     public void reportLost(SortedMap<String, Long> starts) {
-        for (var file : kept.files())
-            if (file.isArchived() && !isListed(file) && KeptMessages.isServed(file, starts))
+        var checked = kept.files().from(lostFrom, context.tuned(CHECKED_FILES));
+        lostFrom = after(checked);
+        for (var file : checked)
+            if (file.isArchived() && !isListed(file) && isServed(file, starts))
                 kept.damage().found(file, "no known archive object holds its records");
     }
 
-    private void report(KeptFile file) {
-        file.extents().forEach(extent -> listener.readable(extent.queue()));
+    /// Returns the position of the check that follows the one of these files: 0 after the last file.
+    private long after(List<KeptFile> checked) {
+        return checked.isEmpty() || checked.getLast() == kept.files().getLast()
+                ? 0
+                : checked.getLast().to();
     }
 
-    private Optional<ArchivedFile> find(KeptFile file) {
-        var shape = file.shape();
+    private static boolean isServed(KeptFile file, SortedMap<String, Long> starts) {
+        return file.isServed(topic -> starts.getOrDefault(topic, TopicStarts.OF_THE_LOG));
+    }
+
+    private Optional<ArchivedFile> find(KeptShape shape) {
         return Optional.ofNullable(files.get(shape.to()))
                 .filter(known -> known.from() == shape.from() && known.checksum() == shape.wholeCrc());
     }
 
     @Override
     public boolean isListed(KeptFile file) {
-        return file.isArchived() && (!isKnown || find(file).isPresent());
+        return file.isArchived() && (!isKnown || find(file.shape()).isPresent());
     }
 
     @Override
-    public OptionalInt indexChecksum(KeptFile file) {
+    public OptionalInt indexChecksum(KeptShape file) {
         return find(file).map(known -> OptionalInt.of(known.indexChecksum())).orElse(OptionalInt.empty());
     }
 
     // ---- reading
 
     @Override
-    public MemorySegment record(KeptFile file, Place place) throws CorruptRecordException {
+    public MemorySegment record(KeptShape file, Place place) throws CorruptRecordException {
         var found = find(file);
         if (found.isEmpty())
             throw new ArchivedRecordException(place.record(), "no known archive object holds it", !isKnown);
@@ -163,7 +179,7 @@ public final class KeptArchive implements ArchivedRecords {
                 rejection.isEmpty());
     }
 
-    private static ArchiveBlockCache.ObjectRange wanted(KeptFile file, String object, Place place) {
+    private static ArchiveBlockCache.ObjectRange wanted(KeptShape file, String object, Place place) {
         long end = KeptShape.BYTES + file.dataBytes();
         return new ArchiveBlockCache.ObjectRange(object, KeptShape.BYTES + place.offset(), place.bytes(), end);
     }
@@ -182,7 +198,11 @@ public final class KeptArchive implements ArchivedRecords {
     /// Wakes the readers that wait for the object. A reader that needs another block retries and waits again.
     private void reported(String object) {
         var file = awaited.remove(object);
-        if (file != null) report(file);
+        if (file == null) return;
+        kept.files().overlapping(file.from(), file.to()).stream()
+                .flatMap(part -> part.queues().stream())
+                .toList()
+                .forEach(queue -> listener.readable(queue.key));
     }
 
     /// Returns true if the record that contains `position` is only in the archive.
@@ -195,6 +215,7 @@ public final class KeptArchive implements ArchivedRecords {
     public OptionalLong newestMillis(long position) {
         return kept.fileAt(position)
                 .filter(KeptFile::isArchived)
+                .map(KeptFile::shape)
                 .flatMap(this::find)
                 .map(file -> OptionalLong.of(file.newestMillis()))
                 .orElse(OptionalLong.empty());
@@ -210,14 +231,10 @@ public final class KeptArchive implements ArchivedRecords {
     /// Returns the oldest unarchived file for upload, if the unarchived files total more than `maxBytes`.
     ///
     /// Returns empty if that file is damaged or may still be rewritten, as the last file always may. Also returns
-    /// empty if it ends at or below `archivedEnd`, because it has then been uploaded already.
+    /// empty if it ends at or below `archivedEnd`, because it has then been uploaded already. Safe to abort.
     public Optional<Upload> next(long maxBytes, long archivedEnd) {
-        var whole = kept.files().stream()
-                .filter(file -> !file.isArchived() && file.dataBytes() > 0)
-                .toList();
-        long bytes = whole.stream().mapToLong(KeptFile::bytes).sum();
-        if (whole.isEmpty() || bytes <= maxBytes) return Optional.empty();
-        var oldest = whole.getFirst();
+        var oldest = kept.files().firstUnarchived().orElse(null);
+        if (oldest == null || kept.files().unarchivedBytes() <= maxBytes) return Optional.empty();
         // Only a range below the log's start is final, because no more messages can be copied out of it.
         boolean isReady = oldest != kept.files().getLast()
                 && !kept.damage().has(oldest)
@@ -233,7 +250,8 @@ public final class KeptArchive implements ArchivedRecords {
         assert !file.isArchived() && !file.isTrimmed() : "upload of the archived or trimmed " + file.path();
         var shape = file.shape();
         try {
-            long lastRecord = RecordLayout.position(file.record(kept.lastRecord(file), this), 0);
+            var reader = kept.reader(file);
+            long lastRecord = RecordLayout.position(reader.record(reader.lastRecord(), this), 0);
             var content = new ArchivedContent(kept.disk().open(file.name()), shape);
             return Optional.of(new Upload(content, shape.from(), shape.to(), shape.wholeCrc(), lastRecord));
         } catch (IOException e) {
@@ -246,18 +264,21 @@ public final class KeptArchive implements ArchivedRecords {
     public void failed(Upload upload) {
         var fault = ((ArchivedContent) upload.content).fault();
         if (fault.isEmpty()) return;
-        for (var file : kept.files())
-            if (!file.isArchived() && file.wholeChecksum() == upload.checksum)
+        for (var file : kept.files().overlapping(upload.from, upload.to))
+            if (!file.isArchived() && file.shape().wholeCrc() == upload.checksum)
                 kept.damage().found(file, fault.get());
     }
 
-    /// Returns the end positions of the archived files whose messages have all expired, given each topic's start
-    /// position in `starts`.
+    /// Returns the end positions of some archived files whose messages have all expired, given each topic's start
+    /// position in `starts`. Repeated calls find all of them, provided that the caller drops the returned ones.
     public List<Long> unserved(SortedMap<String, Long> starts) {
-        return kept.files().stream()
-                .filter(file -> isListed(file) && !KeptMessages.isServed(file, starts))
+        var checked = kept.files().from(expiredFrom, context.tuned(CHECKED_FILES));
+        var ends = checked.stream()
+                .filter(file -> isListed(file) && !isServed(file, starts))
                 .map(file -> file.shape().to())
                 .toList();
+        if (ends.isEmpty()) expiredFrom = after(checked);
+        return ends;
     }
 
     /// Starts downloading the index of the next archived file whose records are still stored locally, or whose
@@ -265,14 +286,7 @@ public final class KeptArchive implements ArchivedRecords {
     public void replaceNext() {
         if (kept.isIncomplete()) return;
         if (copying != null || archive.isEmpty() || context.clock().nanos() - backoffUntilNanos < 0) return;
-        var here = new TreeSet<Long>();
-        for (var file : kept.files())
-            if (isListed(file) && !kept.damage().has(file))
-                here.add(file.shape().to());
-        // A compaction that began before an index arrived brings a part of its range back to the disk.
-        for (var file : kept.files())
-            if (!file.isArchived()) firstOverlapping(file).map(ArchivedFile::to).ifPresent(here::remove);
-        var next = missing(files.values(), here);
+        var next = nextMissing().or(this::nextUrgent);
         if (next.isEmpty()) return;
         var copy = new ArchivedIndex(context, archive.get(), log, kept, next.get(), new Outcome(next.get()));
         copying = copy;
@@ -283,11 +297,38 @@ public final class KeptArchive implements ArchivedRecords {
         return files.tailMap(local.from() + 1).values().stream().findFirst().filter(file -> file.from() < local.to());
     }
 
-    private Optional<ArchivedFile> missing(Collection<ArchivedFile> all, Set<Long> here) {
-        if (here.size() == all.size()) return Optional.empty();
-        return all.stream()
-                .filter(file -> !here.contains(file.to()) && file.to() <= log.startPosition())
+    /// Checks the next part of the list of archived files for one whose index must be downloaded.
+    private Optional<ArchivedFile> nextMissing() {
+        var rest = files.tailMap(missingFrom).values().iterator();
+        long position = missingFrom;
+        for (int i = 0; i < context.tuned(CHECKED_FILES) && rest.hasNext(); i++) {
+            var file = rest.next();
+            if (needsIndex(file)) return Optional.of(file);
+            position = file.to();
+        }
+        missingFrom = rest.hasNext() ? position : 0;
+        return Optional.empty();
+    }
+
+    /// Checks the files that should not wait for their turn: damaged ones, and the one that was just uploaded.
+    private Optional<ArchivedFile> nextUrgent() {
+        return Stream.concat(kept.damage().damaged().stream(), kept.files().firstUnarchived().stream())
+                .flatMap(file -> firstOverlapping(file).stream())
+                .filter(this::needsIndex)
                 .findFirst();
+    }
+
+    private boolean needsIndex(ArchivedFile archived) {
+        if (archived.to() > log.startPosition()) return false;
+        boolean isHere = false;
+        for (var file : kept.files().overlapping(archived.from(), archived.to())) {
+            // A compaction that began before an index arrived brings a part of its range back to the disk.
+            if (!file.isArchived() && firstOverlapping(file).equals(Optional.of(archived))) return true;
+            isHere |= file.shape().to() == archived.to()
+                    && isListed(file)
+                    && !kept.damage().has(file);
+        }
+        return !isHere;
     }
 
     private final class Outcome implements ArchivedIndex.Outcome {
@@ -298,11 +339,13 @@ public final class KeptArchive implements ArchivedRecords {
         }
 
         @Override
-        public void copied(KeptFile file) throws IOException {
+        public void copied(long sequence, KeptHeader header) throws IOException {
             // The file may come from an aborted download, whose successor is still in progress.
             if (copying != null && copying.isOver()) copying = null;
-            kept.add(file);
-            listener.moved(file.topics());
+            kept.add(sequence, header, header.shape().from(), listener::moved, this::added);
+        }
+
+        private void added() {
             context.meter().add(StorageMetric.ARCHIVED_FILES_REPLACED, 1);
             LOG.info(
                     "kept messages are now only in the archive from={} to={} object={}",

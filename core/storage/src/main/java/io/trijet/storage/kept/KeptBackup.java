@@ -2,7 +2,6 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk;
-import io.trijet.environment.Tuning;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
@@ -10,7 +9,6 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -49,7 +47,7 @@ public final class KeptBackup {
     private final Set<Long> ofLastBackup;
 
     /// The backup's files, in ascending order of start position. Where two overlap, the later one takes precedence.
-    private final List<KeptFile> files = new ArrayList<>();
+    private final List<KeptReader> files = new ArrayList<>();
 
     private long nextNumber;
 
@@ -79,20 +77,15 @@ public final class KeptBackup {
                 .toList();
     }
 
-    static String name(long number) {
-        return String.format(Locale.ROOT, "%020d", number);
-    }
-
-    static KeptFile file(Disk disk, long number) throws IOException {
-        var name = name(number);
+    static KeptReader file(Disk disk, long number) throws IOException {
+        var name = KeptFile.name(number);
         if (!disk.exists(name)) throw new DamagedFileException(name, "is missing");
-        return KeptFile.open(disk, name, Tuning.STANDARD)
-                .orElseThrow(() -> new DamagedFileException(name, "is damaged"));
+        return KeptReader.open(disk, name).orElseThrow(() -> new DamagedFileException(name, "is damaged"));
     }
 
     /// Returns the sequence numbers of the files that belong to the backup in progress.
     public List<Long> numbers() {
-        return files.stream().map(KeptFile::sequence).toList();
+        return files.stream().map(KeptReader::sequence).toList();
     }
 
     /// Returns the log position at which the last file ends, or 0 if there are no files.
@@ -103,8 +96,8 @@ public final class KeptBackup {
     /// Returns the size of the messages that are only in the archive. The backup contains just their index.
     public long archivedBytes() {
         return files.stream()
-                .filter(KeptFile::isArchived)
-                .mapToLong(KeptFile::dataBytes)
+                .filter(KeptReader::isArchived)
+                .mapToLong(KeptReader::dataBytes)
                 .sum();
     }
 
@@ -185,9 +178,9 @@ public final class KeptBackup {
             }
             target.fsync();
         }
-        var taken = KeptFile.open(disk, KeptExchange.NAME, Tuning.STANDARD);
+        var taken = KeptReader.open(disk, KeptExchange.NAME);
         if (taken.isEmpty() || !isSound(disk, taken.get())) return false;
-        disk.rename(KeptExchange.NAME, name(nextNumber));
+        disk.rename(KeptExchange.NAME, KeptFile.name(nextNumber));
         disk.fsyncNames();
         add(file(disk, nextNumber++));
         copied.accept(first.total());
@@ -200,7 +193,7 @@ public final class KeptBackup {
 
     /// Reads the whole file and returns true if it is intact. If the file holds only the index of archived
     /// messages, just its header and trailer can be verified here; nodes verify the rest.
-    static boolean isSound(Disk disk, KeptFile file) throws IOException {
+    static boolean isSound(Disk disk, KeptReader file) throws IOException {
         var check = new KeptCheck(file.bytes());
         var piece = MemorySegment.ofArray(new byte[(int) Math.min(file.bytes(), 1 << 20)]);
         try (var source = disk.open(file.name())) {
@@ -213,12 +206,12 @@ public final class KeptBackup {
         return check.fault(file.shape(), OptionalInt.empty()).isEmpty();
     }
 
-    private void add(KeptFile file) throws IOException {
+    private void add(KeptReader file) throws IOException {
         while (!files.isEmpty() && files.getLast().from() >= file.from()) remove(files.getLast());
         files.add(file);
     }
 
-    private void remove(KeptFile file) throws IOException {
+    private void remove(KeptReader file) throws IOException {
         files.remove(file);
         if (!ofLastBackup.contains(file.sequence())) disk.delete(file.name());
     }
@@ -237,8 +230,16 @@ public final class KeptBackup {
     /// in `starts`. Files that extend above `logStart` always stay, because the retention of their messages is not
     /// decided yet.
     public void dropUnserved(SortedMap<String, Long> starts, long logStart) throws IOException {
-        for (var file : List.copyOf(files))
-            if (file.to() <= logStart && !KeptMessages.isServed(file, starts)) remove(file);
+        for (var file : List.copyOf(files)) if (file.to() <= logStart && !isServed(file, starts)) remove(file);
+    }
+
+    private static boolean isServed(KeptReader file, SortedMap<String, Long> starts) throws IOException {
+        try {
+            return file.table().topics().stream()
+                    .anyMatch(topic -> starts.getOrDefault(topic, Long.MAX_VALUE) < file.to());
+        } finally {
+            file.closeFile();
+        }
     }
 
     /// Checks that each archived file of the backup still has an object in the archive. `listed` holds the existing
@@ -262,6 +263,6 @@ public final class KeptBackup {
     public static void deleteAllBut(Disk shard, Collection<Long> numbers) throws IOException {
         var named = Set.copyOf(numbers);
         for (long number : numbersIn(shard))
-            if (!named.contains(number)) shard.directory(DIRECTORY).delete(name(number));
+            if (!named.contains(number)) shard.directory(DIRECTORY).delete(KeptFile.name(number));
     }
 }

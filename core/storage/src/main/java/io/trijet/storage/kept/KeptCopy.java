@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Clock;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.EntryLayout;
-import io.trijet.storage.index.QueueCursor;
+import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.PriorityQueue;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +29,11 @@ import org.jspecify.annotations.Nullable;
 final class KeptCopy {
     /// The maximum number of records copied in one step.
     private static final Tunable STEP_RECORDS = new Tunable("KeptCopy.STEP_RECORDS", 1000, 1);
+
+    /// The read-ahead in the index entries of a queue.
+    private static final long ENTRIES_AHEAD_BYTES = 64 << 10;
+    /// The read-ahead in a file that is rewritten.
+    private static final long RECORDS_AHEAD_BYTES = 4 << 20;
 
     /// The size limits of a file, whose index is in memory while it is written. If the last file is smaller than
     /// `smallBytes`, it is rewritten together with the new messages, to avoid many small files.
@@ -48,11 +53,14 @@ final class KeptCopy {
     private final KeptMessages kept;
     private final Sizes sizes;
     private final long to;
-    private final PriorityQueue<QueueCursor> cursors = new PriorityQueue<>();
-    /// The offset at which copying stops for each queue, when existing files are rewritten. Stopping there avoids
-    /// reading the next file's index, which may be corrupt.
-    private final Map<QueueKey, Long> ends = new HashMap<>();
+    /// The messages to copy out of the log; empty if files are only rewritten.
+    private final SortedMap<QueueKey, KeptQueues.Offsets> inLog;
 
+    private CopyOrder order;
+    /// The files that this copy replaces, until their messages have been added to `order`.
+    private @Nullable RewrittenOffsets rewritten;
+
+    private long readAheadBytes;
     private long from;
     /// The file being written; null between two files.
     private @Nullable KeptDraft draft;
@@ -62,80 +70,100 @@ final class KeptCopy {
     /// Parts of a shard that messages are copied from and to.
     record Sources(Log log, ConsumeQueues queues, KeptMessages kept, Sizes sizes) {}
 
-    private KeptCopy(Sources sources, long from, long to) {
+    /// The result of `plan`.
+    enum Plan {
+        /// More steps are needed to find out whether there is anything to copy.
+        UNFINISHED,
+        EMPTY,
+        READY,
+        /// The files to rewrite have changed, and the copy must be abandoned.
+        STALE
+    }
+
+    private KeptCopy(Sources sources, SortedMap<QueueKey, KeptQueues.Offsets> inLog, long from, long to) {
         log = sources.log;
         queues = sources.queues;
         kept = sources.kept;
         sizes = sources.sizes;
+        this.inLog = inLog;
         this.from = from;
         this.to = to;
+        order = new CopyOrder(queues, inLog, to, kept.tuning());
     }
 
-    /// Creates a job that copies the given topics' records below `to` out of the log.
-    static KeptCopy ofLog(Sources sources, Collection<String> topics, long to) throws IOException {
-        var copy = new KeptCopy(sources, sources.log.startPosition(), to);
-        var wanted = copy.queuesOf(topics);
-        for (var queue : wanted) copy.add(queue, sources.queues.firstInLog(queue));
-        if (!copy.cursors.isEmpty()) copy.continueLast(wanted);
+    /// Creates a job that copies the given topics' records below `to` out of the log. If the last file is small,
+    /// the job includes its messages, and replaces it.
+    static KeptCopy ofLog(Sources sources, Collection<String> topics, long to) {
+        var inLog = new TreeMap<QueueKey, KeptQueues.Offsets>();
+        var all = sources.queues.ranges();
+        for (var topic : topics)
+            for (var queue : QueueKey.ofTopic(all, topic).keySet())
+                inLog.put(queue, new KeptQueues.Offsets(sources.queues.firstInLog(queue), Long.MAX_VALUE));
+        var copy = new KeptCopy(sources, inLog, sources.log.startPosition(), to);
+        if (!inLog.isEmpty() && copy.isLastFileSmall())
+            copy.rewritten =
+                    new RewrittenOffsets(sources, List.of(sources.kept.files().getLast()));
         return copy;
+    }
+
+    private boolean isLastFileSmall() {
+        if (kept.isEmpty()) return false;
+        var last = kept.files().getLast();
+        return !last.isArchived()
+                && last.dataBytes() < sizes.smallBytes
+                && last.to() <= from
+                && !kept.damage().has(last);
     }
 
     /// Creates a job that copies the unexpired messages of the given consecutive files to new files, which cover
     /// the same log range.
-    static KeptCopy ofFiles(Sources sources, List<KeptFile> files) throws IOException {
-        var copy =
-                new KeptCopy(sources, files.getFirst().from(), files.getLast().to());
-        var begins = new TreeMap<QueueKey, Long>();
-        for (var file : files)
-            for (var extent : file.extents())
-                if (extent.end() > Math.max(extent.firstOffset(), sources.queues.minOffset(extent.queue()))) {
-                    begins.merge(extent.queue(), extent.firstOffset(), Math::min);
-                    copy.ends.merge(extent.queue(), extent.end(), Math::max);
-                }
-        for (var begin : begins.entrySet()) copy.add(begin.getKey(), begin.getValue());
+    static KeptCopy ofFiles(Sources sources, List<KeptFile> files) {
+        var copy = new KeptCopy(
+                sources,
+                new TreeMap<>(),
+                files.getFirst().from(),
+                files.getLast().to());
+        copy.rewritten = new RewrittenOffsets(sources, files);
         return copy;
     }
 
-    private List<QueueKey> queuesOf(Collection<String> topics) {
-        var found = new ArrayList<QueueKey>();
-        var all = queues.ranges();
-        for (var topic : topics) found.addAll(QueueKey.ofTopic(all, topic).keySet());
-        return found;
+    /// Finds the first messages to copy, until the deadline.
+    Plan plan(Clock clock, long untilNanos) throws IOException, ColdReadException {
+        readAheadBytes = ENTRIES_AHEAD_BYTES;
+        do {
+            var files = rewritten;
+            if (!order.isReady()) order.readMore();
+            else if (order.peek() == null && (files == null || !inLog.isEmpty())) return Plan.EMPTY;
+            else if (files == null) return Plan.READY;
+            else if (files.isStale()) return Plan.STALE;
+            else if (files.isDone()) include(files);
+            else files.readMore();
+        } while (clock.nanos() < untilNanos);
+        return Plan.UNFINISHED;
     }
 
-    private void add(QueueKey queue, long queueOffset) throws IOException {
-        add(new QueueCursor(queues, queue, queueOffset, to));
-    }
-
-    private void add(QueueCursor cursor) {
-        if (cursor.hasNext()) cursors.add(cursor);
-    }
-
-    /// Includes the last file's messages in this copy if that file is small, so that the new file replaces it.
-    private void continueLast(List<QueueKey> wanted) throws IOException {
-        if (kept.files().isEmpty()) return;
-        var last = kept.files().getLast();
-        boolean isSmall =
-                !last.isArchived() && last.dataBytes() < sizes.smallBytes && last.from() < from && last.to() <= from;
-        if (!isSmall || kept.damage().has(last)) return;
-        var begins = new TreeMap<QueueKey, Long>();
-        for (var queue : wanted) begins.put(queue, queues.firstInLog(queue));
-        for (var extent : last.extents()) {
-            long first = Math.max(extent.firstOffset(), queues.minOffset(extent.queue()));
-            var next = begins.get(extent.queue());
-            // None of this extent's messages is served any more.
-            if (first >= extent.end()) continue;
-            if (next == null || next != extent.end()) return;
-            begins.put(extent.queue(), first);
+    /// Adds the messages of the rewritten files, unless those in the log do not follow them without a gap.
+    private void include(RewrittenOffsets files) {
+        rewritten = null;
+        var wanted = new TreeMap<>(inLog);
+        for (var queue : files.found().entrySet()) {
+            var next = inLog.get(queue.getKey());
+            if (!inLog.isEmpty()
+                    && (next == null || next.first() != queue.getValue().end())) return;
+            wanted.merge(queue.getKey(), queue.getValue(), KeptQueues.Offsets::span);
         }
-        cursors.clear();
-        from = last.from();
-        for (var begin : begins.entrySet()) add(begin.getKey(), begin.getValue());
+        from = files.from();
+        order = new CopyOrder(queues, wanted, to, kept.tuning());
     }
 
-    /// Returns true if all messages were copied and the last file was finished.
+    /// Returns true if the file that was just finished is the last one.
     boolean isDone() {
-        return cursors.isEmpty() && draft == null;
+        return order.peek() == null;
+    }
+
+    /// Returns the read-ahead for the cold read at which `plan` or `step` has stopped.
+    long readAheadBytes() {
+        return readAheadBytes;
     }
 
     /// Returns the disk space that the next file may need, including its index.
@@ -146,36 +174,25 @@ final class KeptCopy {
     }
 
     /// Copies a batch of records. Returns false once the current file should be finished with `end`.
-    boolean step(Clock clock, long untilNanos) throws IOException {
+    boolean step(Clock clock, long untilNanos) throws IOException, ColdReadException {
+        readAheadBytes = ENTRIES_AHEAD_BYTES;
         var out = draft;
-        if (out == null) draft = out = new KeptDraft(kept.disk(), from, kept.keyReader(), kept.tuning());
-        for (int records = 0; records < kept.tuning().get(STEP_RECORDS) && clock.nanos() < untilNanos; ) {
-            var next = cursors.peek();
+        if (out == null) {
+            kept.directory().discard(KeptDraft.NAME);
+            draft = out = new KeptDraft(kept.disk(), from, kept.keyReader(), kept.tuning());
+        }
+        int records = 0;
+        do {
+            while (!order.isReady()) order.readMore();
+            var next = order.peek();
             if (next == null || (next.entry().record() != lastRecord && isFull(out)))
                 return writeKeys(out, clock, untilNanos);
-            cursors.remove();
-            var entry = next.entry();
-            if (entry.record() < from) {
-                // A file that was trimmed among corrupt entries still lists them, but they belong to
-                // the previous file.
-                advance(next);
-                continue;
-            }
-            if (entry.record() != lastRecord) {
-                copy(entry.record(), (int) (entry.position() + entry.size() - entry.record()), out);
-                lastRecord = entry.record();
-                records++;
-            }
-            out.message(next.queue(), next.offset(), entry);
-            advance(next);
-        }
+            if (next.entry().record() != lastRecord) records++;
+            // A file that was trimmed among corrupt entries still lists them, but they belong to the previous file.
+            if (next.entry().record() >= from) copy(next, out);
+            order.remove();
+        } while (records < kept.tuning().get(STEP_RECORDS) && clock.nanos() < untilNanos);
         return true;
-    }
-
-    private void advance(QueueCursor cursor) throws IOException {
-        if (cursor.offset() + 1 == ends.getOrDefault(cursor.queue(), Long.MAX_VALUE)) return;
-        cursor.advance();
-        add(cursor);
     }
 
     /// Writes the file's key index until the deadline. Returns false once the index is complete.
@@ -189,21 +206,62 @@ final class KeptCopy {
         return out.dataBytes() >= sizes.maxBytes || out.entries() >= sizes.maxEntries || out.keys() >= sizes.maxKeys;
     }
 
-    private void copy(long record, int bytes, KeptDraft out) throws IOException {
-        try (var view = log.transientView(record, bytes)) {
+    private void copy(CopyOrder.Message message, KeptDraft out) throws IOException, ColdReadException {
+        var entry = message.entry();
+        try {
+            if (entry.record() != lastRecord) copyRecord(entry, out);
+        } catch (ColdReadException cold) {
+            throw withNextRecords(cold);
+        }
+        lastRecord = entry.record();
+        out.message(message.queue(), message.queueOffset(), entry);
+    }
+
+    private void copyRecord(QueueEntry entry, KeptDraft out) throws IOException, ColdReadException {
+        long record = entry.record();
+        try (var view = view(entry)) {
             var reader = RecordReader.verifying(view.bytes(), record);
             if (!reader.next()) throw new CorruptRecordException(record, "the log ends there");
             out.record(record, view.bytes().asSlice(0, reader.size()));
         } catch (CorruptRecordException e) {
             // A kept file received from another replica may contain the record.
-            if (!kept.holds(record)) throw e;
-            out.record(record, kept.record(record));
+            out.record(record, CachedReads.attempt(() -> {
+                if (!kept.holds(record)) throw e;
+                return kept.record(record);
+            }));
         }
+    }
+
+    private Log.LogView view(QueueEntry entry) throws IOException, ColdReadException {
+        int bytes = (int) (entry.position() + entry.size() - entry.record());
+        return CachedReads.attempt(() -> log.transientView(entry.record(), bytes));
+    }
+
+    /// Extends the cold read of the next record to the records after it.
+    private ColdReadException withNextRecords(ColdReadException first) throws IOException {
+        var spans = order.spans();
+        // The records of a kept file are adjacent, however far apart they were in the log.
+        if (spans.firsts().getFirst().record() < log.startPosition()) {
+            readAheadBytes = RECORDS_AHEAD_BYTES;
+            return first;
+        }
+        readAheadBytes = spans.bytes();
+        var reads = new ArrayList<>(List.of(first));
+        for (var entry : spans.firsts().subList(1, spans.firsts().size())) {
+            try {
+                view(entry).close();
+            } catch (ColdReadException cold) {
+                reads.add(cold);
+            } catch (CorruptRecordException _) {
+                // The copy handles the damage when it reaches the record.
+            }
+        }
+        return ColdReadException.of(reads);
     }
 
     /// Finishes the file, which must then be fsynced and given its final name.
     DiskFile end() throws IOException {
-        var next = cursors.peek();
+        var next = order.peek();
         long end = next == null ? to : next.entry().record();
         var ended = draft;
         if (ended == null) throw new IllegalStateException("no file was started");
@@ -213,7 +271,9 @@ final class KeptCopy {
     }
 
     void abort() throws IOException {
-        if (draft != null) draft.abort();
+        if (draft == null) return;
+        draft.abort();
         draft = null;
+        kept.directory().discard(KeptDraft.NAME);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
 import io.trijet.storage.DamagedRange;
 import io.trijet.storage.StorageContext;
@@ -8,10 +9,13 @@ import io.trijet.storage.StorageMetric;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,24 +35,28 @@ final class KeptDamage {
 
     private final StorageContext context;
     private final Disk disk;
-    private final List<KeptFile> files;
-    /// The repair state of each damaged file, keyed by file name.
-    private final Map<String, Mark> marks = new HashMap<>();
+    private final KeptDirectory directory;
+    private final KeptFiles files;
+    /// The repair state of each damaged file, keyed by its sequence number.
+    private final Map<Long, Mark> marks = new HashMap<>();
 
     private Runnable whenFound = () -> {};
 
     private static final class Mark {
+        final KeptFile file;
         final String why;
         boolean isStalled;
         long stalledNanos;
 
-        Mark(String why) {
+        Mark(KeptFile file, String why) {
+            this.file = file;
             this.why = why;
         }
     }
 
     /// Creates a tracker of damage in `files`, a list that the caller keeps up to date.
-    KeptDamage(StorageContext context, Disk disk, List<KeptFile> files) {
+    KeptDamage(StorageContext context, Disk disk, KeptDirectory directory, KeptFiles files) {
+        this.directory = directory;
         this.context = context;
         this.disk = disk;
         this.files = files;
@@ -61,12 +69,12 @@ final class KeptDamage {
 
     /// Loads the on-disk markers that record which files are damaged. Called at startup, once all files are open.
     void recover() throws IOException {
-        for (var name : disk.names()) {
-            if (!name.startsWith(MARKER)) continue;
-            var file = files.stream().filter(one -> marker(one).equals(name)).findFirst();
-            if (file.isPresent()) found(file.get(), "it was found damaged in a previous run");
-            else disk.delete(name);
-        }
+        var markers = disk.names().stream()
+                .filter(name -> name.startsWith(MARKER))
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (int i = 0; i < files.size() && !markers.isEmpty(); i++)
+            if (markers.remove(marker(files.get(i)))) found(files.get(i), "it was found damaged in a previous run");
+        for (var stale : markers) disk.delete(stale);
     }
 
     private static String marker(KeptFile file) {
@@ -75,7 +83,7 @@ final class KeptDamage {
 
     void found(KeptFile file, String why) {
         if (has(file) || !files.contains(file)) return;
-        marks.put(file.name(), new Mark(why));
+        marks.put(file.sequence(), new Mark(file, why));
         // An archived file has no local records, so it cannot be rewritten from its own content.
         if (file.isArchived()) stall(file);
         context.meter().add(StorageMetric.DAMAGED_RANGES_FOUND, 1);
@@ -83,7 +91,9 @@ final class KeptDamage {
         LOG.error("kept file damaged file={} position={} until={} why={}", file.path(), file.from(), file.to(), why);
         whenFound.run();
         try {
-            if (!disk.exists(marker(file))) disk.replace(marker(file), MemorySegment.ofArray(new byte[0]));
+            // The marker is written once, even if the read that found the damage is aborted and repeated.
+            if (!disk.exists(marker(file)))
+                CachedReads.blockingStep(() -> disk.replace(marker(file), MemorySegment.ofArray(new byte[0])));
         } catch (IOException e) {
             // After a restart the scrubber finds the damage again.
             LOG.warn("recording the damage of a kept file failed file={} why={}", file.path(), e.toString());
@@ -91,14 +101,14 @@ final class KeptDamage {
     }
 
     boolean has(KeptFile file) {
-        return marks.containsKey(file.name());
+        return marks.containsKey(file.sequence());
     }
 
     /// Clears the damage marker of a deleted file. `isReplaced` is true if other files hold its messages, and false
     /// if they have expired.
-    void deleted(KeptFile file, boolean isReplaced) throws IOException {
-        if (marks.remove(file.name()) == null) return;
-        disk.delete(marker(file));
+    void deleted(KeptFile file, boolean isReplaced) {
+        if (marks.remove(file.sequence()) == null) return;
+        directory.delete(marker(file));
         context.meter().set(StorageMetric.KEPT_FILES_DAMAGED, marks.size());
         if (isReplaced) {
             context.meter().add(StorageMetric.DAMAGE_REPAIRED, 1);
@@ -134,14 +144,18 @@ final class KeptDamage {
     }
 
     private Mark mark(KeptFile file) {
-        var mark = marks.get(file.name());
+        var mark = marks.get(file.sequence());
         if (mark == null) throw new IllegalStateException(file.path() + " is not damaged");
         return mark;
     }
 
     /// Returns the damaged files, oldest first.
     List<KeptFile> damaged() {
-        return marks.isEmpty() ? List.of() : files.stream().filter(this::has).toList();
+        if (marks.isEmpty()) return List.of();
+        return marks.values().stream()
+                .flatMap(mark -> files.partsOf(mark.file).stream())
+                .sorted(Comparator.comparingLong(KeptFile::from))
+                .toList();
     }
 
     List<DamagedRange> ranges() {

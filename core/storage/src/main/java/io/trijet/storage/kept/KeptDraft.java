@@ -27,7 +27,6 @@ final class KeptDraft {
 
     private static final Tunable PIECE_BYTES = new Tunable("KeptDraft.PIECE_BYTES", 1 << 18, 256);
 
-    private final Disk disk;
     private final long from;
     private final DiskFile file;
     private final CRC32C checksum = new CRC32C();
@@ -41,7 +40,7 @@ final class KeptDraft {
     private int filled;
     private long written = KeptShape.BYTES;
     private long dataBytes;
-    private long entries;
+    private int entries;
 
     /// Entries of one queue.
     private static final class QueueRows {
@@ -54,7 +53,6 @@ final class KeptDraft {
     /// Starts a file whose range of the log begins at `from`.
     KeptDraft(Disk disk, long from, KeyReader reader, Tuning tuning) throws IOException {
         pieceBytes = tuning.get(PIECE_BYTES);
-        this.disk = disk;
         this.from = from;
         this.reader = reader;
         disk.delete(NAME);
@@ -165,8 +163,8 @@ final class KeptDraft {
         return file;
     }
 
+    /// Closes the unfinished file, which the caller then deletes.
     void abort() throws IOException {
         file.close();
-        disk.delete(NAME);
     }
 }

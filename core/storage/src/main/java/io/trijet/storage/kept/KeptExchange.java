@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,11 +35,14 @@ public final class KeptExchange {
     private @Nullable IncomingFile incoming;
 
     private long receivedTo;
+    /// The number of received files that have their final name, and whose outcome is not reported yet.
+    private int storingCount;
 
     /// Callbacks to the shard whose files are being sent or received.
     public interface Shard {
         /// Called when files with messages of the given topics were received from another replica, or deleted
-        /// in order to be refetched.
+        /// in order to be refetched. It may run within `CachedReads.attempt`, and is repeated after a cold
+        /// read.
         void keptMessagesChanged(Set<String> topics);
 
         /// Returns true if another replica can fetch from `kept/` all long-retention messages below `position`.
@@ -107,12 +109,13 @@ public final class KeptExchange {
         this.kept = kept;
         this.shard = shard;
         this.failed = failed;
+        kept.directory().onFailure(failed);
     }
 
     // ---- Sending
 
     /// Handles a fetch request, returning up to `maxBytes` of the next file if there is one. `isCurrent` is true if
-    /// no replica has a more recent log than this one.
+    /// no replica has a more recent log than this one. Safe to abort (`CachedReads`).
     public KeptFetchResponse handleFetch(KeptFetchRequest request, int maxBytes, boolean isCurrent) throws IOException {
         if (request.point().record() >= log.writtenEnd()) return new KeptFetchResponse.Whole(0);
         return next(request, maxBytes, isCurrent);
@@ -137,8 +140,11 @@ public final class KeptExchange {
             return isDamagedAt(request.point().record())
                     ? new KeptFetchResponse.Whole(0)
                     : new KeptFetchResponse.Unknown();
-        for (var next : kept.files()) {
-            if (next.to() <= request.point().end() || isReplaced(next)) continue;
+        for (int index = kept.files().indexFrom(request.point().end());
+                index < kept.files().size();
+                index++) {
+            var next = kept.files().get(index);
+            if (isReplaced(next)) continue;
             boolean isSame = next.sequence() == request.file() && request.offset() < next.bytes();
             long from = isSame ? request.offset() : 0;
             return kept.piece(next, from, maxBytes)
@@ -151,8 +157,8 @@ public final class KeptExchange {
 
     /// Returns true if newer files have replaced all messages of `file`. Such a file must not be sent, because the
     /// receiver would overwrite newer data with it.
-    private static boolean isReplaced(KeptFile file) {
-        return !file.isArchived() && file.extents().stream().allMatch(extent -> extent.end() <= extent.firstOffset());
+    private boolean isReplaced(KeptFile file) {
+        return !file.isArchived() && kept.extents().areAllReplaced(file);
     }
 
     /// Returns true if this replica has the record that `point` identifies, with the same checksum. Each record
@@ -202,7 +208,7 @@ public final class KeptExchange {
     }
 
     /// Deletes the files fetched for a repair, after the repair has succeeded or failed.
-    public void deleteCopies() throws IOException {
+    public void deleteCopies() {
         kept.peerCopies().clear();
     }
 
@@ -230,6 +236,17 @@ public final class KeptExchange {
         return kept.point();
     }
 
+    /// Returns the position at which the last file ends, or 0 if there is none. Unlike `point`, it reads nothing.
+    public long end() {
+        return kept.files().end();
+    }
+
+    /// Returns true while a received file replaces local ones. The directory must not be marked as complete
+    /// meanwhile, because a restart would bring those back.
+    public boolean isStoring() {
+        return storingCount > 0;
+    }
+
     /// Returns the start position of the last file, or empty if there is no file or the last one is archived.
     public Optional<Long> lastFileStart() {
         if (kept.isEmpty()) return Optional.empty();
@@ -241,8 +258,7 @@ public final class KeptExchange {
     /// `kept/`; empty if there is no such record. The range also includes everything between the last local file
     /// and that record, because the files must have no gaps.
     public Optional<Damaged> damaged() {
-        long keptTo = Math.max(
-                log.startPosition(), kept.isEmpty() ? 0 : kept.files().getLast().to());
+        long keptTo = Math.max(log.startPosition(), end());
         return shard.unreadable().map(record -> new Damaged(Math.min(keptTo, record), record + 1));
     }
 
@@ -288,8 +304,7 @@ public final class KeptExchange {
     /// Deletes all local message files in `kept/`. Called when they turn out to belong to a different log history.
     public void clear() throws IOException {
         abortTransfer();
-        var topics = new TreeSet<String>();
-        kept.files().forEach(file -> topics.addAll(file.topics()));
+        var topics = kept.sets().topics();
         kept.clear();
         if (!topics.isEmpty()) shard.keptMessagesChanged(topics);
     }
@@ -317,45 +332,43 @@ public final class KeptExchange {
                 outcome.accept(ReceiveResult.NO_ROOM);
                 return;
             }
-            kept.disk().delete(NAME);
+            kept.directory().discard(NAME);
             incoming = now = new IncomingFile(piece, kept.disk().create(NAME, 0));
         }
         now.write(piece);
-        if (now.check.isDone()) end(now, purpose, outcome);
+        if (now.check.isDone()) finish(now, purpose, outcome);
         else outcome.accept(ReceiveResult.PIECE);
     }
 
-    private void end(IncomingFile whole, Purpose purpose, Consumer<ReceiveResult> outcome) {
+    private void finish(IncomingFile whole, Purpose purpose, Consumer<ReceiveResult> outcome) {
         whole.isEnding = true;
-        whole.file.fsync(
-                context.lane(),
-                Fsynced.then(
-                        () -> {
-                            whole.file.close();
-                            if (incoming != whole) return;
-                            incoming = null;
-                            var file = KeptFile.open(kept.disk(), NAME, kept.tuning());
-                            if (file.isPresent()) use(file.get(), whole.check, purpose, outcome);
-                            else outcome.accept(ReceiveResult.DAMAGED);
-                        },
-                        failed));
+        whole.file.fsync(context.lane(), Fsynced.then(() -> fsynced(whole, purpose, outcome), failed));
     }
 
-    private void use(KeptFile file, KeptCheck check, Purpose purpose, Consumer<ReceiveResult> outcome)
+    private void fsynced(IncomingFile whole, Purpose purpose, Consumer<ReceiveResult> outcome) throws IOException {
+        whole.file.close();
+        kept.directory().read(() -> incoming == whole, () -> KeptHeader.read(kept.disk(), NAME), header -> {
+            incoming = null;
+            if (header.isPresent()) use(header.get(), whole.check, purpose, outcome);
+            else outcome.accept(ReceiveResult.DAMAGED);
+        });
+    }
+
+    private void use(KeptHeader file, KeptCheck check, Purpose purpose, Consumer<ReceiveResult> outcome)
             throws IOException {
-        var fault = check.fault(file.shape(), kept.indexChecksum(file));
+        var fault = check.fault(file.shape(), kept.indexChecksum(file.shape(), file.isArchived()));
         switch (purpose) {
             case Purpose.Replace(long from, boolean isLastChance) -> {
-                if (fault.isEmpty() || isLastChance) name(from, fault, outcome);
+                if (fault.isEmpty() || isLastChance) store(file, from, fault, outcome);
                 else outcome.accept(ReceiveResult.DAMAGED);
             }
             case Purpose.Repair(var range) -> {
                 if (fault.isEmpty() && isIndexOf(file, range)) {
-                    name(file.from(), fault, outcome);
+                    store(file, file.shape().from(), fault, outcome);
                     return;
                 }
-                kept.peerCopies().add(NAME);
-                receivedTo = file.to();
+                kept.peerCopies().add(NAME, file);
+                receivedTo = file.shape().to();
                 outcome.accept(ReceiveResult.FILE);
             }
         }
@@ -363,34 +376,43 @@ public final class KeptExchange {
 
     /// Returns true if the received `file` can directly replace the damaged local file in `range`. This is the case
     /// if both hold only the index of the same archived file, which is identical on all replicas.
-    private boolean isIndexOf(KeptFile file, Damaged range) {
-        return kept.indexChecksum(file).isPresent()
+    private boolean isIndexOf(KeptHeader file, Damaged range) {
+        return kept.indexChecksum(file.shape(), file.isArchived()).isPresent()
                 && kept.fileAt(range.from)
                         .filter(own -> own.isArchived() && own.shape().equals(file.shape()))
                         .isPresent();
     }
 
-    private void name(long from, Optional<String> fault, Consumer<ReceiveResult> outcome) throws IOException {
-        var name = kept.nextName();
-        kept.disk().rename(NAME, name);
-        kept.disk()
-                .fsyncNames(
-                        context.lane(),
-                        Fsynced.then(
-                                () -> {
-                                    add(name, from, fault);
-                                    outcome.accept(ReceiveResult.FILE);
-                                },
-                                failed));
+    private void store(KeptHeader file, long from, Optional<String> fault, Consumer<ReceiveResult> outcome)
+            throws IOException {
+        storingCount++;
+        Runnable stored = () -> {
+            storingCount--;
+            receivedTo = file.shape().to();
+            outcome.accept(ReceiveResult.FILE);
+        };
+        kept.directory().publish(NAME, sequence -> add(sequence, file, from, fault, stored), failed);
     }
 
-    private void add(String name, long from, Optional<String> fault) throws IOException {
-        var file = kept.openWritten(name);
-        kept.add(file, Math.min(from, file.from()));
+    private void add(long sequence, KeptHeader header, long from, Optional<String> fault, Runnable stored)
+            throws IOException {
+        var shape = header.shape();
+        kept.add(sequence, header, Math.min(from, shape.from()), shard::keptMessagesChanged, () -> {
+            kept.fileAt(shape.from())
+                    .filter(file -> file.sequence() == sequence)
+                    .ifPresent(file -> added(file, fault));
+            kept.directory().afterDeletions(stored);
+        });
+    }
+
+    private void added(KeptFile file, Optional<String> fault) {
         fault.ifPresent(why -> kept.damage().found(file, "it arrived damaged from every member: " + why));
-        receivedTo = file.to();
-        shard.keptMessagesChanged(file.topics());
-        LOG.info("kept messages received from={} to={} bytes={} file={}", file.from(), file.to(), file.bytes(), name);
+        LOG.info(
+                "kept messages received from={} to={} bytes={} file={}",
+                file.from(),
+                file.to(),
+                file.bytes(),
+                file.name());
     }
 
     /// Aborts the incoming transfer, if there is one.

@@ -1,30 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
-import io.trijet.environment.Disk;
-import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Tunable;
-import io.trijet.environment.Tuning;
-import io.trijet.storage.index.EntryLayout;
-import io.trijet.storage.index.QueueEntry;
-import io.trijet.storage.index.QueueTable;
-import io.trijet.storage.record.CorruptRecordException;
-import io.trijet.storage.record.RecordLayout;
-import io.trijet.storage.record.RecordReader;
-import java.io.IOException;
+import io.trijet.storage.index.TopicStarts;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.ToLongFunction;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// One immutable file of records that were copied out of the log's range `[from, to)`, with its own index.
 ///
@@ -42,107 +25,38 @@ import org.slf4j.LoggerFactory;
 ///
 /// If the records are in the archive, the file holds everything except them.
 ///
-/// Owned by the shard's lane.
+/// This object is all that a node holds in memory for a file, so it is small; `KeptReader` reads the content. Owned by
+/// the shard's lane.
 final class KeptFile {
-    private static final Logger LOG = LoggerFactory.getLogger(KeptFile.class);
+    /// The heap that a file takes, with its shape and its slot in the list of files.
+    static final int HEAP_BYTES = 96;
 
     static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
     static final int PLACE_BYTES = 16;
 
-    /// The number of entries that are read and cached together from the file's index of record locations.
-    private static final Tunable BLOCK_PLACES = new Tunable("KeptFile.BLOCK_PLACES", 256, 1);
+    private static final int NAME_DIGITS = 20;
+    private static final short NOT_MEASURED = -1;
 
-    private final Disk disk;
-    private final String name;
+    private final long sequence;
     private final KeptShape shape;
+    private final boolean isArchived;
+    private final QueueSets.QueueSet queues;
+    /// The part of the log that this file serves, if newer files have replaced the rest.
+    private @Nullable Range trimmed;
+    /// The unexpired part of the records, as measured when `expiredTopicCount` of the file's topics had expired.
+    private byte servedPercent;
 
-    private final Tuning tuning;
-    /// The number of bytes omitted from the local file: the size of the records if they are archived, and otherwise
-    /// 0.
-    private final long absentBytes;
+    private short expiredTopicCount = NOT_MEASURED;
 
-    private final List<KeptExtent> extents = new ArrayList<>();
-    /// The start of the log range that this file serves. Earlier records are in another file.
-    private long from;
-    /// The exclusive end of the log range that this file serves. Later records are in another file.
-    private long to;
-    /// The file handle; null while the file is closed.
-    private @Nullable DiskFile open;
-    /// The most recently read block of record locations. `blockFirst` is the index of its first record.
-    private MemorySegment block = MemorySegment.ofArray(new byte[0]);
+    private record Range(long from, long to) {}
 
-    private long blockFirst;
-
-    private KeptFile(
-            Disk disk, String name, KeptShape shape, long absentBytes, List<QueueTable.Line> lines, Tuning tuning) {
-        this.tuning = tuning;
-
-        this.disk = disk;
-        this.name = name;
+    KeptFile(long sequence, KeptShape shape, boolean isArchived, QueueSets.QueueSet queues) {
+        this.sequence = sequence;
         this.shape = shape;
-        this.absentBytes = absentBytes;
-        this.from = shape.from();
-        this.to = shape.to();
-        for (var line : lines) extents.add(new KeptExtent(this, line));
-    }
-
-    /// Reads only the header of a file that is too damaged to open, falling back to the copy at the file's end.
-    /// Returns empty if both are corrupt.
-    static Optional<KeptShape> frame(Disk disk, String name) throws IOException {
-        try (var file = disk.open(name)) {
-            return frame(file, 0).or(() -> lastFrame(file));
-        }
-    }
-
-    /// Opens a file. Its header and its queue table are each stored twice; returns empty if both copies of either
-    /// are damaged.
-    static Optional<KeptFile> open(Disk disk, String name, Tuning tuning) throws IOException {
-        try (var file = disk.open(name)) {
-            long size = file.size();
-            if (size < 2 * KeptShape.BYTES) return Optional.empty();
-            var shape = frame(file, 0).or(() -> lastFrame(file)).filter(frame -> frame.fits(size));
-            if (shape.isEmpty()) return Optional.empty();
-            var found = shape.get();
-            long absent = found.fileBytes() - size;
-            return table(file, found, found.tableAt() - absent)
-                    .or(() -> table(file, found, found.tableAt() + found.tableBytes() - absent))
-                    .map(table -> new KeptFile(disk, name, found, absent, QueueTable.read(table), tuning));
-        }
-    }
-
-    private static Optional<KeptShape> frame(DiskFile file, long position) {
-        try {
-            return KeptShape.decode(read(file, position, KeptShape.BYTES));
-        } catch (IOException _) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<KeptShape> lastFrame(DiskFile file) {
-        try {
-            return file.size() < 2 * KeptShape.BYTES ? Optional.empty() : frame(file, file.size() - KeptShape.BYTES);
-        } catch (IOException _) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<MemorySegment> table(DiskFile file, KeptShape shape, long position) {
-        try {
-            var table = read(file, position, shape.tableBytes());
-            boolean isSound = checksum(table) == shape.tableCrc()
-                    && QueueTable.dataBytes(table) == shape.entries() * EntryLayout.BYTES;
-            return isSound ? Optional.of(table) : Optional.empty();
-        } catch (IOException _) {
-            return Optional.empty();
-        }
-    }
-
-    private static MemorySegment read(DiskFile file, long position, long bytes) throws IOException {
-        var target = MemorySegment.ofArray(new byte[Math.toIntExact(bytes)]);
-        file.read(position, target);
-        return target;
+        this.isArchived = isArchived;
+        this.queues = queues;
     }
 
     static int checksum(MemorySegment bytes) {
@@ -151,272 +65,96 @@ final class KeptFile {
         return (int) crc.getValue();
     }
 
+    static String name(long sequence) {
+        var digits = Long.toString(sequence);
+        return "0".repeat(NAME_DIGITS - digits.length()) + digits;
+    }
+
     String name() {
-        return name;
+        return name(sequence);
     }
 
     /// Returns the path relative to the shard's directory, for messages to operators.
     String path() {
-        return KeptMessages.DIRECTORY + "/" + name;
+        return KeptMessages.DIRECTORY + "/" + name();
     }
 
     /// Returns the sequence number in the file's name. Newer files have higher numbers.
     long sequence() {
-        return Long.parseLong(name);
-    }
-
-    boolean hasKeys() {
-        return shape.hasKeys();
-    }
-
-    int wholeChecksum() {
-        return shape.wholeCrc();
-    }
-
-    long from() {
-        return from;
-    }
-
-    long to() {
-        return to;
-    }
-
-    /// Returns the size of the local file, which excludes archived records.
-    long bytes() {
-        return shape.fileBytes() - absentBytes;
-    }
-
-    /// Returns true if the file's records are only in the archive.
-    boolean isArchived() {
-        return absentBytes > 0;
-    }
-
-    /// Returns true if newer files have replaced part of this file's log range.
-    boolean isTrimmed() {
-        return from != shape.from() || to != shape.to();
+        return sequence;
     }
 
     KeptShape shape() {
         return shape;
     }
 
+    QueueSets.QueueSet queues() {
+        return queues;
+    }
+
+    /// Returns the start of the log range that this file serves.
+    long from() {
+        return trimmed == null ? shape.from() : trimmed.from;
+    }
+
+    /// Returns the exclusive end of the log range that this file serves.
+    long to() {
+        return trimmed == null ? shape.to() : trimmed.to;
+    }
+
+    /// Returns the size of the local file, which excludes archived records.
+    long bytes() {
+        return isArchived ? shape.indexFileBytes() : shape.fileBytes();
+    }
+
     long dataBytes() {
         return shape.dataBytes();
     }
 
-    Set<String> topics() {
-        return extents.stream().map(extent -> extent.queue().topic()).collect(Collectors.toSet());
+    /// Returns true if the file's records are only in the archive.
+    boolean isArchived() {
+        return isArchived;
     }
 
-    List<KeptExtent> extents() {
-        return extents;
+    /// Returns true if newer files have replaced part of this file's log range.
+    boolean isTrimmed() {
+        return trimmed != null;
     }
 
-    /// Returns a second instance for the same file on disk, whose range can be trimmed independently.
-    KeptFile copy() {
-        var copy = new KeptFile(disk, name, shape, absentBytes, List.of(), tuning);
-        copy.from = from;
-        copy.to = to;
-        for (var extent : extents) copy.extents.add(extent.copyIn(copy));
-        return copy;
+    /// Returns true if the file may contain an unexpired message, given each topic's start position. An archived
+    /// file can only be deleted as a whole, so even the parts that newer files have replaced are considered.
+    boolean isServed(ToLongFunction<String> starts) {
+        long end = isArchived ? shape.to() : to();
+        return queues.topics().mapToLong(starts).anyMatch(start -> start != TopicStarts.OF_THE_LOG && start < end);
     }
 
-    /// Trims the range to end at `position`, because another file holds the later records.
-    void trimTo(long position, Consumer<IOException> damaged) {
-        assert from < position && position < to : position + " outside " + from + ".." + to + " of " + path();
-        for (var extent : extents) extent.trimTo(position, damaged);
-        to = position;
+    /// Narrows the range to `[from, to)`, because other files hold the remaining records.
+    void trim(long from, long to) {
+        assert from() <= from && from < to && to <= to() : from + ".." + to + " outside " + path();
+        trimmed = new Range(from, to);
+        expiredTopicCount = NOT_MEASURED;
     }
 
-    /// Trims the range to start at `position`, because another file holds the earlier records.
-    void trimBelow(long position, Consumer<IOException> damaged) {
-        assert from < position && position < to : position + " outside " + from + ".." + to + " of " + path();
-        for (var extent : extents) extent.trimBelow(position, damaged);
-        from = position;
+    /// Returns a second instance for the same file on disk, which serves its range from `position` on.
+    KeptFile partFrom(long position) {
+        var part = new KeptFile(sequence, shape, isArchived, queues);
+        part.trim(position, to());
+        return part;
     }
 
-    private DiskFile file() throws IOException {
-        var known = open;
-        if (known != null) return known;
-        var opened = disk.open(name);
-        open = opened;
-        return opened;
+    /// Remembers the size of the unexpired messages, which is valid while `expiredTopics` topics have expired.
+    void measured(long servedBytes, int expiredTopics) {
+        servedPercent =
+                (byte) (servedBytes == 0 ? 0 : Math.clamp(100 * servedBytes / Math.max(1, dataBytes()), 1, 100));
+        expiredTopicCount = (short) Math.min(expiredTopics, Short.MAX_VALUE);
     }
 
-    boolean isOpen() {
-        return open != null;
+    boolean isMeasuredFor(int expiredTopics) {
+        return expiredTopicCount == expiredTopics;
     }
 
-    /// Closes the file until it is needed again.
-    void closeFile() {
-        var known = open;
-        open = null;
-        block = MemorySegment.ofArray(new byte[0]);
-        try {
-            if (known != null) known.close();
-        } catch (IOException e) {
-            LOG.warn("closing a file of kept messages failed why={}", e.toString());
-        }
-    }
-
-    /// Reads raw bytes of the local file, without verifying them.
-    void read(long offset, MemorySegment target) throws IOException {
-        file().read(offset, target);
-    }
-
-    /// Throws if the file is missing or its size differs from the size in its header, in which case the next
-    /// startup could not open it.
-    void checkSize() throws IOException {
-        if (!disk.exists(name)) throw new IOException("it does not exist");
-        long size = file().size();
-        if (size != bytes()) throw new IOException("it has " + size + " bytes instead of " + bytes());
-    }
-
-    private MemorySegment index(long offset, long bytes) throws IOException {
-        return read(file(), offset - absentBytes, bytes);
-    }
-
-    /// Returns the position of the last record; -1 if there is none.
-    long lastRecord() throws IOException {
-        return shape.places() == 0 ? -1 : place(shape.places() - 1, 0);
-    }
-
-    /// Reads and verifies the record that contains `position`, from `archive` if the file's records are archived.
-    MemorySegment record(long position, ArchivedRecords archive) throws CorruptRecordException {
-        try {
-            long place = placeOf(position);
-            if (place >= 0) {
-                long at = place(place, Long.BYTES);
-                long end = place + 1 < shape.places() ? place(place + 1, Long.BYTES) : shape.dataBytes();
-                long record = place(place, 0);
-                if (at < 0 || end <= at || end > shape.dataBytes())
-                    throw new CorruptRecordException(position, "its location in kept/" + name + " is damaged");
-                if (position < record + end - at) {
-                    if (isArchived()) return archive.record(this, new ArchivedRecords.Place(record, at, end - at));
-                    var bytes = read(file(), KeptShape.BYTES + at, end - at);
-                    var reader = RecordReader.verifying(bytes, record);
-                    if (!reader.next() || reader.size() != end - at)
-                        throw new CorruptRecordException(position, "its location in kept/" + name + " is damaged");
-                    return bytes;
-                }
-            }
-        } catch (CorruptRecordException e) {
-            throw e;
-        } catch (IOException e) {
-            throw new CorruptRecordException(position, "kept/" + name + " cannot be read: " + e);
-        }
-        throw new CorruptRecordException(position, "it is not among the kept records");
-    }
-
-    /// Returns true if a record of this file may contain `position`.
-    ///
-    /// The index of record locations has no checksum, so a miss could be due to corruption. Unless the records are
-    /// archived, a miss is therefore verified against the headers of the two neighbouring records. On a mismatch
-    /// this method returns true, so that the caller's read reports the damage.
-    boolean mayHold(long position) {
-        try {
-            long place = placeOf(position);
-            if (place >= 0 && position - place(place, 0) < span(place)) return true;
-            return !isArchived() && !(isConfirmed(place) && isConfirmed(place + 1));
-        } catch (IOException _) {
-            return true;
-        }
-    }
-
-    /// Returns the size of the record with this index, computed from the stored locations.
-    private long span(long number) throws IOException {
-        long end = number + 1 < shape.places() ? place(number + 1, Long.BYTES) : shape.dataBytes();
-        return end - place(number, Long.BYTES);
-    }
-
-    /// Returns true if the header of the record with this index matches its stored location, or if there is no such
-    /// record.
-    private boolean isConfirmed(long number) throws IOException {
-        if (number < 0 || number >= shape.places()) return true;
-        long at = place(number, Long.BYTES);
-        if (at < 0 || at > shape.dataBytes() - RecordLayout.HEADER_BYTES) return false;
-        var header = read(file(), KeptShape.BYTES + at, RecordLayout.HEADER_BYTES);
-        return RecordLayout.position(header, 0) == place(number, 0)
-                && RecordLayout.aligned(RecordLayout.length(header, 0)) == span(number);
-    }
-
-    /// Returns the index of the last record that starts at or before `position`, or -1 if there is none.
-    private long placeOf(long position) throws IOException {
-        boolean isInBlock = block.byteSize() > 0
-                && block.get(LONG, 0) <= position
-                && (position <= block.get(LONG, block.byteSize() - PLACE_BYTES)
-                        || blockFirst + block.byteSize() / PLACE_BYTES == shape.places());
-        if (!isInBlock) load(blockOf(position));
-        long low = -1;
-        long high = block.byteSize() / PLACE_BYTES - 1;
-        while (low < high) {
-            long middle = (low + high + 1) >> 1;
-            if (block.get(LONG, middle * PLACE_BYTES) <= position) low = middle;
-            else high = middle - 1;
-        }
-        return low < 0 ? -1 : blockFirst + low;
-    }
-
-    private long blockOf(long position) throws IOException {
-        int blockPlaces = tuning.get(BLOCK_PLACES);
-        long low = 0;
-        long high = Math.max(0, (shape.places() - 1) / blockPlaces);
-        while (low < high) {
-            long middle = (low + high + 1) >>> 1;
-            long first = index(shape.placesAt() + middle * blockPlaces * PLACE_BYTES, Long.BYTES)
-                    .get(LONG, 0);
-            if (first <= position) low = middle;
-            else high = middle - 1;
-        }
-        return low;
-    }
-
-    private void load(long number) throws IOException {
-        int blockPlaces = tuning.get(BLOCK_PLACES);
-        long first = number * blockPlaces;
-        long count = Math.min(blockPlaces, shape.places() - first);
-        block = index(shape.placesAt() + first * PLACE_BYTES, count * PLACE_BYTES);
-        blockFirst = first;
-    }
-
-    /// Returns one field of a record's stored location: the log position (`field` 0) or the data offset (`field`
-    /// 8).
-    private long place(long number, int field) throws IOException {
-        boolean isInBlock = number >= blockFirst && number < blockFirst + block.byteSize() / PLACE_BYTES;
-        if (isInBlock) return block.get(LONG, (number - blockFirst) * PLACE_BYTES + field);
-        return index(shape.placesAt() + number * PLACE_BYTES + field, Long.BYTES)
-                .get(LONG, 0);
-    }
-
-    /// Returns the positions of up to `max` records before `below` that may have a key with this hash, newest
-    /// first.
-    List<Long> recordsWithKey(long hash, long below, int max) throws IOException {
-        var found = new ArrayList<Long>();
-        if (!shape.hasKeys()) return found;
-        int end = (int) placeOf(Math.min(below, to) - 1) + 1;
-        var keys = new KeptKeys(this::index, shape.keysAt(), shape.keys());
-        for (int place : keys.places(hash, end, max)) {
-            long record = place(place, 0);
-            if (!isArchived() && !isConfirmed(place)) throw new IOException("place " + place + " is damaged");
-            if (record >= from) found.add(record);
-        }
-        return found;
-    }
-
-    /// Adds `count` entries of a queue to `found`, starting with the entry at index `first`, whose offset is
-    /// `queueOffset`.
-    void entries(long first, long queueOffset, int count, List<QueueEntry> found) throws IOException {
-        MemorySegment entries;
-        try {
-            entries = index(shape.entriesAt() + first * EntryLayout.BYTES, (long) count * EntryLayout.BYTES);
-        } catch (IOException e) {
-            throw new CorruptRecordException(from, "the index in kept/" + name + " cannot be read: " + e);
-        }
-        for (int i = 0; i < count; i++) {
-            if (!EntryLayout.isSound(entries, i, queueOffset + i))
-                throw new CorruptRecordException(
-                        shape.from(), "the index in kept/" + name + " is damaged at queue offset " + (queueOffset + i));
-            found.add(EntryLayout.read(entries, i));
-        }
+    /// Returns the last measured size of the unexpired messages, accurate to one percent of the file.
+    long servedBytes() {
+        return Math.ceilDiv(dataBytes() * servedPercent, 100);
     }
 }

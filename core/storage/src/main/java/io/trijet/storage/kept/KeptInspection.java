@@ -32,7 +32,7 @@ public final class KeptInspection {
     }
 
     private static void check(Disk shard, long number) throws IOException {
-        var name = KeptBackup.name(number);
+        var name = KeptFile.name(number);
         if (!shard.hasDirectory(KeptBackup.DIRECTORY)) throw new KeptBackup.DamagedFileException(name, "is missing");
         var disk = shard.directory(KeptBackup.DIRECTORY);
         if (!KeptBackup.isSound(disk, KeptBackup.file(disk, number)))

@@ -31,9 +31,9 @@ final class KeptKeySearch implements OlderKeys {
     /// Searches one file, or only a part of it if many messages have the key.
     @Override
     public long find(KeyIndex.Query query, long below, List<KeyIndex.Hit> found) throws CorruptRecordException {
-        var next = kept.lastBelow(below);
-        if (next.isEmpty()) return 0;
-        var file = next.get();
+        int count = kept.files().countBelow(below);
+        if (count == 0) return 0;
+        var file = kept.files().get(count - 1);
         var records = recordsWithKey(file, query, below);
         var here = new ArrayList<KeyIndex.Hit>();
         ArchivedRecordException archived = null;
@@ -53,7 +53,7 @@ final class KeptKeySearch implements OlderKeys {
 
     private List<Long> recordsWithKey(KeptFile file, KeyIndex.Query query, long below) throws CorruptRecordException {
         try {
-            return file.recordsWithKey(query.hash(), below, stepRecords);
+            return kept.reader(file).recordsWithKey(query.hash(), file.from(), Math.min(below, file.to()), stepRecords);
         } catch (IOException e) {
             kept.unreadable(file, e);
             throw new CorruptRecordException(

@@ -1,127 +1,86 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk;
-import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
-import io.trijet.storage.DataDirectory;
 import io.trijet.storage.OlderRecords;
 import io.trijet.storage.SectorSalvage;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
+import io.trijet.storage.index.IndexMemory;
 import io.trijet.storage.index.OlderKeys;
 import io.trijet.storage.index.OlderMessages;
-import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.ArchivedRecordException;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.SortedMap;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /// The messages of topics with a longer retention than the log, in the files of `kept/`.
 ///
 /// Owned by the shard's lane. The files cover ranges of the log, oldest first and without overlap: a newer file takes
-/// precedence, so a range may be rewritten after a crash. A file with a newer one in the middle of its range is listed
-/// twice, for the part before and the part after.
+/// precedence, so a range may be rewritten after a crash. Every read is safe to abort (`CachedReads`).
 public final class KeptMessages implements OlderRecords, AutoCloseable {
     static final String DIRECTORY = "kept";
-    private static final String FILE_NAME = "[0-9]{20}";
     /// The name of the marker file that exists while messages are missing locally and must be fetched from another
     /// replica.
     private static final String INCOMPLETE = "incomplete";
-    /// The maximum number of open files. Other files are reopened when they are read.
-    private static final Tunable MAX_OPEN = new Tunable("KeptMessages.MAX_OPEN", 16, 1);
 
     private final StorageContext context;
     private final Disk disk;
     private final KeyReader keyReader;
-    private final ArrayList<KeptFile> files = new ArrayList<>();
-    private final KeptQueues queues = new KeptQueues(this);
+    private final KeptFiles files = new KeptFiles();
+    private final QueueSets sets = new QueueSets();
+    private final KeptDirectory directory;
+    private final KeptCache cache;
+    private final KeptExtents extents;
     private final KeptDamage damage;
     private final KeptScrub scrub;
     private final PeerCopies peerCopies;
-    private final ArrayList<KeptFile> open = new ArrayList<>();
-    private long nextSequence;
-    private long bytes;
+    /// The number of added files whose queues' minimum offsets are still being recomputed.
+    private int addingCount;
+
     private boolean isIncomplete;
     private ArchivedRecords archive = ArchivedRecords.NONE;
     /// True if compaction must rewrite every file that a newer file has partly replaced, because such a file cannot
     /// be archived.
     private boolean rewritesTrimmedFiles;
 
-    private KeptMessages(StorageContext context, KeyReader keyReader) throws IOException {
+    private KeptMessages(StorageContext context, KeyReader keyReader, IndexMemory memory) throws IOException {
         this.context = context;
         this.disk = context.disk().directory(DIRECTORY);
         this.keyReader = keyReader;
-        damage = new KeptDamage(context, disk, files);
+        directory = new KeptDirectory(disk, context.lane());
+        cache = new KeptCache(disk, context, memory);
+        extents = new KeptExtents(this, cache);
+        damage = new KeptDamage(context, disk, directory, files);
         scrub = new KeptScrub(context.clock(), this);
-        peerCopies = new PeerCopies(disk);
+        peerCopies = new PeerCopies(disk, directory);
         isIncomplete = disk.exists(INCOMPLETE);
     }
 
     /// Opens the shard's `kept/` directory without the ability to index message keys, which is sufficient for
     /// sending and receiving files.
     public static KeptMessages open(StorageContext context) throws IOException {
-        return open(context, KeyReader.NONE);
+        return open(context, KeyReader.NONE, IndexMemory.standalone());
     }
 
     /// Opens the shard's kept files (messages retained beyond the commit log). `keyReader` extracts the keys by
     /// which messages can be searched.
-    public static KeptMessages open(StorageContext context, KeyReader keyReader) throws IOException {
-        var kept = new KeptMessages(context, keyReader);
-        kept.openAll();
+    public static KeptMessages open(StorageContext context, KeyReader keyReader, IndexMemory memory)
+            throws IOException {
+        var kept = new KeptMessages(context, keyReader, memory);
+        new KeptRecovery(context, kept).run();
+        kept.measure();
         return kept;
-    }
-
-    private void openAll() throws IOException {
-        disk.delete(KeptDraft.NAME);
-        disk.delete(KeptExchange.NAME);
-        var unopened = new ArrayList<String>();
-        for (var name : disk.names()) {
-            if (isTemporary(name)) disk.delete(name);
-            if (!name.matches(FILE_NAME)) continue;
-            nextSequence = Long.parseLong(name) + 1;
-            var file = KeptFile.open(disk, name, context.tuning());
-            if (file.isPresent()) add(file.get());
-            else unopened.add(name);
-        }
-        for (var name : unopened) deleteIfReplaced(name);
-        damage.recover();
-        measure();
-    }
-
-    private static boolean isTemporary(String name) {
-        return name.equals(ArchivedIndex.NAME)
-                || name.equals(ArchiveBlockCache.NAME)
-                || name.startsWith(PeerCopies.PREFIX);
-    }
-
-    /// Handles a file that cannot be opened: deletes it if newer files cover its range, and otherwise throws. A
-    /// power failure right after a repair can undo the deletion of the damaged original.
-    private void deleteIfReplaced(String name) throws IOException {
-        var shape = KeptFile.frame(disk, name);
-        if (shape.isEmpty() || !isCoveredByNewer(shape.get(), name))
-            throw new IOException("the file " + DIRECTORY + "/" + name
-                    + " is damaged; it holds messages of topics with a longer retention than the log. "
-                    + DataDirectory.REPLACEMENT);
-        disk.delete(name);
-    }
-
-    private boolean isCoveredByNewer(KeptShape shape, String name) {
-        long position = shape.from();
-        while (position < shape.to()) {
-            var newer = fileAt(position).filter(file -> file.name().compareTo(name) > 0);
-            if (newer.isEmpty()) return false;
-            position = newer.get().to();
-        }
-        return true;
     }
 
     /// Sets the reader for archived records. `isOpen` is true if archiving is enabled. In that case, compaction
@@ -144,7 +103,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         if (now) {
             disk.replace(INCOMPLETE, MemorySegment.ofArray(new byte[0]));
         } else {
-            disk.delete(INCOMPLETE);
+            CachedReads.blockingStep(() -> disk.delete(INCOMPLETE));
             disk.fsyncNames();
         }
         isIncomplete = now;
@@ -175,13 +134,18 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     }
 
     /// Returns the checksum of an archived file's index, if the archive is known to have the file.
-    OptionalInt indexChecksum(KeptFile file) {
-        return file.isArchived() ? archive.indexChecksum(file) : OptionalInt.empty();
+    OptionalInt indexChecksum(KeptShape shape, boolean isArchived) {
+        return isArchived ? archive.indexChecksum(shape) : OptionalInt.empty();
     }
 
-    /// Returns the index that finds messages by queue and offset.
-    public OlderMessages queues() {
-        return queues;
+    /// Returns true if the file must be rewritten although it wastes no space.
+    boolean needsRewrite(KeptFile file) {
+        return !file.shape().hasKeys() || (rewritesTrimmedFiles && file.isTrimmed());
+    }
+
+    /// Returns the index that finds messages by queue and offset, given each topic's start position.
+    public OlderMessages queues(ToLongFunction<String> topicStarts) {
+        return new KeptQueues(this, topicStarts);
     }
 
     public boolean isEmpty() {
@@ -193,93 +157,129 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return new KeptKeySearch(this);
     }
 
-    /// Allocates the name of the next file, which sorts after all others.
-    String nextName() {
-        return String.format("%020d", nextSequence++);
-    }
-
-    /// Opens a file that this process has just written. Damage in it means that the disk has failed.
-    KeptFile openWritten(String name) throws IOException {
-        return KeptFile.open(disk, name, tuning())
-                .orElseThrow(() -> new IOException(DIRECTORY + "/" + name + " differs from what was written"));
-    }
-
-    List<KeptFile> files() {
+    KeptFiles files() {
         return files;
     }
 
-    /// Adds a new, durable file. Where its log range overlaps those of existing files, it replaces their content.
-    void add(KeptFile file) throws IOException {
-        add(file, file.from());
+    QueueSets sets() {
+        return sets;
     }
 
-    void add(KeptFile file, long from) throws IOException {
-        long to = file.to();
-        for (var other : List.copyOf(files)) {
-            if (other.to() <= from || other.from() >= to) continue;
-            use(other);
-            if (other.from() >= from && other.to() <= to) remove(other, true);
-            else if (other.from() >= from) other.trimBelow(to, why -> unreadable(other, why));
-            else if (other.to() <= to) other.trimTo(from, why -> unreadable(other, why));
-            else split(other, from, to);
+    KeptDirectory directory() {
+        return directory;
+    }
+
+    KeptExtents extents() {
+        return extents;
+    }
+
+    KeptCache cache() {
+        return cache;
+    }
+
+    /// Returns the file's reader, which may be used until another file is read.
+    KeptReader reader(KeptFile file) {
+        return cache.reader(file);
+    }
+
+    /// Adds a new, durable file, which replaces the content of other files from the position `from` to its end.
+    ///
+    /// `changed` receives its topics, to recompute their minimum offsets, and is called again after a cold read.
+    /// `added` runs after that.
+    void add(long sequence, KeptHeader header, long from, Consumer<Set<String>> changed, Runnable added)
+            throws IOException {
+        if (directory.isClosed()) return;
+        if (directory.isCleared(sequence)) {
+            directory.discard(KeptFile.name(sequence));
+            added.run();
+            return;
         }
-        insert(file);
+        for (var replaced : list(sequence, header, from)) deleteFromDisk(replaced, true);
         measure();
+        var topics = header.table().topics();
+        addingCount++;
+        directory.read(
+                () -> true,
+                () -> {
+                    changed.accept(topics);
+                    return topics;
+                },
+                _ -> {
+                    addingCount--;
+                    added.run();
+                });
     }
 
-    /// Splits `file` into the parts before and after the log range `[from, to)`, which a new file covers. This can
-    /// be necessary for a file from another replica, because replicas choose different file boundaries.
-    private void split(KeptFile file, long from, long to) {
-        var rest = file.copy();
-        file.trimTo(from, why -> unreadable(file, why));
-        use(rest);
-        rest.trimBelow(to, why -> unreadable(file, why));
-        insert(rest);
+    /// Returns true while the queues' minimum offsets may not include a new file. Its messages would seem expired.
+    boolean isAdding() {
+        return addingCount > 0;
     }
 
-    private void insert(KeptFile file) {
-        files.add(lastFrom(file.from()) + 1, file);
-        queues.add(file);
+    /// Lists a file and trims those that it overlaps, without reading. Returns the files that it replaces entirely.
+    List<KeptFile> list(long sequence, KeptHeader header, long from) {
+        var lines = header.table().extents();
+        var file = new KeptFile(sequence, header.shape(), header.isArchived(), sets.acquire(header.shape(), lines));
+        file.measured(lines.stream().mapToLong(line -> line.bytesFrom(0)).sum(), 0);
+        var replaced = new ArrayList<KeptFile>();
+        for (var other : files.overlapping(from, file.to())) {
+            if (other.from() < from || other.to() > file.to()) cutOut(other, from, file.to());
+            else if (remove(other)) replaced.add(other);
+        }
+        files.insert(file);
+        invalidate(file);
+        return replaced;
     }
 
-    /// Removes a file from the list, and deletes it from disk unless another part of it is still listed.
-    /// `isReplaced` is true if a newer file holds its messages. The deletion needs no fsync: a file that reappears
-    /// after a power failure is deleted again.
-    private void remove(KeptFile file, boolean isReplaced) throws IOException {
-        files.remove(file);
-        open.remove(file);
-        file.closeFile();
-        queues.remove(file);
+    /// Removes the log range `[from, to)` from a file. The range can lie in its middle, because replicas choose
+    /// different file boundaries.
+    private void cutOut(KeptFile file, long from, long to) {
+        invalidate(file);
+        if (file.from() >= from) {
+            file.trim(to, file.to());
+            return;
+        }
+        var rest = file.to() > to ? file.partFrom(to) : null;
+        file.trim(file.from(), from);
+        if (rest != null) files.insert(rest);
+    }
+
+    private static void invalidate(KeptFile file) {
+        file.queues().stream().forEach(queue -> queue.changed(file));
+    }
+
+    /// Removes a file from the list and from its queues. Returns false if another part of it is still listed.
+    private boolean remove(KeptFile file) {
+        invalidate(file);
+        if (!unlist(file)) return false;
+        sets.release(file.queues());
+        return true;
+    }
+
+    private boolean unlist(KeptFile file) {
+        cache.forget(file);
         scrub.forget(file);
-        if (files.stream().anyMatch(other -> other.name().equals(file.name()))) return;
-        disk.delete(file.name());
+        return files.remove(file);
+    }
+
+    /// Starts deleting a file. `isReplaced` is true if a newer file holds its messages.
+    private void deleteFromDisk(KeptFile file, boolean isReplaced) {
+        directory.delete(file.name());
         damage.deleted(file, isReplaced);
     }
 
-    /// Deletes the files whose messages have all expired, given each topic's start position in `starts`. Returns
-    /// the number of files deleted.
-    public int deleteBelow(SortedMap<String, Long> starts) throws IOException {
-        var gone = files.stream()
-                .filter(file -> !isServed(file, starts) && !(file.isArchived() && archive.isListed(file)))
+    /// Deletes those of the `candidates` whose messages have all expired, given each topic's start position.
+    /// Returns their number.
+    int deleteUnserved(List<KeptFile> candidates, ToLongFunction<String> starts) {
+        var gone = candidates.stream()
+                .filter(file -> !(file.isArchived() && archive.isListed(file)) && !file.isServed(starts))
                 .toList();
         delete(gone);
         return gone.size();
     }
 
-    /// Returns true if the file may contain an unexpired message, according to the topics' start positions in
-    /// `starts`. An archived file can only be deleted as a whole, so even the parts that newer files have replaced
-    /// are considered.
-    static boolean isServed(KeptFile file, SortedMap<String, Long> starts) {
-        long end = file.isArchived() ? file.shape().to() : file.to();
-        return file.extents().stream().anyMatch(extent -> {
-            var start = starts.get(extent.queue().topic());
-            return start != null && start < end;
-        });
-    }
-
-    /// Deletes files whose messages are no longer served.
-    void delete(List<KeptFile> gone) throws IOException {
-        for (var file : gone) remove(file, false);
+    /// Deletes files whose messages are no longer served, unless they are gone already.
+    void delete(List<KeptFile> gone) {
+        for (var file : gone) if (files.contains(file) && remove(file)) deleteFromDisk(file, false);
         if (!gone.isEmpty()) measure();
     }
 
@@ -289,28 +289,22 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     KeptPoint point() {
         if (files.isEmpty()) return KeptPoint.NOTHING;
         long end = files.getLast().to();
-        int number = files.size() - 1;
+        int number = files.unarchivedBytes() == 0 ? -1 : files.size() - 1;
         while (number >= 0 && (files.get(number).isArchived() || damage.has(files.get(number)))) number--;
         if (number < 0) return new KeptPoint(end, -1, 0);
         try {
-            long record = lastRecord(files.get(number));
-            return new KeptPoint(end, record, RecordLayout.crc(files.get(number).record(record, archive), 0));
+            var reader = reader(files.get(number));
+            long record = reader.lastRecord();
+            return new KeptPoint(end, record, RecordLayout.crc(reader.record(record, archive), 0));
         } catch (IOException e) {
             unreadable(files.get(number), e);
             return KeptPoint.NOTHING;
         }
     }
 
-    /// Returns the position of the file's last record; -1 if there is none.
-    long lastRecord(KeptFile file) throws IOException {
-        use(file);
-        return file.lastRecord();
-    }
-
     /// Returns the file whose range contains `position`.
     Optional<KeptFile> fileAt(long position) {
-        int number = fileOf(position);
-        return number < 0 ? Optional.empty() : Optional.of(files.get(number));
+        return files.at(position);
     }
 
     /// Returns true if the record at `position` is archived and cannot be read yet.
@@ -328,82 +322,56 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     /// damage and may need the intact parts. Returns empty for the damaged index of an archived file, which a
     /// receiver cannot always verify.
     Optional<MemorySegment> piece(KeptFile file, long offset, int maxBytes) {
-        use(file);
         var piece = MemorySegment.ofArray(new byte[(int) Math.min(maxBytes, file.bytes() - offset)]);
-        SectorSalvage.read(file::read, offset, piece);
+        SectorSalvage.read(reader(file)::read, offset, piece);
         scrub.sending(file, offset, piece);
-        return damage.has(file) && indexChecksum(file).isPresent() ? Optional.empty() : Optional.of(piece);
+        return damage.has(file)
+                        && indexChecksum(file.shape(), file.isArchived()).isPresent()
+                ? Optional.empty()
+                : Optional.of(piece);
     }
 
-    /// Durably deletes all files. Deletes the newest first so that a crash leaves no gap, because fetching from
-    /// other replicas resumes after the last file.
+    /// Durably removes all files. They leave the disk in the background, or at the next start.
     void clear() throws IOException {
-        while (!files.isEmpty()) {
-            delete(List.of(files.getLast()));
-            disk.fsyncNames();
-        }
-    }
-
-    /// Returns the usage of each file, for compaction. `minOffset` supplies the first served offset of each queue.
-    List<KeptCompactionRule.Load> loads(ToLongFunction<QueueKey> minOffset) {
-        var loads = new ArrayList<KeptCompactionRule.Load>(files.size());
-        for (var file : files) {
-            if (file.isArchived() || damage.has(file)) {
-                loads.add(KeptCompactionRule.Load.UNTOUCHED);
-                continue;
+        if (files.isEmpty()) return;
+        directory.clear(() -> {
+            while (!files.isEmpty()) {
+                var last = files.getLast();
+                if (unlist(last)) deleteFromDisk(last, false);
             }
-            long served = 0;
-            for (var extent : file.extents()) served += extent.bytesFrom(minOffset.applyAsLong(extent.queue()));
-            loads.add(new KeptCompactionRule.Load(
-                    file.dataBytes(),
-                    served,
-                    file.shape().entries(),
-                    file.shape().keys(),
-                    file.hasKeys() && !(rewritesTrimmedFiles && file.isTrimmed())));
-        }
-        return loads;
+        });
+        sets.clear();
+        measure();
     }
 
     /// Returns the total size of the local files.
     public long bytes() {
-        return bytes;
+        return files.bytes();
     }
 
     private void measure() {
-        bytes = 0;
-        long archived = 0;
-        var trimmedNames = new HashSet<String>();
-        for (var file : files) {
-            // A split file is listed once for each part.
-            if (file.isTrimmed() && !trimmedNames.add(file.name())) continue;
-            bytes += file.bytes();
-            if (file.isArchived()) archived += file.dataBytes();
-        }
-        context.meter().set(StorageMetric.KEPT_BYTES, bytes);
-        context.meter().set(StorageMetric.ARCHIVED_BYTES, archived);
+        cache.filesChanged((long) KeptFile.HEAP_BYTES * files.size() + sets.heapBytes());
+        context.meter().set(StorageMetric.KEPT_BYTES, files.bytes());
+        context.meter().set(StorageMetric.ARCHIVED_BYTES, files.archivedDataBytes());
     }
 
     // ---- records
 
     @Override
     public boolean holds(long position) {
-        int number = fileOf(position);
-        if (number < 0) return false;
-        var file = files.get(number);
-        use(file);
-        if (file.mayHold(position)) return true;
+        var file = files.at(position).orElse(null);
+        if (file == null) return false;
+        if (reader(file).mayHold(position)) return true;
         if (file.isArchived()) scrub.suspect(file);
         return false;
     }
 
     @Override
     public MemorySegment record(long position) throws CorruptRecordException {
-        int number = fileOf(position);
-        if (number < 0) throw new CorruptRecordException(position, "it is not among the kept records");
-        var file = files.get(number);
+        var file = files.at(position).orElse(null);
+        if (file == null) throw new CorruptRecordException(position, "it is not among the kept records");
         try {
-            use(file);
-            return file.record(position, archive);
+            return reader(file).record(position, archive);
         } catch (CorruptRecordException e) {
             recordFailed(file, position, e);
             return peerCopies.record(position).orElseThrow(() -> e);
@@ -415,7 +383,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     private void recordFailed(KeptFile file, long position, CorruptRecordException why) {
         if (why instanceof ArchivedRecordException archived && archived.isBeingFetched()) return;
         if (file.isArchived()) scrub.suspect(file);
-        else if (file.mayHold(position)) unreadable(file, why);
+        else if (reader(file).mayHold(position)) unreadable(file, why);
     }
 
     /// Marks the file as damaged after a read from it has failed.
@@ -424,43 +392,9 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         damage.found(file, String.valueOf(why.getMessage()));
     }
 
-    /// Returns the index of the file whose range contains `position`, or -1 if there is none.
-    private int fileOf(long position) {
-        int number = lastFrom(position);
-        return number >= 0 && position < files.get(number).to() ? number : -1;
-    }
-
-    /// Returns the last file that starts below `position`, ready for reading.
-    Optional<KeptFile> lastBelow(long position) {
-        int number = lastFrom(position - 1);
-        if (number < 0) return Optional.empty();
-        use(files.get(number));
-        return Optional.of(files.get(number));
-    }
-
-    /// Returns the index of the last file that starts at or below `position`, or -1 if there is none.
-    private int lastFrom(long position) {
-        int low = -1;
-        int high = files.size() - 1;
-        while (low < high) {
-            int middle = (low + high + 1) >> 1;
-            if (files.get(middle).from() <= position) low = middle;
-            else high = middle - 1;
-        }
-        return low;
-    }
-
-    /// Registers a file that is about to be read. If too many files are open, closes the one that was opened first.
-    void use(KeptFile file) {
-        if (file.isOpen()) return;
-        open.remove(file);
-        open.add(file);
-        if (open.size() > context.tuned(MAX_OPEN)) open.removeFirst().closeFile();
-    }
-
     @Override
     public void close() {
-        open.forEach(KeptFile::closeFile);
-        open.clear();
+        directory.close();
+        cache.close();
     }
 }

@@ -4,104 +4,154 @@ package io.trijet.storage.kept;
 import io.trijet.storage.index.OlderMessages;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.kept.KeptQueue.First;
+import io.trijet.storage.kept.KeptQueue.Located;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
-/// Finds kept messages by queue and offset, across files. Owned by the shard's lane.
+/// Finds kept messages by queue and offset, across files.
+///
+/// From its topic's start on, a queue's offsets grow with the log position, so a binary search over the files' tables
+/// finds an offset. Every read is safe to abort (`CachedReads`). Owned by the shard's lane.
 final class KeptQueues implements OlderMessages {
     private final KeptMessages kept;
-    /// The extents (consecutive messages within one file) of each queue, ordered by first offset.
-    private final Map<QueueKey, ArrayList<KeptExtent>> extents = new HashMap<>();
+    private final KeptFiles files;
+    private final QueueSets sets;
+    private final ToLongFunction<String> topicStarts;
 
-    KeptQueues(KeptMessages kept) {
-        this.kept = kept;
-    }
-
-    void add(KeptFile file) {
-        for (var extent : file.extents()) {
-            if (extent.firstOffset() == extent.end()) continue;
-            var all = extents.computeIfAbsent(extent.queue(), _ -> new ArrayList<>());
-            if (!file.isTrimmed()) resolveOverlaps(all, extent);
-            all.removeIf(other -> other.firstOffset() == other.end());
-            all.add(extentOf(all, extent.firstOffset()) + 1, extent);
+    /// The queue offsets `[first, end)`.
+    record Offsets(long first, long end) {
+        Offsets span(Offsets other) {
+            return new Offsets(Math.min(first, other.first), Math.max(end, other.end));
         }
     }
 
-    /// Trims the offset ranges in `all` that overlap the new range, `exact`, because lookups need disjoint ranges.
-    /// Only a damaged file can overlap: if a newer file replaces part of it, corrupt index entries may hide the
-    /// offset at which that part begins or ends.
-    private void resolveOverlaps(List<KeptExtent> all, KeptExtent exact) {
-        for (var other : all)
-            if (other.file().isTrimmed() && kept.damage().has(other.file())) other.trimOverlapWith(exact);
-    }
-
-    void remove(KeptFile file) {
-        for (var extent : file.extents())
-            extents.computeIfPresent(extent.queue(), (_, all) -> {
-                all.remove(extent);
-                return all.isEmpty() ? null : all;
-            });
+    KeptQueues(KeptMessages kept, ToLongFunction<String> topicStarts) {
+        this.kept = kept;
+        this.files = kept.files();
+        this.sets = kept.sets();
+        this.topicStarts = topicStarts;
     }
 
     @Override
     public boolean isEmpty() {
-        return kept.isEmpty();
+        return files.isEmpty();
     }
 
     /// Returns the offset of the queue's first message at or above the log position `start`. Corrupt index entries
-    /// at the boundary count as being above it.
+    /// at the boundary count as being above it. A repeated call reads nothing.
     @Override
-    public long firstOffset(QueueKey queue, long start) {
-        for (var extent : extents.getOrDefault(queue, new ArrayList<>())) {
-            if (extent.file().to() <= start) continue;
-            kept.use(extent.file());
-            long first = extent.boundary(start, why -> kept.unreadable(extent.file(), why))
-                    .low();
-            if (first < extent.end()) return first;
+    public long firstOffset(QueueKey key, long start) {
+        var queue = sets.get(key);
+        if (queue == null) return NOTHING;
+        var first = queue.first;
+        if (first == null || !first.isFor(start)) queue.first = first = findFirst(queue, start);
+        return first.offset();
+    }
+
+    private First findFirst(KeptQueue queue, long start) {
+        int end = files.countBelow(queue.to);
+        for (int index = files.indexFrom(Math.max(start, queue.from)); index < end; index++) {
+            var file = files.get(index);
+            if (!file.queues().has(queue)) continue;
+            var extent = kept.extents().of(file, queue);
+            if (extent.isEmpty()) return new First(lowerBound(queue, start, index), start, start, file.to());
+            long first = start <= file.from()
+                    ? extent.get().firstOffset()
+                    : kept.extents().boundary(file, extent.get(), start).low();
+            if (first < extent.get().end()) return new First(first, start, Math.max(start, file.from()), file.to());
         }
-        return NOTHING;
+        return new First(NOTHING, start, Long.MAX_VALUE, Long.MAX_VALUE);
+    }
+
+    /// Estimates the first offset if it lies in the file at `index`, whose table is lost. The result is never too
+    /// high, because the messages below it would count as expired.
+    private long lowerBound(KeptQueue queue, long start, int index) {
+        var earlier = queue.first;
+        long bound = Math.max(queue.lowestOffset, endBefore(queue, index));
+        if (earlier == null || earlier.minStart() > start || earlier.offset() == NOTHING) return bound;
+        return Math.max(bound, earlier.offset());
+    }
+
+    private long endBefore(KeptQueue queue, int index) {
+        var previous = nearest(queue, index - 1, -1);
+        return previous == null ? 0 : previous.extent().end();
+    }
+
+    /// Returns offsets that include all of the queue's messages in `file`. If its table is lost, they span the gap
+    /// between the neighbouring files, unless a copy from another replica shows where they end.
+    Offsets offsetsIn(KeptFile file, KeptQueue queue) {
+        var extent = kept.extents().of(file, queue);
+        if (extent.isPresent())
+            return new Offsets(extent.get().firstOffset(), extent.get().end());
+        int index = files.indexFrom(file.from());
+        var next = nearest(queue, index + 1, files.size());
+        long end = next == null ? Long.MAX_VALUE : next.extent().firstOffset();
+        return new Offsets(
+                endBefore(queue, index),
+                kept.peerCopies().endBelow(queue.key, file.to()).orElse(end));
     }
 
     @Override
-    public List<QueueEntry> get(QueueKey queue, long queueOffset, int maxCount) {
+    public List<QueueEntry> get(QueueKey key, long queueOffset, int maxCount) {
         var found = new ArrayList<QueueEntry>();
-        var all = extents.getOrDefault(queue, new ArrayList<>());
+        var queue = sets.get(key);
+        if (queue == null) return found;
         while (found.size() < maxCount) {
-            long next = queueOffset + found.size();
-            int number = extentOf(all, next);
-            if (number < 0 || !all.get(number).has(next)) break;
-            if (!read(all.get(number), queueOffset, maxCount, found)) break;
+            if (read(queue, queueOffset + found.size(), maxCount - found.size(), found)) continue;
+            var copy = kept.peerCopies().entry(key, queueOffset + found.size(), topicStarts.applyAsLong(key.topic()));
+            if (copy.isEmpty()) break;
+            found.add(copy.get());
         }
         return found;
     }
 
-    /// Appends the next index entries of `extent` to `found`, whose first entry is at `queueOffset`. Returns false
-    /// if an entry is unreadable and no file fetched from another replica has it.
-    private boolean read(KeptExtent extent, long queueOffset, int maxCount, List<QueueEntry> found) {
-        kept.use(extent.file());
+    /// Appends entries of one file to `found`. Returns false if it stopped at a missing or unreadable one.
+    private boolean read(KeptQueue queue, long queueOffset, int maxCount, List<QueueEntry> found) {
+        var located = locate(queue, queueOffset);
+        if (located == null) return false;
+        queue.recent = located;
         try {
-            extent.read(queueOffset + found.size(), maxCount - found.size(), found);
+            located.extent().read(kept.reader(located.file()), queueOffset, maxCount, found);
             return true;
         } catch (IOException e) {
-            kept.unreadable(extent.file(), e);
-            var copy = kept.peerCopies().entry(extent.file(), extent.queue(), queueOffset + found.size());
-            copy.ifPresent(found::add);
-            return copy.isPresent();
+            kept.unreadable(located.file(), e);
+            return false;
         }
     }
 
-    /// Returns the index of the last extent that starts at or before `queueOffset`, or -1 if there is none.
-    private static int extentOf(List<KeptExtent> all, long queueOffset) {
-        int low = -1;
-        int high = all.size() - 1;
-        while (low < high) {
-            int middle = (low + high + 1) >> 1;
-            if (all.get(middle).firstOffset() <= queueOffset) low = middle;
-            else high = middle - 1;
+    private @Nullable Located locate(KeptQueue queue, long queueOffset) {
+        // A topic that was deleted and created again may have the same offset below its start.
+        long start = queue.servedFrom(topicStarts.applyAsLong(queue.key.topic()));
+        var recent = queue.recent;
+        if (recent != null && recent.file().to() <= start) recent = null;
+        if (recent != null && recent.extent().has(queueOffset)) return recent;
+        int low = files.indexFrom(start);
+        int high = files.countBelow(queue.to);
+        if (recent != null && recent.extent().end() == queueOffset)
+            low = files.indexFrom(recent.file().to());
+        // Most readers continue in the next file, or want the oldest message, so the first probe is at the low end.
+        for (int middle = low; low < high; middle = (low + high) >>> 1) {
+            var probe = nearest(queue, middle, high);
+            if (probe == null || queueOffset < probe.extent().firstOffset()) high = middle;
+            else if (probe.extent().has(queueOffset)) return probe;
+            else low = files.indexFrom(probe.file().to());
         }
-        return low;
+        return null;
+    }
+
+    /// Returns the queue's first readable extent in the files from index `first` towards `end`, which is exclusive
+    /// and may be lower.
+    private @Nullable Located nearest(KeptQueue queue, int first, int end) {
+        for (int index = first; index != end; index += Integer.signum(end - first)) {
+            var file = files.get(index);
+            if (!file.queues().has(queue)) continue;
+            var extent = kept.extents().of(file, queue);
+            if (extent.isPresent()) return new Located(file, extent.get());
+        }
+        return null;
     }
 }

@@ -72,7 +72,7 @@ public final class KeptRestore {
 
     /// Copies only the file's records below `position`. A backup by an earlier version may contain a file that
     /// extends beyond its log.
-    private void copyBelow(KeptFile file, long position) throws IOException {
+    private void copyBelow(KeptReader file, long position) throws IOException {
         var draft = new KeptDraft(target, file.from(), keyReader, tuning);
         long record = -1;
         for (var message : messagesBelow(file, position)) {
@@ -93,11 +93,15 @@ public final class KeptRestore {
     }
 
     /// Returns the file's messages below `position`, in log order.
-    private static List<Message> messagesBelow(KeptFile file, long position) throws IOException {
+    private static List<Message> messagesBelow(KeptReader file, long position) throws IOException {
         var messages = new ArrayList<Message>();
-        for (var extent : file.extents()) {
+        for (var extent : file.table().extents()) {
             var entries = new ArrayList<QueueEntry>();
-            extent.read(extent.firstOffset(), (int) (extent.firstAtOrAbove(position) - extent.firstOffset()), entries);
+            extent.read(
+                    file,
+                    extent.firstOffset(),
+                    (int) (extent.firstAtOrAbove(file, position) - extent.firstOffset()),
+                    entries);
             for (int i = 0; i < entries.size(); i++)
                 messages.add(new Message(extent.queue(), extent.firstOffset() + i, entries.get(i)));
         }

@@ -23,12 +23,16 @@ final class KeptScrub implements ScrubbedFiles {
 
     private final Clock clock;
     private final KeptMessages kept;
+    /// The scan of the file that the current pass has reached; empty once the pass is done.
     private final ArrayDeque<Scan> pass = new ArrayDeque<>();
     private final ArrayDeque<Scan> suspects = new ArrayDeque<>();
     /// The time at which each file was last reported as suspect, keyed by file name.
     private final Map<String, Long> suspectedNanos = new HashMap<>();
     /// The verification progress of each file that other replicas are fetching, keyed by file name.
     private final Map<String, KeptCheck> transfers = new HashMap<>();
+
+    /// The position at which the files ended when the current pass began.
+    private long passEnd;
 
     private Runnable whenSuspected = () -> {};
 
@@ -66,7 +70,12 @@ final class KeptScrub implements ScrubbedFiles {
     @Override
     public void beginPass() {
         pass.clear();
-        for (var file : kept.files()) pass.add(new Scan(file));
+        passEnd = kept.files().end();
+        continuePassAt(0);
+    }
+
+    private void continuePassAt(long position) {
+        for (var file : kept.files().from(position, 1)) if (file.from() < passEnd) pass.add(new Scan(file));
     }
 
     @Override
@@ -76,11 +85,14 @@ final class KeptScrub implements ScrubbedFiles {
 
     @Override
     public long checkNext(MemorySegment buffer) {
-        var scans = hasSuspects() ? suspects : pass;
+        boolean isOfPass = !hasSuspects();
+        var scans = isOfPass ? pass : suspects;
         var scan = scans.peek();
         if (scan == null) return 0;
         long bytes = kept.damage().has(scan.file) ? 0 : read(scan, buffer);
-        if (scan.check.isDone() || kept.damage().has(scan.file)) scans.remove();
+        if (!scan.check.isDone() && !kept.damage().has(scan.file)) return bytes;
+        scans.remove();
+        if (isOfPass) continuePassAt(scan.file.to());
         return bytes;
     }
 
@@ -89,9 +101,9 @@ final class KeptScrub implements ScrubbedFiles {
         long offset = scan.check.position();
         var piece = buffer.asSlice(0, Math.min(buffer.byteSize(), file.bytes() - offset));
         try {
-            kept.use(file);
-            if (offset == 0) file.checkSize();
-            file.read(offset, piece);
+            var reader = kept.reader(file);
+            if (offset == 0) reader.checkSize();
+            reader.read(offset, piece);
             add(file, scan.check, piece);
         } catch (IOException e) {
             kept.damage().found(file, "it cannot be read at offset " + offset + ": " + e.getMessage());
@@ -102,7 +114,7 @@ final class KeptScrub implements ScrubbedFiles {
     private void add(KeptFile file, KeptCheck check, MemorySegment piece) {
         check.add(piece);
         if (!check.isDone()) return;
-        check.fault(file.shape(), kept.indexChecksum(file))
+        check.fault(file.shape(), kept.indexChecksum(file.shape(), file.isArchived()))
                 .ifPresent(why -> kept.damage().found(file, why));
     }
 
@@ -118,7 +130,7 @@ final class KeptScrub implements ScrubbedFiles {
 
     /// Cancels all checks of a file that was removed.
     void forget(KeptFile file) {
-        pass.removeIf(scan -> scan.file.equals(file));
+        if (pass.removeIf(scan -> scan.file.equals(file))) continuePassAt(file.to());
         suspects.removeIf(scan -> scan.file.equals(file));
         suspectedNanos.remove(file.name());
         transfers.remove(file.name());

@@ -22,8 +22,8 @@ record KeptShape(
         long to,
         long dataBytes,
         int keys,
-        long places,
-        long entries,
+        int places,
+        int entries,
         int tableBytes,
         int tableCrc,
         int wholeCrc) {
@@ -64,11 +64,11 @@ record KeptShape(
     }
 
     long entriesAt() {
-        return placesAt() + places * KeptFile.PLACE_BYTES;
+        return placesAt() + (long) places * KeptFile.PLACE_BYTES;
     }
 
     long tableAt() {
-        return entriesAt() + entries * EntryLayout.BYTES;
+        return entriesAt() + (long) entries * EntryLayout.BYTES;
     }
 
     MemorySegment encode() {
@@ -108,8 +108,8 @@ record KeptShape(
                 frame.get(LONG, TO),
                 frame.get(LONG, DATA_BYTES),
                 frame.get(INT, KEYS) - 1,
-                frame.get(LONG, PLACES),
-                frame.get(LONG, ENTRIES),
+                (int) frame.get(LONG, PLACES),
+                (int) frame.get(LONG, ENTRIES),
                 frame.get(INT, TABLE_BYTES),
                 frame.get(INT, TABLE_CRC),
                 frame.get(INT, WHOLE_CRC));

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane.Timer;
+import io.trijet.environment.ReadPriority;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
@@ -31,10 +33,8 @@ import org.slf4j.LoggerFactory;
 public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MessageKeeper.class);
 
-    /// The duration of one copy step, after which the event loop does other work for at least `PAUSE_NANOS`.
-    private static final long STEP_NANOS = Duration.ofNanos(500_000).toNanos();
-
-    private static final long PAUSE_NANOS = Duration.ofMillis(2).toNanos();
+    /// The duration of one copy step, after which the event loop serves its clients.
+    private static final long STEP_NANOS = Duration.ofNanos(250_000).toNanos();
 
     /// The interval between repair attempts while a file is damaged.
     private static final long REPAIR_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
@@ -43,7 +43,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private final CommitLog log;
     private final ConsumeQueues queues;
     private final KeptMessages kept;
-    private final KeptCopy.Sizes sizes;
+    private final KeptCopy.Sources sources;
+    private final KeptSweep expiry;
+    private final KeptSweep compaction;
     private final Consumer<IOException> failed;
     /// The copy in progress; null if there is none.
     private @Nullable KeptCopy copying;
@@ -64,6 +66,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// True if damaged files may be repaired. A repair drops expired messages, so it must wait until
     /// `deleteUnserved` has run with the topics' current retention.
     private boolean mayRepair;
+
+    /// False if the consume queues may have been replaced since `compact` was called.
+    private boolean mayCompact;
 
     private boolean isFullReported;
 
@@ -86,12 +91,15 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         this.log = log;
         this.queues = queues;
         this.kept = kept;
-        this.sizes = KeptCopy.Sizes.of(segmentBytes, context.tuning());
         this.failed = failed;
+        sources = new KeptCopy.Sources(log, queues, kept, KeptCopy.Sizes.of(segmentBytes, context.tuning()));
+        expiry = new KeptSweep(context, kept, 0, this::deleteExpired);
+        compaction = new KeptSweep(context, kept, context.tuned(KeptCompactionRule.NEIGHBOURS), this::compactAmong);
+        kept.directory().onFailure(failed);
         log.setOlderRecords(kept);
         kept.damage().onFound(this::repairSoon);
         log.addScrubbedFiles(kept.scrub());
-        queues.setOlderMessages(kept.queues());
+        queues.setOlderMessages(kept.queues(queues::topicStart));
     }
 
     /// Returns the disk space used by messages retained beyond the commit log.
@@ -102,7 +110,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// Returns true if the log may be deleted below `position`. Otherwise starts copying the messages with a longer
     /// retention out of the log, if possible, and runs `whenKept` when that copy succeeds.
     public boolean isKeptBelow(long position, Runnable whenKept) throws IOException {
-        if (awaitsState || kept.isIncomplete()) return false;
+        if (awaitsState || kept.isIncomplete() || kept.isAdding()) return false;
         return position <= keptTo
                 || copy(topicsFrom(position - 1), position, () -> {
                     keptTo = position;
@@ -118,24 +126,40 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    /// Starts copying the topics' messages below `to`, unless another copy is in progress. Returns true if there is
-    /// nothing to copy.
-    private boolean copy(Set<String> topics, long to, Runnable whenDone) throws IOException {
+    /// Starts copying the topics' messages below `to`, unless another copy is in progress. Returns true if it is
+    /// known at once that there is nothing to copy.
+    private boolean copy(Set<String> topics, long to, Runnable whenDone) {
         if (topics.isEmpty()) return true;
         if (copying != null) return false;
-        try {
-            var copy = KeptCopy.ofLog(sources(), topics, to);
-            if (copy.isDone()) return true;
-            copying = copy;
-            continueCopy(copy, whenDone);
-        } catch (CorruptRecordException e) {
-            defer(e);
-        }
-        return false;
+        var copy = KeptCopy.ofLog(sources, topics, to);
+        copying = copy;
+        return plan(copy, whenDone, whenDone);
     }
 
-    private KeptCopy.Sources sources() {
-        return new KeptCopy.Sources(log, queues, kept, sizes);
+    /// Looks for the first messages of a copy, and then starts it. Returns true if there are none. If only a later
+    /// step finds that out, it runs `whenEmpty`. It writes nothing, so it may run within an attempt.
+    private boolean plan(KeptCopy copy, Runnable whenEmpty, Runnable whenDone) {
+        Runnable next = () -> {
+            if (copying == copy && plan(copy, whenEmpty, whenDone)) whenEmpty.run();
+        };
+        try {
+            switch (copy.plan(context.clock(), context.clock().nanos() + STEP_NANOS)) {
+                case UNFINISHED -> context.lane().yieldThen(next);
+                case READY -> context.lane().yieldThen(() -> continueCopy(copy, whenDone));
+                case STALE -> drop();
+                case EMPTY -> {
+                    copying = null;
+                    return true;
+                }
+            }
+        } catch (ColdReadException cold) {
+            cold.load(context.lane(), ReadPriority.BACKGROUND, copy.readAheadBytes(), next);
+        } catch (CorruptRecordException e) {
+            defer(e);
+        } catch (IOException e) {
+            failed.accept(e);
+        }
+        return false;
     }
 
     /// Returns true if another replica can fetch from `kept/` all long-retention messages below `position`.
@@ -183,6 +207,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     }
 
     private void drop() {
+        mayCompact = false;
         keptTo = 0;
         shared = new Shared(0, Set.of());
         var copy = copying;
@@ -196,37 +221,39 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         }
     }
 
-    /// Deletes the files whose messages have all expired.
-    public void deleteUnserved() throws IOException {
+    /// Starts deleting the files whose messages have all expired.
+    public void deleteUnserved() {
         if (!knowsTopics()) return;
         mayRepair = true;
         repairSoon();
-        int count = kept.deleteBelow(queues.topicStarts());
+        expiry.start();
+    }
+
+    private boolean deleteExpired(List<KeptFile> files) {
+        if (!mayRepair || !knowsTopics()) return false;
+        int count = kept.deleteUnserved(files, queues::topicStart);
         if (count > 0) LOG.info("files of kept messages deleted count={}", count);
+        return true;
     }
 
     /// Returns true if this replica knows which topics have a longer retention than the log. It does not know while
     /// it fetches state or files from another replica, or before it has indexed the record that set the log's
     /// current start.
     private boolean knowsTopics() {
-        return !awaitsState && !kept.isIncomplete() && queues.logStart() >= log.startPosition();
+        return !awaitsState && !kept.isIncomplete() && !kept.isAdding() && queues.logStart() >= log.startPosition();
     }
 
     private void repairSoon() {
         if (repairTimer != null || !mayRepair || kept.damage().damaged().isEmpty()) return;
         repairTimer = context.lane().at(context.clock().nanos() + REPAIR_INTERVAL_NANOS, () -> {
             repairTimer = null;
-            try {
-                repair();
-                repairSoon();
-            } catch (IOException e) {
-                failed.accept(e);
-            }
+            repair();
+            repairSoon();
         });
     }
 
     /// Rewrites a damaged file from its intact parts and from the copies of other replicas.
-    private void repair() throws IOException {
+    private void repair() {
         if (copying != null || !mayRepair || !knowsTopics()) return;
         // A file from another replica may extend beyond the consume queues, which determine the messages to
         // copy.
@@ -238,26 +265,27 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     /// Rewrites files that waste space. Should not be called while log segments are due for deletion, because a
     /// running compaction delays their deletion.
-    public void compact() throws IOException {
-        if (copying != null || kept.isEmpty() || !knowsTopics()) return;
-        var waste = KeptCompactionRule.find(kept.loads(queues::minOffset), sizes, context.tuning());
-        if (!waste.isEmpty()) rewrite(List.copyOf(kept.files().subList(waste.first(), waste.end())));
+    public void compact() {
+        mayCompact = true;
+        compaction.start();
     }
 
-    private void rewrite(List<KeptFile> files) throws IOException {
+    private boolean compactAmong(List<KeptFile> files) throws ColdReadException {
+        if (copying != null || !mayCompact || !knowsTopics()) return false;
+        var waste = KeptCompactionRule.find(KeptLoads.of(sources, files), sources.sizes(), context.tuning());
+        if (!waste.isEmpty()) rewrite(files.subList(waste.first(), waste.end()));
+        return waste.isEmpty();
+    }
+
+    private void rewrite(List<KeptFile> files) {
         assert copying == null : "rewrite of " + files.getFirst().path() + " during another copy";
-        try {
-            var copy = KeptCopy.ofFiles(sources(), files);
-            if (copy.isDone()) {
-                repairing = null;
-                kept.delete(files);
-                return;
-            }
-            copying = copy;
-            continueCopy(copy, () -> repairing = null);
-        } catch (CorruptRecordException e) {
-            defer(e);
-        }
+        var copy = KeptCopy.ofFiles(sources, files);
+        copying = copy;
+        Runnable delete = () -> {
+            repairing = null;
+            kept.delete(files);
+        };
+        if (plan(copy, delete, () -> repairing = null)) delete.run();
     }
 
     @Override
@@ -279,10 +307,13 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 isFullReported = true;
                 drop();
             } else if (copy.step(context.clock(), context.clock().nanos() + STEP_NANOS)) {
-                context.lane().at(context.clock().nanos() + PAUSE_NANOS, () -> continueCopy(copy, whenDone));
+                context.lane().yieldThen(() -> continueCopy(copy, whenDone));
             } else {
                 fsync(copy, copy.end(), whenDone);
             }
+        } catch (ColdReadException cold) {
+            cold.load(
+                    context.lane(), ReadPriority.BACKGROUND, copy.readAheadBytes(), () -> continueCopy(copy, whenDone));
         } catch (CorruptRecordException e) {
             defer(e);
         } catch (IOException e) {
@@ -313,38 +344,35 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     }
 
     private void fsync(KeptCopy copy, DiskFile file, Runnable whenDone) {
-        file.fsync(
-                context.lane(),
-                Fsynced.then(
-                        () -> {
-                            file.close();
-                            if (copying == copy) name(copy, kept.nextName(), whenDone);
-                        },
-                        failed));
+        file.fsync(context.lane(), Fsynced.then(() -> fsynced(copy, file, whenDone), failed));
     }
 
-    private void name(KeptCopy copy, String name, Runnable whenDone) throws IOException {
-        kept.disk().rename(KeptDraft.NAME, name);
-        kept.disk()
-                .fsyncNames(
-                        context.lane(),
-                        Fsynced.then(
-                                () -> {
-                                    if (copying == copy) named(copy, name, whenDone);
-                                    // An aborted copy's file would otherwise stay
-                                    // unchecked and be loaded at the next startup.
-                                    else kept.disk().delete(name);
-                                },
-                                failed));
+    private void fsynced(KeptCopy copy, DiskFile file, Runnable whenDone) throws IOException {
+        file.close();
+        var directory = kept.directory();
+        directory.read(
+                () -> copying == copy,
+                () -> KeptHeader.ofWritten(kept.disk(), KeptDraft.NAME),
+                header ->
+                        directory.publish(KeptDraft.NAME, sequence -> named(copy, sequence, header, whenDone), failed));
     }
 
-    private void named(KeptCopy copy, String name, Runnable whenDone) throws IOException {
-        var file = kept.openWritten(name);
-        kept.add(file);
-        queues.olderChanged(file.topics());
+    private void named(KeptCopy copy, long sequence, KeptHeader header, Runnable whenDone) throws IOException {
+        var name = KeptFile.name(sequence);
+        if (copying != copy) {
+            // An aborted copy's file would otherwise stay unchecked and be loaded at the next startup.
+            kept.directory().discard(name);
+            return;
+        }
+        var shape = header.shape();
         isFullReported = false;
         context.meter().add(StorageMetric.KEPT_FILES_WRITTEN, 1);
-        LOG.info("messages kept from={} to={} bytes={} file={}", file.from(), file.to(), file.bytes(), name);
+        LOG.info("messages kept from={} to={} bytes={} file={}", shape.from(), shape.to(), shape.fileBytes(), name);
+        kept.add(sequence, header, shape.from(), queues::olderChanged, () -> added(copy, whenDone));
+    }
+
+    private void added(KeptCopy copy, Runnable whenDone) {
+        if (copying != copy) return;
         if (copy.isDone()) {
             copying = null;
             unreadable = -1;

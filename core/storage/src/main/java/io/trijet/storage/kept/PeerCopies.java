@@ -2,7 +2,6 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk;
-import io.trijet.environment.Tuning;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
@@ -23,50 +22,62 @@ final class PeerCopies {
     static final String PREFIX = "peer-";
 
     private final Disk disk;
-    private final List<KeptFile> copies = new ArrayList<>();
+    private final KeptDirectory directory;
+    private final List<Copy> copies = new ArrayList<>();
+    private long addedCount;
 
-    PeerCopies(Disk disk) {
+    private record Copy(KeptReader file, KeptTable table) {}
+
+    PeerCopies(Disk disk, KeptDirectory directory) {
         this.disk = disk;
+        this.directory = directory;
     }
 
-    /// Renames a file received from another replica and makes it available for repairs. Deletes it if it cannot be
-    /// opened.
-    void add(String name) throws IOException {
-        var own = PREFIX + copies.size();
+    /// Renames a file received from another replica and makes it available for repairs.
+    void add(String name, KeptHeader header) throws IOException {
+        var own = PREFIX + addedCount++;
         disk.rename(name, own);
-        var copy = KeptFile.open(disk, own, Tuning.STANDARD);
-        if (copy.isPresent()) copies.add(copy.get());
-        else disk.delete(own);
+        copies.add(new Copy(header.reader(disk, own), header.table()));
     }
 
-    void clear() throws IOException {
-        for (var copy : copies) disk.delete(copy.name());
+    void clear() {
+        for (var copy : copies) directory.delete(copy.file.name());
         copies.clear();
     }
 
     /// Returns the verified record that contains `position`, from the first copy in which it is intact.
     Optional<MemorySegment> record(long position) {
         for (var copy : copies) {
-            if (position < copy.from() || position >= copy.to()) continue;
-            var found = read(copy, () -> copy.record(position, ArchivedRecords.NONE));
+            if (position < copy.file.from() || position >= copy.file.to()) continue;
+            var found = read(copy, () -> copy.file.record(position, ArchivedRecords.NONE));
             if (found.isPresent()) return found;
         }
         return Optional.empty();
     }
 
-    /// Looks up a message's index entry in the files fetched from other replicas. Used when the entry is corrupt in
-    /// the local file, `damaged`.
-    Optional<QueueEntry> entry(KeptFile damaged, QueueKey queue, long queueOffset) {
-        var shape = damaged.shape();
+    /// Looks up an index entry that cannot be read locally. Files below `topicStart` are ignored, because a topic
+    /// that was deleted and created again may have the same offset there.
+    Optional<QueueEntry> entry(QueueKey queue, long queueOffset, long topicStart) {
         for (var copy : copies) {
-            for (var extent : copy.extents()) {
-                if (!extent.queue().equals(queue) || !extent.has(queueOffset)) continue;
-                // A topic that was deleted and created again may have the same offset elsewhere in the
-                // log.
-                var found = read(copy, () -> extent.entry(queueOffset))
-                        .filter(entry -> shape.from() <= entry.record() && entry.record() < shape.to());
-                if (found.isPresent()) return found;
-            }
+            if (copy.file.to() <= topicStart) continue;
+            var found = copy.table
+                    .find(queue)
+                    .filter(extent -> extent.has(queueOffset))
+                    .flatMap(extent -> read(copy, () -> extent.entry(copy.file, queueOffset)));
+            if (found.isPresent()) return found;
+        }
+        return Optional.empty();
+    }
+
+    /// Returns the offset after the queue's last message below `position`, if a copy that reaches that position has
+    /// the queue.
+    Optional<Long> endBelow(QueueKey queue, long position) {
+        for (var copy : copies) {
+            if (position <= copy.file.from() || position > copy.file.to()) continue;
+            var found = copy.table
+                    .find(queue)
+                    .flatMap(extent -> read(copy, () -> extent.firstAtOrAbove(copy.file, position)));
+            if (found.isPresent()) return found;
         }
         return Optional.empty();
     }
@@ -76,13 +87,13 @@ final class PeerCopies {
     }
 
     /// Reads from a copy and then closes it. Returns empty if the requested data is corrupt in this copy too.
-    private static <T> Optional<T> read(KeptFile copy, Reading<T> reading) {
+    private static <T> Optional<T> read(Copy copy, Reading<T> reading) {
         try {
             return Optional.of(reading.read());
         } catch (IOException _) {
             return Optional.empty();
         } finally {
-            copy.closeFile();
+            copy.file.closeFile();
         }
     }
 }

@@ -6,6 +6,6 @@ public final class OpenKeptFiles {
     private OpenKeptFiles() {}
 
     public static long count(KeptMessages kept) {
-        return kept.files().stream().filter(KeptFile::isOpen).count();
+        return kept.cache().openCount();
     }
 }

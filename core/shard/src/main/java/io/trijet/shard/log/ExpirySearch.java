@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.log;
+
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Tunable;
+import io.trijet.shard.ShardContext;
+import io.trijet.storage.index.QueueKey;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.OptionalLong;
+
+/// Searches the queues of one topic for the position below which its messages have expired.
+///
+/// A queue that is done is not searched again after a cold read. Owned by the shard's lane.
+final class ExpirySearch {
+    /// The number of queues whose cold reads are loaded in parallel.
+    private static final Tunable STEP_QUEUES = new Tunable("ExpirySearch.STEP_QUEUES", 16, 1);
+
+    private final ShardContext context;
+    private final TopicRetention.Sources sources;
+    private final String topic;
+    private final long keepMillis;
+    private final ArrayDeque<QueueKey> remaining;
+    private long end;
+
+    ExpirySearch(ShardContext context, TopicRetention.Sources sources, String topic, long keepMillis) {
+        this.context = context;
+        this.sources = sources;
+        this.topic = topic;
+        this.keepMillis = keepMillis;
+        remaining = new ArrayDeque<>(
+                QueueKey.ofTopic(sources.queues().ranges(), topic).keySet());
+    }
+
+    boolean isFor(String otherTopic, long otherKeepMillis) {
+        return topic.equals(otherTopic) && keepMillis == otherKeepMillis;
+    }
+
+    /// Completes the search, and returns the topic's new start position, which is at least `begin`.
+    long finish(long begin) throws IOException, ColdReadException {
+        while (!remaining.isEmpty())
+            CachedReads.attemptEach(
+                    remaining.stream().limit(context.tuned(STEP_QUEUES)).toList(), queue -> {
+                        end = Math.max(end, endOfExpired(queue));
+                        remaining.remove(queue);
+                    });
+        return pastExpiredFile(Math.max(begin, end));
+    }
+
+    /// Advances a topic's start position to the end of the archived file that it lies in, if that whole file has
+    /// expired. Otherwise returns `start` unchanged.
+    ///
+    /// A file is deleted only when all its topics start after it. Without this step, an idle topic's start would
+    /// stay just after its last message, and pin the file forever.
+    private long pastExpiredFile(long start) {
+        boolean isExpired = isOld(sources.archive().newestMillis(start - 1));
+        return isExpired ? sources.archive().endOfFileAt(start - 1) : start;
+    }
+
+    /// Returns the end position of the queue's last expired message, or 0 if there is none. Earlier messages are at
+    /// least as old.
+    private long endOfExpired(QueueKey queue) throws IOException {
+        long low = sources.queues().minOffset(queue);
+        long high = sources.queues().maxOffset(queue);
+        if (low == high || !isOld(queue, low)) return 0;
+        // Exponential search from the oldest message, because usually few have expired since the last check.
+        for (long step = 1; high - low > step; step *= 2) {
+            if (isOld(queue, low + step)) low += step;
+            else high = low + step;
+        }
+        while (high - low > 1) {
+            long middle = low + (high - low) / 2;
+            if (isOld(queue, middle)) low = middle;
+            else high = middle;
+        }
+        return sources.queues()
+                .get(queue, low)
+                .map(last -> last.position() + last.size())
+                .orElse(0L);
+    }
+
+    private boolean isOld(QueueKey queue, long queueOffset) throws IOException {
+        return isOld(sources.times().at(queue, queueOffset));
+    }
+
+    private boolean isOld(OptionalLong stored) {
+        return stored.isPresent() && context.clock().ageMillis(stored.getAsLong()) > keepMillis;
+    }
+}

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.kept;
+
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Disk;
+import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.Lane;
+import io.trijet.environment.ReadPriority;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Names, reads and deletes the files in `kept/` for background work, without waiting for the disk.
+///
+/// Owned by the shard's lane. Deletions run one at a time, in order. They need no fsync: a file that is still there
+/// after a restart is deleted again.
+final class KeptDirectory {
+    /// The name prefix of temporary files that await their deletion.
+    static final String DISCARDED = "discarded-";
+    /// The name prefix of an empty marker file. All files below the sequence number that follows it are obsolete.
+    static final String CLEARED = "cleared-";
+
+    /// The read-ahead for searches in a file's index, which visit one queue after another.
+    static final long INDEX_AHEAD_BYTES = 256 << 10;
+
+    private final Disk disk;
+    private final Lane lane;
+    /// The deletions and what waits for them. The first is in progress, and calls `next` when it is done.
+    private final ArrayDeque<Runnable> pending = new ArrayDeque<>();
+
+    private @Nullable Consumer<IOException> failureListener;
+    private long nextSequence;
+    private long clearedBelow;
+    private long discardedCount;
+    private boolean isClosed;
+
+    /// Continues with the result of a read.
+    interface Then<T> {
+        void accept(T result) throws IOException;
+    }
+
+    KeptDirectory(Disk disk, Lane lane) {
+        this.disk = disk;
+        this.lane = lane;
+    }
+
+    /// Sets the listener that is called if the disk fails. The node must then stop.
+    void onFailure(Consumer<IOException> listener) {
+        failureListener = listener;
+    }
+
+    private void fail(IOException why) {
+        if (!isClosed) Objects.requireNonNull(failureListener).accept(why);
+    }
+
+    /// Makes sure that new files get at least this sequence number.
+    void continueAt(long sequence) {
+        nextSequence = Math.max(nextSequence, sequence);
+    }
+
+    /// Gives a finished file its final name, which sorts after all others. Passes its sequence number to `then`
+    /// once the name is durable.
+    void publish(String name, Then<Long> then, Consumer<IOException> failed) throws IOException {
+        long sequence = nextSequence++;
+        disk.rename(name, KeptFile.name(sequence));
+        disk.fsyncNames(lane, Fsynced.then(() -> then.accept(sequence), failed));
+    }
+
+    /// Passes the result of `read` to `then`, at once if its data is cached. Gives up when `isWanted` turns false.
+    <T> void read(BooleanSupplier isWanted, CachedReads.Read<T, IOException> read, Then<T> then) throws IOException {
+        if (isClosed || !isWanted.getAsBoolean()) return;
+        try {
+            then.accept(CachedReads.attempt(read));
+        } catch (ColdReadException cold) {
+            cold.load(lane, ReadPriority.BACKGROUND, INDEX_AHEAD_BYTES, () -> {
+                try {
+                    read(isWanted, read, then);
+                } catch (IOException e) {
+                    fail(e);
+                }
+            });
+        }
+    }
+
+    /// Deletes a file whose name is never used again.
+    void delete(String name) {
+        enqueue(() -> disk.delete(name, lane, this::next, this::fail));
+    }
+
+    /// Deletes a temporary file if it exists. Its name is free on return.
+    void discard(String name) throws IOException {
+        if (!disk.exists(name)) return;
+        var unique = DISCARDED + discardedCount++;
+        disk.rename(name, unique);
+        delete(unique);
+    }
+
+    /// Durably declares all files obsolete, with a single fsync. Then runs `deleteAll`, which must `delete` them.
+    void clear(Runnable deleteAll) throws IOException {
+        clearedBelow = ++nextSequence;
+        var marker = CLEARED + KeptFile.name(clearedBelow);
+        disk.replace(marker, MemorySegment.ofArray(new byte[0]));
+        deleteAll.run();
+        enqueue(() -> disk.fsyncNames(lane, Fsynced.then(this::next, this::fail)));
+        delete(marker);
+    }
+
+    /// Returns true if the file was named before the last `clear`.
+    boolean isCleared(long sequence) {
+        return sequence < clearedBelow;
+    }
+
+    /// Runs `task` once all earlier deletions are complete.
+    void afterDeletions(Runnable task) {
+        enqueue(() -> {
+            task.run();
+            next();
+        });
+    }
+
+    private void enqueue(Runnable step) {
+        pending.add(step);
+        if (pending.size() == 1) step.run();
+    }
+
+    private void next() {
+        pending.remove();
+        if (!isClosed && !pending.isEmpty()) pending.element().run();
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    void close() {
+        isClosed = true;
+    }
+}
