@@ -10,7 +10,7 @@ import java.nio.file.Path;
 /// The system calls that query and advise the kernel's page cache. If one fails only speed is lost, so none throws.
 /// Thread-safe.
 final class PageCache {
-    static final int PAGE_BYTES = Math.max(4096, Libc.GETPAGESIZE.callInt());
+    static final int PAGE_BYTES = Math.max(4096, LinuxCall.GETPAGESIZE.callInt());
     static final long MAP_FAILED = -1;
 
     private static final int AT_FDCWD = -100;
@@ -54,11 +54,11 @@ final class PageCache {
 
     /// Maps the start of a file read-only, and returns the address or `MAP_FAILED`. The file may be shorter.
     static long map(int descriptor, long bytes) {
-        return Libc.MMAP.call(0, bytes, PROT_READ, MAP_SHARED, descriptor, 0);
+        return LinuxCall.MMAP.call(0, bytes, PROT_READ, MAP_SHARED, descriptor, 0);
     }
 
     static void unmap(long address, long bytes) {
-        Libc.MUNMAP.callInt(address, bytes);
+        LinuxCall.MUNMAP.callInt(address, bytes);
     }
 
     /// Looks up a range of a mapped file, without starting any I/O.
@@ -67,7 +67,7 @@ final class PageCache {
         long end = pageEnd(address + bytes);
         for (long at = pageStart(address); at < end; at += (long) BUFFER_BYTES * PAGE_BYTES) {
             long pageCount = Math.min(BUFFER_BYTES, (end - at) / PAGE_BYTES);
-            if (Libc.MINCORE.callInt(at, pageCount * PAGE_BYTES, flags.address()) != 0) return Residency.UNKNOWN;
+            if (LinuxCall.MINCORE.callInt(at, pageCount * PAGE_BYTES, flags.address()) != 0) return Residency.UNKNOWN;
             for (int page = 0; page < pageCount; page++)
                 if ((flags.get(ValueLayout.JAVA_BYTE, page) & 1) == 0) return Residency.COLD;
         }
@@ -87,7 +87,7 @@ final class PageCache {
         scratch.set(ValueLayout.JAVA_LONG, BUFFER_BYTES, target.isNative() ? target.address() : scratch.address());
         scratch.set(ValueLayout.JAVA_LONG, BUFFER_BYTES + Long.BYTES, target.byteSize());
         try {
-            long read = Libc.PREADV2.call(descriptor, scratch.address() + BUFFER_BYTES, 1, position, RWF_NOWAIT);
+            long read = LinuxCall.PREADV2.call(descriptor, scratch.address() + BUFFER_BYTES, 1, position, RWF_NOWAIT);
             if (read != target.byteSize()) return false;
             if (!target.isNative()) MemorySegment.copy(scratch, 0, target, 0, read);
             return true;
@@ -101,38 +101,39 @@ final class PageCache {
         try (var arena = Arena.ofConfined()) {
             var name = arena.allocateFrom(file.toString());
             var how = arena.allocateFrom(ValueLayout.JAVA_LONG, O_PATH | O_CLOEXEC, 0, RESOLVE_CACHED);
-            int descriptor = Libc.SYSCALL.callInt(SYS_OPENAT2, AT_FDCWD, name.address(), how.address(), how.byteSize());
-            if (descriptor >= 0) Libc.CLOSE.callInt(descriptor);
+            int descriptor =
+                    LinuxCall.SYSCALL.callInt(SYS_OPENAT2, AT_FDCWD, name.address(), how.address(), how.byteSize());
+            if (descriptor >= 0) LinuxCall.CLOSE.callInt(descriptor);
             return descriptor >= 0;
         }
     }
 
     /// Makes the kernel read only the requested pages through this descriptor.
     static void disableReadAhead(int descriptor) {
-        Libc.FADVISE.callInt(descriptor, 0, 0, POSIX_FADV_RANDOM);
+        LinuxCall.FADVISE.callInt(descriptor, 0, 0, POSIX_FADV_RANDOM);
     }
 
     /// Loads the mapped pages `[from, to)`, and waits for them since Linux 5.14. Unlike accessing them, this is
     /// harmless if they are unreadable or no longer mapped.
     static void populate(long from, long to) {
-        Libc.MADVISE.callInt(from, to - from, MADV_WILLNEED);
-        Libc.MADVISE.callInt(from, to - from, MADV_POPULATE_READ);
+        LinuxCall.MADVISE.callInt(from, to - from, MADV_WILLNEED);
+        LinuxCall.MADVISE.callInt(from, to - from, MADV_POPULATE_READ);
     }
 
     /// Removes a mapped range from the page tables, because `evict` skips pages that are in use there.
     static void detach(MemorySegment window) {
         assert window.isNative() && window.isReadOnly() && window.scope().isAlive() : "not a mapping: " + window;
-        Libc.MADVISE.callInt(window.address(), window.byteSize(), MADV_DONTNEED);
+        LinuxCall.MADVISE.callInt(window.address(), window.byteSize(), MADV_DONTNEED);
     }
 
     /// Evicts the clean pages of a range.
     static void evict(Path file, long position, long bytes) {
         try (var arena = Arena.ofConfined()) {
             int descriptor =
-                    Libc.OPEN.callInt(arena.allocateFrom(file.toString()).address(), O_RDONLY | O_CLOEXEC);
+                    LinuxCall.OPEN.callInt(arena.allocateFrom(file.toString()).address(), O_RDONLY | O_CLOEXEC);
             if (descriptor < 0) return;
-            Libc.FADVISE.callInt(descriptor, position, bytes, POSIX_FADV_DONTNEED);
-            Libc.CLOSE.callInt(descriptor);
+            LinuxCall.FADVISE.callInt(descriptor, position, bytes, POSIX_FADV_DONTNEED);
+            LinuxCall.CLOSE.callInt(descriptor);
         }
     }
 }

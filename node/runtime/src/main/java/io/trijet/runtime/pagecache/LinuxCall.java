@@ -13,7 +13,7 @@ import java.util.Set;
 ///
 /// On the supported processors, integers and pointers are all passed in 64-bit registers, so a single method handle
 /// serves every function. That matters because linking a handle takes tens of milliseconds.
-enum Libc {
+enum LinuxCall {
     CLOSE("close"),
     FADVISE("posix_fadvise"),
     GETPAGESIZE("getpagesize"),
@@ -31,7 +31,7 @@ enum Libc {
 
     private final long address;
 
-    Libc(String name) {
+    LinuxCall(String name) {
         boolean isSupported = System.getProperty("os.name").equals("Linux")
                 && Set.of("amd64", "aarch64").contains(System.getProperty("os.arch"));
         address = isSupported
