@@ -92,8 +92,9 @@ final class KeptDamage {
         whenFound.run();
         try {
             // The marker is written once, even if the read that found the damage is aborted and repeated.
-            if (!disk.exists(marker(file)))
-                CachedReads.blockingStep(() -> disk.replace(marker(file), MemorySegment.ofArray(new byte[0])));
+            CachedReads.blockingStep(() -> {
+                if (!disk.exists(marker(file))) disk.replace(marker(file), MemorySegment.ofArray(new byte[0]));
+            });
         } catch (IOException e) {
             // After a restart the scrubber finds the damage again.
             LOG.warn("recording the damage of a kept file failed file={} why={}", file.path(), e.toString());

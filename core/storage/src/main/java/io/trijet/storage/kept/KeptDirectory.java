@@ -115,6 +115,10 @@ final class KeptDirectory {
         return sequence < clearedBelow;
     }
 
+    boolean isDeleting() {
+        return !pending.isEmpty();
+    }
+
     /// Runs `task` once all earlier deletions are complete.
     void afterDeletions(Runnable task) {
         enqueue(() -> {

@@ -333,7 +333,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
 
     /// Durably removes all files. They leave the disk in the background, or at the next start.
     void clear() throws IOException {
-        if (files.isEmpty()) return;
+        if (files.isEmpty() && !directory.isDeleting()) return;
         directory.clear(() -> {
             while (!files.isEmpty()) {
                 var last = files.getLast();

@@ -63,7 +63,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     /// The timer of the next repair attempt; null if none is scheduled.
     private @Nullable Timer repairTimer;
-    /// True if damaged files may be repaired. A repair drops expired messages, so it must wait until
+    /// True if files may be repaired or deleted. Both drop expired messages, so they must wait until
     /// `deleteUnserved` has run with the topics' current retention.
     private boolean mayRepair;
 
