@@ -9,44 +9,41 @@ import io.trijet.tools.exit.Failure;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Brings a new cluster to the counts of an `AgeModel`, through its public interfaces, so that the nodes write all
-/// files themselves.
+/// Ages a cluster through its public interfaces, so that the nodes write all files themselves.
+record AgeBuilder(MeasuredNodes nodes, AgedTraffic traffic, Progress progress) {
+    private static final int SPARE_SEGMENTS = 2;
 
-record AgeBuilder(AgeModel model, MeasuredNodes nodes, AgedTraffic traffic, Progress progress) {
-    private static final int MAX_KEPT_ROUNDS = 64;
-
-    /// Fills the log with messages that have a longer retention, and lets it expire.
-    void buildKeptFiles() throws Failure, IOException, InterruptedException {
-        long end = model.keptFiles() * model.segmentBytes();
+    /// Fills the log with messages that have a longer retention, and lets it expire, until there are about `count`
+    /// kept files.
+    void buildKeptFiles(long count, int bodyBytes) throws Failure, IOException, InterruptedException {
+        var sends = traffic.keptSends(bodyBytes);
+        long end = count * nodes.segmentBytes();
         var segments = new AtomicLong();
-        try (var _ = progress.begin("segments to keep", model.keptFiles(), segments::get)) {
-            while (segments.get() < model.keptFiles()) {
-                traffic.sendKept((int) Math.min(MAX_KEPT_ROUNDS, model.keptFiles() - segments.get()));
-                segments.set(nodes.shard().end() / model.segmentBytes());
+        try (var _ = progress.begin("segments to keep", count, () -> Math.min(count, segments.get()))) {
+            while (segments.get() < count + SPARE_SEGMENTS) {
+                traffic.send(sends);
+                segments.set(nodes.shard().end() / nodes.segmentBytes());
             }
         }
-        // These messages move the log's end well beyond the part that expires.
-        traffic.warmUp();
         nodes.expireBelow(end);
         try (var _ = progress.begin(
-                "kept files",
-                model.keptFiles(),
-                () -> nodes.entryCount(nodes.all().getFirst(), "kept"))) {
+                "kept files", count, () -> nodes.entryCount(nodes.all().getFirst(), "kept"))) {
             nodes.awaitDeleted(end);
         }
     }
 
-    /// Fills the log, with a leadership transfer and a message for every queue in each term.
-    void buildLog() throws Failure, IOException, InterruptedException {
+    /// Fills the log, with a leadership transfer and a message for every kept queue in each term.
+    void buildLog(AgeModel model) throws Failure, IOException, InterruptedException {
+        var tinySends = traffic.keptSends(1);
         long start = nodes.shard().end();
         var segments = new AtomicLong();
         try (var _ = progress.begin("segments", model.segments(), segments::get)) {
             for (long term = 1; term <= model.terms(); term++) {
                 transferLeadership();
                 long wanted = model.segments() * term / model.terms();
-                traffic.sendKept(1);
+                traffic.send(tinySends);
                 traffic.sendMixed(
-                        start + wanted * model.segmentBytes() - nodes.shard().end());
+                        start + wanted * nodes.segmentBytes() - nodes.shard().end());
                 segments.set(wanted);
             }
         }

@@ -6,18 +6,18 @@ import io.trijet.protocol.text.Units;
 /// The file, queue and term counts of a node that stores `bytes`, of which `keptPercent` are kept files and the rest is
 /// log.
 ///
-/// A small file stands for a segment of 1 GiB, or for a kept file of 256 MiB. Every kept file has a message for each of
-/// four fifths of the queues, which determines the size of the small files.
-
+/// A file of `SEGMENT_BYTES` stands for a segment of 1 GiB, or for a kept file of 256 MiB. Four fifths of the queues
+/// have kept messages.
 record AgeModel(long bytes, int keptPercent, int queues) {
+    static final long SEGMENT_BYTES = 64 << 10;
+
+    /// The body of a kept message. A file holds 32, because one for each queue would take many minutes to send.
+    static final int KEPT_BODY_BYTES = 1_800;
+
     private static final long REAL_SEGMENT_BYTES = 1L << 30;
     private static final long REAL_KEPT_FILE_BYTES = 256L << 20;
     private static final int SEGMENTS_PER_TERM = 32;
     private static final int MIN_SEGMENTS = 32;
-    private static final int MIN_SEGMENT_BYTES = 64 << 10;
-
-    /// An upper bound on the size of a tiny message's record.
-    private static final int KEPT_RECORD_BYTES = 160;
 
     long segments() {
         return Math.max(MIN_SEGMENTS, (bytes - keptBytes()) / REAL_SEGMENT_BYTES);
@@ -48,14 +48,9 @@ record AgeModel(long bytes, int keptPercent, int queues) {
         return queues / AgedTraffic.QUEUES_PER_TOPIC - keptTopics();
     }
 
-    long segmentBytes() {
-        long keptRoundBytes = (long) keptTopics() * AgedTraffic.QUEUES_PER_TOPIC * KEPT_RECORD_BYTES;
-        return Math.ceilDiv(keptRoundBytes, MIN_SEGMENT_BYTES) * MIN_SEGMENT_BYTES;
-    }
-
     /// Estimates the most disk space that one replica takes while it is built, including indexes.
     long replicaBytes() {
-        return (segments() * 3 / 2 + keptFiles() * 3) * segmentBytes();
+        return (segments() * 3 / 2 + keptFiles() * 3) * SEGMENT_BYTES;
     }
 
     String name() {

@@ -22,11 +22,9 @@ import java.util.stream.Stream;
 
 final class AgedClusterRun {
     static final int NODES = 3;
-    private static final String KEPT_FILES = "kept files";
-    private static final String KEPT_HEAP = "live heap with only the kept files, MiB";
     private static final String RUNNING_HEAP = "live heap while running, MiB";
     private static final String STARTED_HEAP = "live heap after a start, MiB";
-    private static final String START = "start of all nodes until in sync, s";
+    static final String START = "start of all nodes until in sync, s";
 
     /// The time for work that follows an event, such as saving the durable mark or trimming the indexes.
     private static final Duration AFTERMATH = Duration.ofSeconds(2);
@@ -50,7 +48,7 @@ final class AgedClusterRun {
     static void run(AgedBench bench, AgeModel model) throws Failure, IOException, InterruptedException {
         var shape = new ClusterShape(ClusterMode.RAFT, NODES, 1, ClusterPlan.Flush.SYNC);
         bench.report().column(model.name()).announce("building a cluster of " + shape.describe() + " ...");
-        try (var nodes = MeasuredNodes.start(shape, bench.disk().directory(), model.segmentBytes())) {
+        try (var nodes = MeasuredNodes.start(shape, bench.disk().directory(), AgeModel.SEGMENT_BYTES)) {
             var run = new AgedClusterRun(bench, model, nodes);
             nodes.keepLogsOnFailure(run::build);
             nodes.keepLogsOnFailure(run::measure);
@@ -58,10 +56,9 @@ final class AgedClusterRun {
     }
 
     /// Reports how heap and start time grow from one age to another.
-    static void compare(AgedBench bench, AgeModel young, AgeModel old) {
-        var report = bench.report();
+    static void compare(AgedReport report, List<Duration> latencies, AgeModel young, AgeModel old) {
         var subject = old.name() + " / " + young.name();
-        for (var latency : Stream.concat(Stream.of(Duration.ZERO), bench.latencies().stream())
+        for (var latency : Stream.concat(Stream.of(Duration.ZERO), latencies.stream())
                 .distinct()
                 .toList()) {
             for (var what : List.of(RUNNING_HEAP, STARTED_HEAP, START)) {
@@ -72,39 +69,22 @@ final class AgedClusterRun {
                             .add(what.replaceFirst(", .*", ", ratio"), after.get() / before.get());
             }
         }
-        var before = report.column(young.name());
-        var after = report.column(old.name());
-        if (before.find(KEPT_HEAP).isEmpty()) return;
-        double files =
-                after.find(KEPT_FILES).orElseThrow() - before.find(KEPT_FILES).orElseThrow();
-        double heap =
-                after.find(KEPT_HEAP).orElseThrow() - before.find(KEPT_HEAP).orElseThrow();
-        if (files > 0)
-            report.column(subject).add("heap per TiB of kept files, MiB", heap / AgeModel.tebibytesOf(files));
     }
 
     private void build() throws Failure, IOException, InterruptedException {
         long began = System.nanoTime();
-        var builder = new AgeBuilder(model, nodes, traffic, bench.progress());
+        var builder = new AgeBuilder(nodes, traffic, bench.progress());
         traffic.createTopics(model.keptTopics(), model.bulkTopics());
-        if (model.keptFiles() > 0) builder.buildKeptFiles();
-        if (bench.parts().contains(AgedPart.START)) measureKeptHeap();
-        builder.buildLog();
+        if (model.keptFiles() > 0) builder.buildKeptFiles(model.keptFiles(), AgeModel.KEPT_BODY_BYTES);
+        builder.buildLog(model);
         var leader = nodes.leader();
         general.add("time to build, s", (System.nanoTime() - began) / 1e9);
         general.add("segments", nodes.entryCount(leader, "log"));
-        general.add(KEPT_FILES, nodes.entryCount(leader, "kept"));
+        general.add("kept files", nodes.entryCount(leader, "kept"));
         general.add("queue index files", nodes.entryCount(leader, "queues"));
         general.add("queues", traffic.queueCount());
         general.add("terms", (double) nodes.term());
         general.add("data per node, MiB", LiveFiles.bytesBelow(leader.data()) / AgedReport.MIB);
-    }
-
-    private void measureKeptHeap() throws Failure, IOException, InterruptedException {
-        var follower = nodes.follower();
-        cluster.process(follower).stop(MeasuredNodes.TIMEOUT);
-        cluster.bringBack();
-        general.add(KEPT_HEAP, nodes.liveHeapMebibytes(follower));
     }
 
     /// Runs the selected parts. Those that need warm JVMs come first, and the rebuild, which destroys a replica,
@@ -124,7 +104,7 @@ final class AgedClusterRun {
     private void measureDeletion(Duration latency) throws Failure, IOException, InterruptedException {
         general.announce("waiting for retention ...");
         nodes.evict();
-        long position = nodes.shard().start() + model.segmentBytes();
+        long position = nodes.shard().start() + AgeModel.SEGMENT_BYTES;
         bench.measure(
                 model.name(),
                 latency,
@@ -133,7 +113,8 @@ final class AgedClusterRun {
                     nodes.awaitDeleted(position);
                     Thread.sleep(AFTERMATH);
                     column.add(
-                            "segments deleted", 1 + (double) (nodes.shard().start() - position) / model.segmentBytes());
+                            "segments deleted",
+                            1 + (double) (nodes.shard().start() - position) / AgeModel.SEGMENT_BYTES);
                 }));
     }
 
@@ -170,7 +151,7 @@ final class AgedClusterRun {
         long last = nodes.shard(node).persistedEnd() - 1;
         Thread.sleep(AFTERMATH);
         cluster.process(node).kill();
-        flipBit(nodes.segmentAt(node, last), last % model.segmentBytes() / 2);
+        flipBit(nodes.segmentAt(node, last), last % AgeModel.SEGMENT_BYTES / 2);
         general.add("read by a start after a flipped bit, MiB", mebibytesReadByStart(node));
     }
 

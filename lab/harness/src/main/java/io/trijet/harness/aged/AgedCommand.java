@@ -73,6 +73,12 @@ public final class AgedCommand implements Callable<Integer> {
     private int queues = 1_000;
 
     @Option(
+            names = "--kept-files",
+            paramLabel = "N",
+            description = "number of files for the part kept (default: ${DEFAULT-VALUE})")
+    private int keptFiles = 512;
+
+    @Option(
             names = "--latencies",
             paramLabel = "TIME",
             split = ",",
@@ -99,7 +105,8 @@ public final class AgedCommand implements Callable<Integer> {
                 "start: start time and live heap",
                 "damage: bytes read by a start after a flipped bit",
                 "single: the backlog on one new node, and on --peer",
-                "copy: the speed of keeping a sparse topic"
+                "copy: the speed of keeping a sparse topic",
+                "kept: heap per TiB of kept files with 800 queues"
             })
     private List<AgedPart> parts = List.of(AgedPart.values());
 
@@ -150,8 +157,11 @@ public final class AgedCommand implements Callable<Integer> {
             throws Failure, IOException, InterruptedException {
         var speeds = measureDisk(bench);
         for (var model : models) AgedClusterRun.run(bench, model);
-        if (models.size() > 1) AgedClusterRun.compare(bench, models.getFirst(), models.getLast());
-        if (!parts.stream().allMatch(AgedPart::needsAge)) new SingleBrokerRun(bench).measureTrijet(speeds);
+        if (models.size() > 1)
+            AgedClusterRun.compare(bench.report(), bench.latencies(), models.getFirst(), models.getLast());
+        if (parts.contains(AgedPart.KEPT)) new KeptHeapRun(bench, keptFiles).measure();
+        if (parts.contains(AgedPart.SINGLE) || parts.contains(AgedPart.COPY))
+            new SingleBrokerRun(bench).measureTrijet(speeds);
         if (jars.isPresent()) new SingleBrokerRun(bench).measureRocketMq(jars.get());
     }
 
@@ -175,6 +185,7 @@ public final class AgedCommand implements Callable<Integer> {
     /// Returns the ages to build, the youngest first.
     private List<AgeModel> models() throws Failure {
         if (keptPercent < 0 || keptPercent > 100) throw usage("--kept-percent must be 0 to 100, was " + keptPercent);
+        if (keptFiles < 8 || keptFiles > 100_000) throw usage("--kept-files must be 8 to 100000, was " + keptFiles);
         if (queues < 16 || queues > 20_000) throw usage("--queues must be 16 to 20000, was " + queues);
         var models = new TreeMap<Long, AgeModel>();
         for (var size : sizes) {
@@ -220,7 +231,10 @@ public final class AgedCommand implements Callable<Integer> {
 
     private long neededBytes(List<AgeModel> models) {
         long replicas = models.stream().mapToLong(AgeModel::replicaBytes).sum();
-        return AgedClusterRun.NODES * replicas + SingleBrokerRun.logBytes(latencies.size()) + SPARE_BYTES;
+        return AgedClusterRun.NODES * replicas
+                + SingleBrokerRun.logBytes(latencies.size())
+                + KeptHeapRun.diskBytes(keptFiles)
+                + SPARE_BYTES;
     }
 
     private BenchDisk openDisk(long bytes, long bytesPerSecond) throws Failure, IOException {

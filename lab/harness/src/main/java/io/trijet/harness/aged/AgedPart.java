@@ -13,11 +13,12 @@ enum AgedPart {
     DAMAGE,
     REBUILD,
     SINGLE,
-    COPY;
+    COPY,
+    KEPT;
 
     /// Returns whether this is measured on an aged cluster, rather than on one broker.
     boolean needsAge() {
-        return this != SINGLE && this != COPY;
+        return this != SINGLE && this != COPY && this != KEPT;
     }
 
     @Override

@@ -39,15 +39,18 @@ final class AgedTraffic {
     /// The topic of the measured producer.
     static final String LIVE = "live";
 
-    /// The topic that is consumed or copied. Its messages are about 5 % of the log.
+    /// The topic that is consumed or copied. Its messages are about 8 % of the log.
     static final String SPARSE = "sparse";
 
     /// The approximate size in the log of a sparse message and the batch that follows it.
-    static final int PAIR_BYTES = 24 << 10;
+    private static final int PAIR_BYTES = 16 << 10;
+
+    /// An upper bound on what Trijet adds to a body in the log.
+    static final int RECORD_OVERHEAD_BYTES = 240;
 
     private static final int SPARSE_BYTES = 1024;
-    private static final int BULK_BYTES = 600;
-    private static final int BULK_BATCH = 32;
+    private static final int BULK_BYTES = 700;
+    private static final int BULK_BATCH = 16;
     private static final int WARM_UP_SENDS = 10_000;
     private static final int MAX_IN_FLIGHT = 400;
     private static final int WRITE_BYTES = 1 << 16;
@@ -56,7 +59,7 @@ final class AgedTraffic {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final MeasuredBroker broker;
-    private final List<byte[]> keptSends = new ArrayList<>();
+    private final List<String> keptTopics = new ArrayList<>();
     private final List<byte[]> bulkSends = new ArrayList<>();
     private final List<byte[]> sparseSends = new ArrayList<>();
     private int pairCount;
@@ -65,15 +68,15 @@ final class AgedTraffic {
         this.broker = broker;
     }
 
-    void createTopics(int keptTopics, int bulkTopics) throws Failure, IOException, InterruptedException {
+    void createTopics(int keptCount, int bulkCount) throws Failure, IOException, InterruptedException {
         create(LIVE, "");
         create(SPARSE, "");
         sparseSends.addAll(sends(SPARSE, 1, SPARSE_BYTES));
-        for (int i = 0; i < keptTopics; i++) {
+        for (int i = 0; i < keptCount; i++) {
             create("k" + i, KEPT_A_YEAR);
-            keptSends.addAll(sends("k" + i, 1, 1));
+            keptTopics.add("k" + i);
         }
-        for (int i = 0; i < bulkTopics; i++) {
+        for (int i = 0; i < bulkCount; i++) {
             create("b" + i, "");
             bulkSends.addAll(sends("b" + i, BULK_BATCH, BULK_BYTES));
         }
@@ -97,9 +100,11 @@ final class AgedTraffic {
         send(List.of(encode(RequestCode.UPDATE_AND_CREATE_TOPIC, fields.build(), Response.NO_BODY)));
     }
 
-    /// Sends `count` tiny messages to each queue that has a longer retention.
-    void sendKept(int count) throws Failure, IOException, InterruptedException {
-        send(repeat(keptSends, count));
+    /// Encodes a send for each queue that has a longer retention.
+    List<byte[]> keptSends(int bodyBytes) {
+        return keptTopics.stream()
+                .flatMap(topic -> sends(topic, 1, bodyBytes).stream())
+                .toList();
     }
 
     /// Appends about `bytes` of sparse and bulk messages to the log.
@@ -119,7 +124,7 @@ final class AgedTraffic {
 
     /// Returns the number of queues, including those of the live and sparse topics.
     int queueCount() {
-        return keptSends.size() + bulkSends.size() + 2 * QUEUES_PER_TOPIC;
+        return bulkSends.size() + (keptTopics.size() + 2) * QUEUES_PER_TOPIC;
     }
 
     /// Returns the number of messages sent to the sparse topic.
@@ -133,7 +138,7 @@ final class AgedTraffic {
                 .toList();
     }
 
-    /// Encodes a send for each queue of a topic. The messages have no properties, which keeps the files small.
+    /// Encodes a send for each queue of a topic.
     private List<byte[]> sends(String topic, int batch, int bodyBytes) {
         var one = MemorySegment.ofArray(new byte[bodyBytes]).fill((byte) 'x');
         var part = new BatchBody.Part(0, one, MessageProperties.ofEncoded(""));
@@ -168,7 +173,7 @@ final class AgedTraffic {
     }
 
     /// Executes each request at least once.
-    private void send(List<byte[]> requests) throws Failure, IOException, InterruptedException {
+    void send(List<byte[]> requests) throws Failure, IOException, InterruptedException {
         var leader = broker.addresses().getFirst();
         var rest = new ArrayList<>(requests);
         Polling.retry(TIMEOUT, PAUSE, () -> drain(leader, rest));

@@ -35,12 +35,12 @@ record MeasuredNodes(TemporaryCluster cluster, long segmentBytes) implements Mea
     static MeasuredNodes start(ClusterShape shape, Path parent, long segmentBytes)
             throws Failure, InterruptedException {
         // The scrubber is off, because it would soon bring so small a log back into the cache.
-        // Preparing TLS would add a constant to the start time.
+        // Preparing TLS for gRPC would add a constant to the start time.
         var settings = Map.of(
                 "segment-size",
                 Long.toString(segmentBytes),
-                "tls",
-                "disabled",
+                "grpc-listen",
+                "none",
                 "max-message",
                 "24KiB",
                 "scrub-bytes-per-second",

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 record SingleBrokerRun(AgedBench bench) {
     private static final String TRIJET = "one Trijet node";
     private static final String ROCKETMQ = "one RocketMQ broker";
-    private static final ClusterShape SHAPE = ClusterShape.of(ClusterMode.SINGLE, ClusterPlan.Flush.ASYNC);
+    static final ClusterShape SHAPE = ClusterShape.of(ClusterMode.SINGLE, ClusterPlan.Flush.ASYNC);
     private static final long SEGMENT_BYTES = 256L << 20;
     private static final long STEP_BYTES = 2L << 20;
     private static final int BULK_TOPICS = 1;
@@ -29,7 +29,7 @@ record SingleBrokerRun(AgedBench bench) {
 
     /// Returns the size of the log: a segment to copy for each latency, and part of another.
     static long logBytes(int latencyCount) {
-        return latencyCount * SEGMENT_BYTES + SEGMENT_BYTES / 4 * latencyCount;
+        return latencyCount * SEGMENT_BYTES + SEGMENT_BYTES / 8 * latencyCount;
     }
 
     void measureTrijet(Map<Duration, DiskSpeed> speeds) throws Failure, IOException, InterruptedException {

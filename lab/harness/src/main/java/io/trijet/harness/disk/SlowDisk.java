@@ -20,6 +20,7 @@ import java.util.List;
 /// `Prerequisite.SLOW_DISK`.
 
 public final class SlowDisk implements BenchDisk {
+    private static final String EXITED = "the slow disk's server has exited";
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(100);
@@ -48,14 +49,17 @@ public final class SlowDisk implements BenchDisk {
 
     @Override
     public synchronized void setLatency(Duration latency) throws IOException {
-        if (server.isAlive())
+        try {
             server.outputWriter().append(latency.toNanos() + "\n").flush();
+        } catch (IOException e) {
+            throw new IOException(EXITED, e);
+        }
         var _ = readLine();
     }
 
     private String readLine() throws IOException {
         var line = server.inputReader().readLine();
-        if (line == null) throw new IOException("the slow disk's server has exited");
+        if (line == null) throw new IOException(EXITED);
         return line;
     }
 
@@ -92,7 +96,11 @@ public final class SlowDisk implements BenchDisk {
     @Override
     public void close() throws IOException {
         cleanUp.close();
-        server.getOutputStream().close();
+        try {
+            server.getOutputStream().close();
+        } catch (IOException e) {
+            // The server has exited with unread input, and has left the disk mounted.
+        }
         try {
             if (!server.waitFor(STOP_TIMEOUT)) server.destroyForcibly();
             remove(directory);

@@ -29,7 +29,7 @@ final class ManualTest {
             Map.entry("docs/clients.md", 1_600),
             Map.entry("docs/compatibility.md", 1_500),
             Map.entry("docs/configuration.md", 3_300),
-            Map.entry("docs/deploy.md", 1_900),
+            Map.entry("docs/deploy.md", 2_100),
             Map.entry("docs/guarantees.md", 1_200),
             Map.entry("docs/http-api.md", 2_700),
             Map.entry("docs/limits.md", 3_200),
