@@ -74,8 +74,9 @@ final class DropTally {
     }
 
     void topicDeleted(String topic) {
+        var backlog = new TopicBacklog(topic, queues, writer);
         for (var group : ConsumedTopics.groupsOf(state, topic)) {
-            offsetsDeleted(group, topic);
+            offsetsDeleted(group, topic, backlog);
             deliveriesDeleted(group, QueueKey.ofTopic(state.deliveriesOf(group), topic));
         }
     }
@@ -86,22 +87,14 @@ final class DropTally {
         deliveriesDeleted(group, state.deliveriesOf(group));
         if (!cleanOffsets || state.offsetsOf(group).isEmpty()) return;
         for (var topic : ConsumedTopics.of(state, group))
-            if (!topic.equals(Names.deadLetterTopic(group))) offsetsDeleted(group, topic);
+            if (!topic.equals(Names.deadLetterTopic(group)))
+                offsetsDeleted(group, topic, new TopicBacklog(topic, queues, writer));
     }
 
-    private void offsetsDeleted(String group, String topic) {
-        var offsets = state.offsetsOf(group);
-        var behind = new ArrayList<QueueKey>();
-        for (var queue : QueueKey.ofTopic(queues.ranges(), topic).keySet())
-            if (!offsets.containsKey(queue)) behind.add(queue);
-        // The last messages of a queue may not be indexed yet.
-        for (var offset : QueueKey.ofTopic(offsets, topic).entrySet())
-            if (offset.getValue() < writer.nextOffset(offset.getKey())) behind.add(offset.getKey());
-        for (var queue : behind) {
-            var account = account(group, queue);
-            expired(group, queue, account, Long.MAX_VALUE);
-            add(Drop.of(group, topic, DropReason.DELETION, account.unread()));
-        }
+    private void offsetsDeleted(String group, String topic, TopicBacklog backlog) {
+        var unread = backlog.of(state, group);
+        add(Drop.of(group, topic, ConsumedTopics.reasonOfExpiry(group, topic), unread.expired()));
+        add(Drop.of(group, topic, DropReason.DELETION, unread.stored()));
     }
 
     private void deliveriesDeleted(String group, Map<QueueKey, QueueDeliveries> deliveries) {

@@ -52,6 +52,10 @@ public final class DropTable {
         return watermark == null ? OptionalLong.empty() : OptionalLong.of(watermark);
     }
 
+    public SortedMap<QueueKey, Long> watermarksOf(String group) {
+        return watermarks.of(group);
+    }
+
     NestedMap<QueueKey, Long> watermarks() {
         return watermarks;
     }

@@ -64,13 +64,10 @@ public record SizedMap<K extends Comparable<? super K>, V>(PersistentMap<K, V> m
         var gone = map.subMap(first, end);
         if (gone.isEmpty()) return this;
         var left = map.withoutRange(first, end);
-        // Objects that the keys share are counted only for the first key.
-        var others = left;
-        long freed = 0;
-        for (var each : gone.entrySet()) {
-            freed += sizer.keys.bytes(each.getKey(), others) + sizer.values.applyAsLong(each.getValue());
-            others = gone;
-        }
+        // The keys of one topic have the same size. Objects that they share are counted only for the first.
+        long freed =
+                sizer.keys.bytes(gone.firstKey(), left) + (gone.size() - 1) * sizer.keys.bytes(gone.firstKey(), gone);
+        for (var value : gone.values()) freed += sizer.values.applyAsLong(value);
         return new SizedMap<>(left, bytes - freed, sizer);
     }
 }

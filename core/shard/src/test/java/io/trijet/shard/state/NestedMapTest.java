@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class NestedMapTest {
     private static final NestedMap<Integer, Integer> EMPTY =
-            NestedMap.empty(new SizedMap.Sizer<Integer, Integer>((key, _) -> key, value -> value));
+            NestedMap.empty(new SizedMap.Sizer<Integer, Integer>((_, _) -> 7, value -> value));
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
