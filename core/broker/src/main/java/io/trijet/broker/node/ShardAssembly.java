@@ -26,6 +26,7 @@ import io.trijet.shard.log.DelayedSpace;
 import io.trijet.shard.log.DeletionCount;
 import io.trijet.shard.log.Housekeeping;
 import io.trijet.shard.log.Indexer;
+import io.trijet.shard.log.LoggedMessages;
 import io.trijet.shard.log.ReclaimableLog;
 import io.trijet.shard.log.ShardIndexes;
 import io.trijet.shard.log.StoreTimes;
@@ -56,6 +57,7 @@ import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.index.Checkpoints.Checkpoint;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.index.QueueRunRepair;
 import io.trijet.storage.kept.KeptArchive;
 import io.trijet.storage.kept.KeptExchange;
 import io.trijet.storage.kept.KeptMessages;
@@ -96,6 +98,7 @@ final class ShardAssembly {
                 settings.storage(),
                 config.mode() == ReplicationMode.SINGLE ? DamagePolicy.REFUSE : DamagePolicy.REPAIR);
         log.shareScrubPace(node.scrubPace());
+        new QueueRunRepair(files, new LoggedMessages(log, context.tuning())).run();
         var arrivals = new MessageArrivals();
         var indexes = ShardIndexes.open(
                 files, settings.index(), node.indexMemory(), this::transactions, arrivals, ShardAssembly::stop);

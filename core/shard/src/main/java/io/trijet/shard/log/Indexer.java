@@ -24,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -247,11 +248,21 @@ public final class Indexer {
             case TOPIC_START ->
                 targets.indexes.prepareTopicStarts(
                         LoggedStarts.decode(record.payload()), record.position(), this::stepOrFail);
-            case MESSAGES, STATE, TERM_OPENING, PADDING, VOTERS, CONFIGURATION -> true;
+            case STATE -> prepareTopicDeletions(record);
+            case MESSAGES, TERM_OPENING, PADDING, VOTERS, CONFIGURATION -> true;
         };
         if (isPrepared) index(record);
         else stepPosted = true;
         return isPrepared;
+    }
+
+    /// Prepares a state change. Deleting a topic moves its start to the record.
+    private boolean prepareTopicDeletions(RecordReader record) throws IOException {
+        var topics = StateChangeCodec.deletedTopics(record.payload());
+        if (topics.isEmpty()) return true;
+        var starts = new TreeMap<String, Long>();
+        for (var topic : topics) starts.put(topic, record.position());
+        return targets.indexes.prepareTopicStarts(starts, record.position(), this::stepOrFail);
     }
 
     private void index(RecordReader record) throws IOException {

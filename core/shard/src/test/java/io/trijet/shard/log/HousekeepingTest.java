@@ -54,6 +54,19 @@ final class HousekeepingTest {
     }
 
     @Test
+    void hundreds_of_cold_segments_expire_at_once_without_blocking_the_lane() {
+        shard.send("logs", 200 * ShardFixture.MESSAGES_PER_SEGMENT);
+        shard.startHousekeeping();
+        shard.runSeconds(3);
+        var cache = coolIndexedLog();
+
+        assertThat(startAfter(BEYOND_RETENTION)).isEqualTo(202 * SEGMENT);
+
+        assertThat(shard.minOffset("logs")).isEqualTo(606);
+        assertThat(cache.loadCount()).isPositive();
+    }
+
+    @Test
     void a_deletion_is_cancelled_by_a_truncation_while_its_index_entries_are_loaded() {
         shard.startHousekeeping();
         shard.runSeconds(3);

@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 /// Queues of deleted topics are dropped, see `DeletedQueues`.
 public final class ConsumeQueues extends RunIndex {
     private static final Logger LOG = LoggerFactory.getLogger(ConsumeQueues.class);
-    private static final String DIRECTORY = "queues";
-    private static final int MAGIC = 0x54524A51;
+    static final String DIRECTORY = "queues";
+    static final int MAGIC = 0x54524A51;
 
     private final EntryCache cache = new EntryCache(() -> memory.allowanceBytes() / 8, tuning);
     private final RowBlocks blocks = new RowBlocks(EntryBuffer.WORDS, tuning);
@@ -45,6 +45,8 @@ public final class ConsumeQueues extends RunIndex {
     private final DeletedQueues deleted = new DeletedQueues(queues, ranges);
     private final TopicStarts starts = new TopicStarts(queues, ranges);
     private final OlderOffsets older = new OlderOffsets(deleted, starts, ranges);
+
+    private final QueueDamage damage;
 
     private @Nullable PendingQueues nextContent;
     private TablePages mergedPages = new TablePages();
@@ -64,7 +66,11 @@ public final class ConsumeQueues extends RunIndex {
             Consumer<IOException> failed)
             throws IOException {
         super(context, files, config, memory, EntryLayout.BYTES, failed);
+        damage = new QueueDamage(this, queues, runs);
         runs.load(context.clock());
+    }
+
+    private void hideUnserved() throws IOException {
         ranges.restart(queues.values());
         for (var deletion : deleted.deletions().entrySet()) hide(deletion.getKey(), deletion.getValue());
         for (var start : starts.all().entrySet()) hide(start.getKey(), start.getValue());
@@ -77,7 +83,13 @@ public final class ConsumeQueues extends RunIndex {
             StorageContext context, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
         var files = RunFiles.open(context, DIRECTORY, MAGIC, QueueTable::dataBytes, failed);
-        return new ConsumeQueues(context, files, config, memory, failed);
+        var index = new ConsumeQueues(context, files, config, memory, failed);
+        if (index.damage.dropUnrepaired()) {
+            index.close();
+            return open(context, config, memory, failed);
+        }
+        index.hideUnserved();
+        return index;
     }
 
     @Override
@@ -224,7 +236,8 @@ public final class ConsumeQueues extends RunIndex {
             for (var queue : deleted.queuesOf(topic)) hiddenBelow.put(queue, below);
         });
         preparedAt = at;
-        return runs.forRecord.prepare(this, hiddenBelow.keySet(), queue -> hiddenBelow.getOrDefault(queue, 0L), retry);
+        return runs.forRecord.prepare(this, hiddenBelow.keySet(), queue -> hiddenBelow.getOrDefault(queue, 0L), retry)
+                && older.prepare(this, newStarts, retry);
     }
 
     /// Prepares `logBegins` for the record at `at`, in the manner of `prepareDeletion`.
@@ -447,25 +460,12 @@ public final class ConsumeQueues extends RunIndex {
         runs.dropClosed();
     }
 
-    /// Marks the damaged index file and all later ones to be rebuilt at the next startup. Preserves each queue's
-    /// end offset as of the start of that file, because offsets must never be reused.
-    IOException discard(DamagedRunException damage) throws IOException {
+    /// Leaves a damaged index file to the next startup, and returns the exception that stops the node.
+    IOException discard(DamagedRunException found) throws IOException {
+        LOG.error("{}", found.getMessage());
         // The node stops after this, so it may wait for the disk.
-        return CachedReads.blocking(() -> discardNow(damage));
-    }
-
-    private IOException discardNow(DamagedRunException damage) throws IOException {
-        LOG.error("{}", damage.getMessage());
-        merger.abort();
-        var lines = new ArrayList<QueueTable.Line>();
-        try {
-            for (var queue : queues.values())
-                lines.add(new QueueTable.Line(queue.key(), queue.offsetBefore(damage.run(), runs), 0, 0, 0));
-        } catch (DamagedRunException earlier) {
-            return discard(earlier);
-        }
-        files.discard(damage.run(), QueueTable.write(lines));
-        return damage;
+        CachedReads.blockingStep(() -> damage.found(found));
+        return found;
     }
 
     @Override

@@ -8,10 +8,21 @@ final class DamagedRunException extends IOException {
     private static final long serialVersionUID = 1;
 
     private final transient RunFile run;
+    private final boolean isRepairable;
 
     DamagedRunException(RunFile run, String message) {
+        this(run, message, false);
+    }
+
+    DamagedRunException(RunFile run, String message, boolean isRepairable) {
         super(message);
         this.run = run;
+        this.isRepairable = isRepairable;
+    }
+
+    /// Returns true if the damage is in consume queue entries, which `QueueRunRepair` can rewrite.
+    boolean isRepairable() {
+        return isRepairable;
     }
 
     RunFile run() {

@@ -1,8 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.ReadPriority;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /// Extends the queues of topics with a longer retention than the log, so that they begin with their kept messages.
 ///
@@ -12,6 +18,8 @@ final class OlderOffsets {
     private final TopicStarts starts;
     private final QueueRanges ranges;
     private OlderMessages messages = OlderMessages.NONE;
+    /// The topic starts for which `prepare` has begun to read.
+    private Map<String, Long> prepared = Map.of();
 
     OlderOffsets(DeletedQueues queues, TopicStarts starts, QueueRanges ranges) {
         this.queues = queues;
@@ -39,6 +47,30 @@ final class OlderOffsets {
             if (queue.olderFrom() == first) continue;
             queue.olderFrom(first);
             ranges.changed(queue);
+        }
+    }
+
+    /// Returns true if `refresh` would need no cold read after the topics have moved to these starts. Otherwise
+    /// reads the first offsets in steps, which `OlderMessages` remembers, and then runs `retry`.
+    boolean prepare(RunIndex index, Map<String, Long> newStarts, Runnable retry) throws IOException {
+        if (messages.isEmpty()) return true;
+        var reads = new ArrayList<Runnable>();
+        newStarts.forEach((topic, start) -> {
+            if (start == TopicStarts.OF_THE_LOG) return;
+            for (var queue : queues.queuesOf(topic)) reads.add(() -> messages.firstOffset(queue.key(), start));
+        });
+        if (newStarts.equals(prepared) && areCached(reads)) return true;
+        prepared = newStarts;
+        return new ReadSteps<>(index, reads, ReadPriority.CLIENT, batch -> NestedReads.each(batch, Runnable::run))
+                .run(retry);
+    }
+
+    private static boolean areCached(List<Runnable> reads) {
+        try {
+            CachedReads.attemptStep(() -> reads.forEach(Runnable::run));
+            return true;
+        } catch (ColdReadException _) {
+            return false;
         }
     }
 

@@ -429,7 +429,9 @@ public final class TimerIndex extends RunIndex {
             if (run.file().equals(damage.run())) break;
             before = run.summary();
         }
-        files.discard(damage.run(), TimerRun.table(0, before));
+        var table = TimerRun.table(0, before);
+        // The node stops after this, so it may wait for the disk.
+        CachedReads.blockingStep(() -> files.discard(damage.run(), table));
         return damage;
     }
 }

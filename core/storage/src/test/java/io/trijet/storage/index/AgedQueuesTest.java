@@ -14,6 +14,7 @@ import io.trijet.world.SimulatedNode;
 import io.trijet.world.SimulatedPageCache;
 import io.trijet.world.World;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -160,6 +161,48 @@ final class AgedQueuesTest {
 
         assertThat(queues.logStart()).isEqualTo(200_000);
         assertThat(cache.blockingCount()).isZero();
+    }
+
+    @Test
+    void a_prepared_topic_start_waits_for_no_read_of_kept_messages() throws IOException {
+        var queues = open(1000);
+        for (int i = 0; i < queueCount; i++) queues.append(key(i), 50, ConsumeQueuesTest.entry(1000 + i));
+        node.disk().replace("kept", MemorySegment.ofArray(new byte[7]));
+        queues.setOlderMessages(new OlderInFile());
+        evict();
+
+        prepareThen(
+                retry -> queues.prepareTopicStarts(Map.of("orders", 5L), 200_000, retry),
+                () -> queues.topicBegins("orders", 5, 200_000));
+        world.runFor(SECOND);
+
+        assertBeginsAt(queues, 7 * queueCount);
+    }
+
+    /// Kept messages whose first offset is the size of a file, which is read once for each queue.
+    private final class OlderInFile implements OlderMessages {
+        private final Map<QueueKey, Long> known = new HashMap<>();
+
+        @Override
+        public boolean isEmpty() {
+            return false;
+        }
+
+        @Override
+        public long firstOffset(QueueKey queue, long start) {
+            try {
+                if (!known.containsKey(queue))
+                    known.put(queue, node.disk().read("kept").byteSize());
+            } catch (IOException e) {
+                failed(e);
+            }
+            return known.getOrDefault(queue, NOTHING);
+        }
+
+        @Override
+        public List<QueueEntry> get(QueueKey queue, long queueOffset, int maxCount) {
+            return List.of();
+        }
     }
 
     @Test

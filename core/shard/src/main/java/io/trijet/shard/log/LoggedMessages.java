@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.log;
+
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
+import io.trijet.protocol.message.MessageCursor;
+import io.trijet.storage.Log;
+import io.trijet.storage.index.QueueEntry;
+import io.trijet.storage.index.QueueRunRepair;
+import io.trijet.storage.record.RecordKind;
+import io.trijet.storage.record.RecordReader;
+import java.io.IOException;
+import java.util.function.BiConsumer;
+
+/// Reads the consume queue entries of messages from the log, for the repair of an index file at startup.
+public record LoggedMessages(Log log, Tuning tuning) implements QueueRunRepair.Messages {
+    private static final Tunable PIECE_BYTES = new Tunable("LoggedMessages.PIECE_BYTES", 1 << 20, 64);
+
+    @Override
+    public long startPosition() {
+        return log.startPosition();
+    }
+
+    @Override
+    public long read(long position, BiConsumer<QueueRunRepair.Place, QueueEntry> visitor) throws IOException {
+        if (position >= log.writtenEnd()) throw new IOException("the log has no record at " + position);
+        var queueKeys = new QueueKeys(tuning);
+        try (var view = log.view(position, tuning.get(PIECE_BYTES))) {
+            var records = RecordReader.verifying(view.bytes(), position);
+            while (records.next()) {
+                if (records.kind() != RecordKind.MESSAGES) continue;
+                for (var message = new MessageCursor(records.payload()); message.next(); )
+                    visitor.accept(
+                            new QueueRunRepair.Place(queueKeys.of(message), message.queueOffset()),
+                            entry(records, message));
+            }
+            return records.end();
+        }
+    }
+
+    private static QueueEntry entry(RecordReader record, MessageCursor message) {
+        return new QueueEntry(record.position(), record.payloadPosition() + message.at(), message.storedBytes(), (int)
+                message.properties().tagHash());
+    }
+}
