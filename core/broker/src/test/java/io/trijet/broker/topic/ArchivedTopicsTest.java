@@ -125,6 +125,30 @@ final class ArchivedTopicsTest {
     }
 
     @Test
+    void consumers_load_cold_kept_files_and_archive_blocks_off_the_lane() {
+        archive(3);
+        var leader = world.leader();
+        assertThat(read(leader)).isEqualTo(audit);
+        var cache = leader.machine().disk().pageCache();
+        cache.coldReadTakes(ConsumerWorld.MILLI);
+        cache.evictAll();
+        assertThat(read(leader)).isEqualTo(audit);
+        cache.evictAll();
+        var pop = Fields.builder()
+                .add("consumerGroup", "poppers")
+                .add("topic", "audit")
+                .add("queueId", -1)
+                .add("maxMsgNums", 1)
+                .add("invisibleTime", 60_000)
+                .add("pollTime", 5000)
+                .build();
+        for (var body : audit)
+            assertThat(ConsumerWorld.bodies(world.ask(leader, line, RequestCode.POP_MESSAGE, pop)))
+                    .containsExactly(body);
+        assertThat(cache.loadCount()).isPositive();
+    }
+
+    @Test
     @Tag("long")
     void consumers_read_on_from_the_archive_whoever_leads_and_new_replicas_do_too() {
         archive(5);
