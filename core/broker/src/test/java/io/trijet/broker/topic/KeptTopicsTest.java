@@ -211,8 +211,14 @@ final class KeptTopicsTest {
                 .isPositive();
         world.world.runFor(5 * SECOND);
         assertThat(node.machine().meter().count(ReplicationMetric.KEPT_FILES_TAKEN))
-                .as("the leader has these messages in two files")
-                .isEqualTo(2);
+                .as("the files in which the leader has these messages")
+                .isEqualTo(world.leader()
+                        .machine()
+                        .disk()
+                        .directory("group-0")
+                        .directory("kept")
+                        .names()
+                        .size());
         assertAllIsRead();
     }
 
