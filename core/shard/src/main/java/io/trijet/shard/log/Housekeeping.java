@@ -336,7 +336,7 @@ public final class Housekeeping {
     }
 
     private boolean isDeleting() {
-        return Math.max(loggedStart, wantedStart) > sources.log.startPosition();
+        return Math.max(loggedStart, wantedStart) > sources.log.startPosition() || sources.log.isDeleting();
     }
 
     /// Returns whether disk pressure requires an early deletion. Returns false until the previous deletion has

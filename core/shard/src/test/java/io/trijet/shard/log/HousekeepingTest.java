@@ -216,6 +216,20 @@ final class HousekeepingTest {
     }
 
     @Test
+    void a_tight_disk_costs_no_second_segment_while_the_first_is_being_unlinked() {
+        var disk = shard.node.disk();
+        disk.pageCache().coldReadTakes(Duration.ofMinutes(1).toNanos());
+        shard.housekeeping.estimateReclaimable(_ -> disk.totalBytes() / 2);
+        disk.limitFreeSpace(disk.totalBytes() / 10);
+        shard.startHousekeeping();
+
+        shard.runSeconds(20);
+
+        assertThat(shard.log.startPosition()).isEqualTo(SEGMENT);
+        assertThat(shard.housekeeping.wantedStart()).isEqualTo(SEGMENT);
+    }
+
+    @Test
     void a_tight_disk_costs_one_segment_until_that_one_is_gone() {
         var disk = shard.node.disk();
         shard.housekeeping.estimateReclaimable(_ -> disk.totalBytes() / 2);
