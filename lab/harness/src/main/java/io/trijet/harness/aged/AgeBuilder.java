@@ -2,16 +2,19 @@
 package io.trijet.harness.aged;
 
 import io.trijet.harness.bench.Progress;
-import io.trijet.harness.cluster.NodeApiClient;
-import io.trijet.harness.rounds.Polling;
-import io.trijet.tools.exit.ExitCode;
+import io.trijet.harness.disk.LiveFiles;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Ages a cluster through its public interfaces, so that the nodes write all files themselves.
 record AgeBuilder(MeasuredNodes nodes, AgedTraffic traffic, Progress progress) {
     private static final int SPARE_SEGMENTS = 2;
+
+    /// Enough rounds for twice the index entries that a node holds in memory.
+    private static final int MAX_FLUSH_ROUNDS = 330;
 
     /// Fills the log with messages that have a longer retention, and lets it expire, until there are about `count`
     /// kept files.
@@ -39,7 +42,7 @@ record AgeBuilder(MeasuredNodes nodes, AgedTraffic traffic, Progress progress) {
         var segments = new AtomicLong();
         try (var _ = progress.begin("segments", model.segments(), segments::get)) {
             for (long term = 1; term <= model.terms(); term++) {
-                transferLeadership();
+                nodes.transferTo(nodes.follower());
                 long wanted = model.segments() * term / model.terms();
                 traffic.send(tinySends);
                 traffic.sendMixed(
@@ -47,26 +50,21 @@ record AgeBuilder(MeasuredNodes nodes, AgedTraffic traffic, Progress progress) {
                 segments.set(wanted);
             }
         }
-        nodes.cluster().awaitSettled();
+        nodes.settle();
+        flushIndexes();
     }
 
-    private void transferLeadership() throws Failure, InterruptedException {
-        Polling.retry(MeasuredNodes.TIMEOUT, MeasuredNodes.POLL, () -> {
-            try {
-                nodes.cluster()
-                        .http()
-                        .transfer(
-                                nodes.leader(),
-                                nodes.brokerName(),
-                                nodes.follower().name(),
-                                MeasuredNodes.TIMEOUT);
-            } catch (IOException | NodeApiClient.Rejected e) {
-                throw new Failure(
-                        ExitCode.TRY_AGAIN,
-                        "a leadership transfer failed: " + e.getMessage(),
-                        "the machine may be overloaded; retry",
-                        e);
-            }
-        });
+    /// Sends until the leader has written an index file. Otherwise the entries in memory, which take heap and are
+    /// replayed by a start, would differ between ages by chance.
+    private void flushIndexes() throws Failure, IOException, InterruptedException {
+        var before = indexFiles();
+        for (int round = 0; round < MAX_FLUSH_ROUNDS && before.containsAll(indexFiles()); round++)
+            traffic.sendTinyBatches();
+    }
+
+    private List<Path> indexFiles() {
+        return LiveFiles.below(nodes.directory(nodes.all().getFirst(), "queues"))
+                .filter(file -> Character.isDigit(file.toFile().getName().charAt(0)))
+                .toList();
     }
 }

@@ -17,7 +17,7 @@ record AgeModel(long bytes, int keptPercent, int queues) {
     private static final long REAL_SEGMENT_BYTES = 1L << 30;
     private static final long REAL_KEPT_FILE_BYTES = 256L << 20;
     private static final int SEGMENTS_PER_TERM = 32;
-    private static final int MIN_SEGMENTS = 32;
+    private static final int MIN_SEGMENTS = 96;
 
     long segments() {
         return Math.max(MIN_SEGMENTS, (bytes - keptBytes()) / REAL_SEGMENT_BYTES);

@@ -26,6 +26,10 @@ final class AgedClusterRun {
     private static final String STARTED_HEAP = "live heap after a start, MiB";
     static final String START = "start of all nodes until in sync, s";
 
+    /// One pull's messages are sent in a row. Otherwise it would open a small segment for each, as no real pull
+    /// does.
+    private static final int SPARSE_BURST = 32;
+
     /// The time for work that follows an event, such as saving the durable mark or trimming the indexes.
     private static final Duration AFTERMATH = Duration.ofSeconds(2);
 
@@ -41,7 +45,7 @@ final class AgedClusterRun {
         this.model = model;
         this.nodes = nodes;
         this.cluster = nodes.cluster();
-        this.traffic = new AgedTraffic(nodes);
+        this.traffic = new AgedTraffic(nodes, SPARSE_BURST);
         this.general = bench.report().column(model.name());
     }
 
@@ -97,6 +101,7 @@ final class AgedClusterRun {
         for (var latency : bench.latenciesOf(AgedPart.FAILOVER)) measureFailover(latency);
         for (var latency : bench.latenciesOf(AgedPart.START)) measureStart(latency);
         if (bench.parts().contains(AgedPart.DAMAGE)) measureDamage();
+        nodes.settle();
         var replica = nodes.follower();
         for (var latency : bench.latenciesOf(AgedPart.REBUILD)) measureRebuild(replica, latency);
     }
@@ -119,7 +124,7 @@ final class AgedClusterRun {
     }
 
     private void measureFailover(Duration latency) throws Failure, IOException, InterruptedException {
-        cluster.awaitSettled();
+        nodes.settle();
         nodes.evict();
         var leader = cluster.process(nodes.leader());
         bench.measure(model.name(), latency, column -> {
@@ -145,6 +150,7 @@ final class AgedClusterRun {
 
     /// Restarts a follower twice: intact, and with a flipped bit in its last segment, which a start verifies.
     private void measureDamage() throws Failure, IOException, InterruptedException {
+        nodes.settle();
         var node = nodes.follower();
         cluster.process(node).kill();
         general.add("read by a start, MiB", mebibytesReadByStart(node));
@@ -178,8 +184,8 @@ final class AgedClusterRun {
     /// files.
     private void measureRebuild(NodePlan replica, Duration latency) throws Failure, IOException, InterruptedException {
         traffic.warmUp();
-        cluster.loseDisk(replica);
         nodes.evict();
+        cluster.loseDisk(replica);
         bench.measure(model.name(), latency, column -> {
             cluster.restart(replica);
             // The JVM's start is not measured, because it would not take CPU time from the leader's machine.

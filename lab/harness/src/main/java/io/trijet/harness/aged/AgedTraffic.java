@@ -51,6 +51,7 @@ final class AgedTraffic {
     private static final int SPARSE_BYTES = 1024;
     private static final int BULK_BYTES = 700;
     private static final int BULK_BATCH = 16;
+    private static final int TINY_BATCH = 100;
     private static final int WARM_UP_SENDS = 10_000;
     private static final int MAX_IN_FLIGHT = 400;
     private static final int WRITE_BYTES = 1 << 16;
@@ -59,12 +60,15 @@ final class AgedTraffic {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final MeasuredBroker broker;
+    private final int burstCount;
     private final List<String> keptTopics = new ArrayList<>();
     private final List<byte[]> bulkSends = new ArrayList<>();
     private final List<byte[]> sparseSends = new ArrayList<>();
     private int pairCount;
 
-    AgedTraffic(MeasuredBroker broker) {
+    /// Creates traffic in which `burstCount` successive sparse messages go to the same queue.
+    AgedTraffic(MeasuredBroker broker, int burstCount) {
+        this.burstCount = burstCount;
         this.broker = broker;
     }
 
@@ -111,10 +115,15 @@ final class AgedTraffic {
     void sendMixed(long bytes) throws Failure, IOException, InterruptedException {
         var requests = new ArrayList<byte[]>();
         for (long sent = 0; sent < bytes; sent += PAIR_BYTES, pairCount++) {
-            requests.add(sparseSends.get(pairCount % sparseSends.size()));
+            requests.add(sparseSends.get(pairCount / burstCount % sparseSends.size()));
             requests.add(bulkSends.get(pairCount % bulkSends.size()));
         }
         send(requests);
+    }
+
+    /// Sends 800 messages that take little of the log.
+    void sendTinyBatches() throws Failure, IOException, InterruptedException {
+        send(sends(LIVE, TINY_BATCH, 1));
     }
 
     /// Sends enough messages for a newly started broker to compile its send path.
@@ -127,9 +136,9 @@ final class AgedTraffic {
         return bulkSends.size() + (keptTopics.size() + 2) * QUEUES_PER_TOPIC;
     }
 
-    /// Returns the number of messages sent to the sparse topic.
+    /// Returns the number of messages sent to the sparse topic, in whole rounds over its queues.
     int sparseCount() {
-        return pairCount;
+        return pairCount - pairCount % (burstCount * QUEUES_PER_TOPIC);
     }
 
     private static List<byte[]> repeat(List<byte[]> requests, int count) {

@@ -23,17 +23,14 @@ import java.util.stream.IntStream;
 
 record BacklogRun(AgedBench bench, String subject, MeasuredBroker broker, int storedCount) {
     private static final int MESSAGES_PER_SECOND = 2_000;
+    private static final int WARM_UP_ROUNDS = 2;
     private static final long NANOS_PER_OFFSET =
             TimeUnit.SECONDS.toNanos(AgedTraffic.QUEUES_PER_TOPIC) / MESSAGES_PER_SECOND;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     void measure() throws Failure, IOException, InterruptedException {
-        // An unreported round lets the broker compile its code, and brings the messages into the cache.
-        PacedProducer.measure(broker, () -> {
-            consume(0, TIMEOUT);
-            consume(NANOS_PER_OFFSET, bench.window());
-        });
+        warmUp();
         double cachedMillis = medianBeside("cached backlog", bench.report().column(subject));
         for (var latency : bench.latencies()) {
             broker.evict();
@@ -43,6 +40,17 @@ record BacklogRun(AgedBench bench, String subject, MeasuredBroker broker, int st
                     column -> column.add(
                             "median send, cold / cached backlog", medianBeside("cold backlog", column) / cachedMillis));
         }
+    }
+
+    /// Lets the broker compile its code for cold and cached reads, and leaves the messages in the cache.
+    private void warmUp() throws Failure, IOException, InterruptedException {
+        PacedProducer.measure(broker, () -> {
+            for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+                broker.evict();
+                consume(0, TIMEOUT);
+            }
+            consume(NANOS_PER_OFFSET, bench.window());
+        });
     }
 
     private double medianBeside(String name, AgedReport.Column column)

@@ -26,7 +26,7 @@ record KeptHeapRun(AgedBench bench, int fileCount) {
         column.announce("starting ...");
         try (var nodes = MeasuredNodes.start(SingleBrokerRun.SHAPE, bench.disk().directory(), SEGMENT_BYTES)) {
             nodes.keepLogsOnFailure(() -> {
-                var traffic = new AgedTraffic(nodes);
+                var traffic = new AgedTraffic(nodes, 1);
                 traffic.createTopics(TOPICS, 0);
                 var few = sample(nodes, traffic, fileCount / 4);
                 var many = sample(nodes, traffic, fileCount);

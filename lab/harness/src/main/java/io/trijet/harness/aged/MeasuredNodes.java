@@ -70,6 +70,24 @@ record MeasuredNodes(TemporaryCluster cluster, long segmentBytes) implements Mea
         return all().get((all().indexOf(leader()) + 1) % all().size());
     }
 
+    /// Waits until all replicas are in sync, and lets the preferred leader lead, so that it does not take over
+    /// during a measurement.
+    void settle() throws Failure, InterruptedException {
+        cluster.awaitSettled();
+        transferTo(all().getFirst());
+    }
+
+    void transferTo(NodePlan next) throws Failure, InterruptedException {
+        Polling.retry(TIMEOUT, POLL, () -> {
+            try {
+                var leader = leader();
+                if (!leader.equals(next)) cluster.http().transfer(leader, brokerName(), next.name(), TIMEOUT);
+            } catch (IOException | NodeApiClient.Rejected e) {
+                throw new Failure(ExitCode.NO, "a leadership transfer failed: " + e.getMessage(), "", e);
+            }
+        });
+    }
+
     @Override
     public long term() throws Failure, InterruptedException {
         return awaitLeader().term();

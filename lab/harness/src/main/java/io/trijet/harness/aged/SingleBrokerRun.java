@@ -57,7 +57,7 @@ record SingleBrokerRun(AgedBench bench) {
     }
 
     private AgedTraffic fill(MeasuredBroker broker) throws Failure, IOException, InterruptedException {
-        var traffic = new AgedTraffic(broker);
+        var traffic = new AgedTraffic(broker, 1);
         traffic.createTopics(0, BULK_TOPICS);
         long bytes = logBytes(bench.latencies().size());
         var sent = new AtomicLong();
