@@ -429,6 +429,11 @@ public final class CommitLog implements Log {
         return deletions.isBusy();
     }
 
+    /// Returns an upper bound on the disk space that the deletions in progress will free.
+    public long deletingBytes() {
+        return deletions.pendingCount() * segments.segmentBytes();
+    }
+
     /// Deletes the remaining files of deleted segments at once. Blocks, so only commands use it.
     public void finishDeleting() throws IOException {
         deletions.deleteNow(List.of());

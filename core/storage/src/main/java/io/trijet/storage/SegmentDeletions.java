@@ -49,6 +49,11 @@ final class SegmentDeletions {
         return busyCount > 0;
     }
 
+    /// Returns an upper bound on the number of files whose space is not free yet.
+    int pendingCount() {
+        return waiting.size() + busyCount;
+    }
+
     /// Schedules the deletion of a segment's file. Its name stays in use until then, or until `freeNamesFrom`.
     void add(long start) {
         waiting.add(start);

@@ -38,7 +38,7 @@ final class ColdLogTest {
         long free = fixture.root().usableBytes();
         fixture.on(() -> log.deleteBelow(40 * SEGMENT));
         assertThat(log.startPosition()).isEqualTo(40 * SEGMENT);
-        assertThat(log.isDeleting()).isTrue();
+        assertThat(log.deletingBytes()).isBetween(40 * SEGMENT, 41 * SEGMENT);
 
         assertThat(fixture.world.runUntil(() -> !log.isDeleting(), 1_000_000_000))
                 .isTrue();

@@ -20,6 +20,7 @@ public final class ClusterDisks {
     private final AtomicIntegerArray minDelayedPermille = new AtomicIntegerArray(NodeConfig.MAX_SHARDS);
 
     private final AtomicIntegerArray maxDelayedPermille = new AtomicIntegerArray(NodeConfig.MAX_SHARDS);
+    private final AtomicIntegerArray deletingPermille = new AtomicIntegerArray(NodeConfig.MAX_SHARDS);
     private volatile int usedPermille;
 
     ClusterDisks(NodeConfig config, NodeReports reports) {
@@ -32,6 +33,11 @@ public final class ClusterDisks {
     public void measured(int shard, double used, double reclaimable) {
         reclaimablePermille.set(shard, (int) (reclaimable * 1000));
         usedPermille = (int) (used * 1000);
+    }
+
+    /// Records the disk fraction of the shard's deleted segments that are still being unlinked.
+    public void measuredDeleting(int shard, double fraction) {
+        deletingPermille.set(shard, (int) Math.ceil(fraction * 1000));
     }
 
     /// Records the lower and upper bounds of the disk fraction used by the shard's pending delayed messages.
@@ -77,10 +83,11 @@ public final class ClusterDisks {
     }
 
     /// Returns this node's disk usage. Pending delayed messages are not counted, so that other messages are never
-    /// deleted early to make room for them.
+    /// deleted early to make room for them. Nor are segments that are being unlinked, or leaders would delete more
+    /// for the same shortage.
     DiskState own() {
         return new DiskState(
-                Math.max(0, usedPermille - sum(maxDelayedPermille)),
+                Math.max(0, usedPermille - sum(maxDelayedPermille) - sum(deletingPermille)),
                 IntStream.range(0, config.shards().size())
                         .mapToObj(reclaimablePermille::get)
                         .toList());

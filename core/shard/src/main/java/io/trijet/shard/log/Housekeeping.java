@@ -279,6 +279,7 @@ public final class Housekeeping {
         diskUsed = total <= 0 ? 1 : (double) (total - usable) / total;
         context.meter().set(BrokerMetric.DISK_USED_PERMILLE, Math.round(diskUsed * 1000));
         sources.delayed.measured(total, usable);
+        cluster.disks().measuredDeleting(context.number(), (double) sources.log.deletingBytes() / Math.max(1, total));
         cluster.disks().measured(context.number(), diskUsed, (double) reclaimableBytes / Math.max(1, total));
         var before = fullness;
         fullness = Retention.fullness(config.settings().retention(), total, usable);

@@ -106,6 +106,15 @@ final class ClusterRetentionTest {
     }
 
     @Test
+    void segments_that_are_being_unlinked_count_as_free_space() {
+        var disks = retention.disks();
+        disks.measured(0, 0.9, 0.5);
+        assertThat(disks.deletesEarly(0, List.of(SELF))).isTrue();
+        disks.measuredDeleting(0, 0.1);
+        assertThat(disks.deletesEarly(0, List.of(SELF))).isFalse();
+    }
+
+    @Test
     void only_a_large_log_that_is_a_cause_of_the_pressure_relieves_a_disk() {
         var limits = Retention.Limits.DEFAULT;
         assertThat(DiskPressureRule.pressure(limits, new DiskState(849, List.of(800)), 0))
