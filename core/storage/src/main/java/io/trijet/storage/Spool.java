@@ -76,7 +76,8 @@ public final class Spool implements AutoCloseable {
     }
 
     private void moveToFile() throws IOException {
-        disk.delete(NAME);
+        // The name exists only after a crash.
+        CachedReads.blockingStep(() -> disk.delete(NAME));
         file = disk.create(NAME, 0);
         disk.delete(NAME);
         file.write(0, MemorySegment.ofArray(heap).asSlice(0, size));

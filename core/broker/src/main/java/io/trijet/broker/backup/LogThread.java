@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.backup;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Lane;
@@ -74,7 +75,7 @@ public final class LogThread implements AutoCloseable {
         var result = new CompletableFuture<T>();
         lane.post(() -> {
             try {
-                result.complete(work.run());
+                result.complete(CachedReads.blocking(work::run));
             } catch (IOException | RuntimeException e) {
                 result.completeExceptionally(e);
             }
