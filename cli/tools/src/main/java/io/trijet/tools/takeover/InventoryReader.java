@@ -22,6 +22,7 @@ import io.trijet.protocol.name.Names;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ErrorResponse;
+import io.trijet.tools.wire.SystemNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

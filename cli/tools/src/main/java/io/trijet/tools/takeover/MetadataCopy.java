@@ -14,6 +14,7 @@ import io.trijet.protocol.edit.Edit;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.takeover.CopiedItem.Outcome;
 import io.trijet.tools.wire.ClusterAdmin;
+import io.trijet.tools.wire.SystemNames;
 import io.trijet.tools.wire.UserAdmin;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;

@@ -10,6 +10,7 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.MalformedJsonException;
 import io.trijet.tools.takeover.Finding.Verdict;
+import io.trijet.tools.wire.SystemNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

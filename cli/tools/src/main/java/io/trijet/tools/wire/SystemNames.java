@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.tools.takeover;
+package io.trijet.tools.wire;
 
 import io.trijet.protocol.name.Names;
 import java.util.Set;
@@ -7,9 +7,9 @@ import java.util.Set;
 /// The groups that RocketMQ's brokers and tools use internally (`MixAll`). Pure.
 public final class SystemNames {
     /// The consumer group of RocketMQ's transaction checker. Its lag counts the undecided transactions.
-    static final String TRANSACTION_GROUP = "CID_RMQ_SYS_TRANS";
+    public static final String TRANSACTION_GROUP = "CID_RMQ_SYS_TRANS";
     /// The topic through which `rocketmq-proxy` instances notify each other of their clients.
-    static final String PROXY_TOPIC = "DefaultHeartBeatSyncerTopic";
+    public static final String PROXY_TOPIC = "DefaultHeartBeatSyncerTopic";
 
     private static final Set<String> GROUPS = Set.of(
             "DEFAULT_CONSUMER",
