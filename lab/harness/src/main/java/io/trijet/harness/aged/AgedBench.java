@@ -11,7 +11,6 @@ import java.util.Set;
 
 /// What all measurements of one run share. `window` is the longest time that a producer is measured beside a backlog or
 /// a rebuild.
-
 record AgedBench(
         BenchDisk disk,
         List<Duration> latencies,

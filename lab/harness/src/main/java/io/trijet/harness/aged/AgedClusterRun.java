@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Ages a cluster of three nodes, and measures it. Owned by one thread.
-
 final class AgedClusterRun {
     static final int NODES = 3;
     private static final String RUNNING_HEAP = "live heap while running, MiB";

@@ -33,7 +33,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /// `trijet bench aged`: measures nodes with the file, queue and term counts of terabytes, on a slow disk.
-
 @Command(
         name = "aged",
         sortOptions = false,

@@ -4,7 +4,6 @@ package io.trijet.harness.aged;
 import java.util.Locale;
 
 /// A measurement that `--parts` can select.
-
 enum AgedPart {
     BACKLOG,
     DELETION,

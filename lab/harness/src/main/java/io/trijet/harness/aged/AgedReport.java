@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Collects the results of `bench aged`, and announces each as it arrives. Owned by one thread.
-
 final class AgedReport {
     static final double MIB = 1 << 20;
 

@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// Creates the benchmark's topics on a broker, and fills them with pipelined sends. Owned by one thread.
-
 final class AgedTraffic {
     static final int QUEUES_PER_TOPIC = 8;
 

@@ -20,7 +20,6 @@ import java.util.stream.IntStream;
 ///
 /// The consumer pulls all queues in parallel from the leader. Its rate is limited, so that it takes no more CPU time
 /// when the messages are cached.
-
 record BacklogRun(AgedBench bench, String subject, MeasuredBroker broker, int storedCount) {
     private static final int MESSAGES_PER_SECOND = 2_000;
     private static final int WARM_UP_ROUNDS = 2;

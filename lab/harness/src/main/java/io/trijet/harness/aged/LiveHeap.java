@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /// Measures the reachable objects of another JVM, after a full garbage collection.
-
 final class LiveHeap {
     private LiveHeap() {}
 

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.List;
 
 /// One broker name of Trijet or RocketMQ, as the measurements see it.
-
 interface MeasuredBroker {
     String brokerName();
 

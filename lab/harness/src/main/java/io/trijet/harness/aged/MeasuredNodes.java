@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A temporary Trijet cluster with one shard, and access to its files, heap and retention. Owned by one thread.
-
 record MeasuredNodes(TemporaryCluster cluster, long segmentBytes) implements MeasuredBroker, AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(60);
     static final Duration POLL = Duration.ofMillis(100);

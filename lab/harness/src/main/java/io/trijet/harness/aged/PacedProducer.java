@@ -19,7 +19,6 @@ import org.HdrHistogram.Recorder;
 /// The measured producer: sends at a fixed rate, and retries a failed send through the next node. Thread-safe.
 ///
 /// Latency runs from a send's scheduled time to its acknowledgement, so a pause counts for every send that it delays.
-
 final class PacedProducer implements AutoCloseable {
     private static final long INTERVAL_NANOS = Duration.ofMillis(2).toNanos();
     private static final long RETRY_NANOS = Duration.ofMillis(10).toNanos();

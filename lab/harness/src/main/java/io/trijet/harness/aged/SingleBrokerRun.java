@@ -17,7 +17,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Measures one broker with large segments and the disk to itself: the backlog for both products, and Trijet's copy of
 /// a sparse topic. Neither product waits for fsync.
-
 record SingleBrokerRun(AgedBench bench) {
     private static final String TRIJET = "one Trijet node";
     private static final String ROCKETMQ = "one RocketMQ broker";

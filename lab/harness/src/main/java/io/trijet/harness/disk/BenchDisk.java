@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 
 /// The disk on which a benchmark keeps its brokers' data.
-
 public sealed interface BenchDisk extends AutoCloseable permits SlowDisk, BenchDisk.Plain {
     Path directory();
 

@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.function.Predicate;
 
 /// Evicts chosen files from the page cache, and leaves the rest of the machine's cache alone.
-
 public final class CacheEviction {
     private static final int POSIX_FADV_DONTNEED = 4;
     private static final int MADV_PAGEOUT = 21;

@@ -23,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 /// request   ├ length ┼ opcode ┼ unique ┼ caller ┼ fh ┼ offset ┼ size ┼ … ┼ data to write ┤
 /// response  ├ length ┼ -errno ┼ unique ┼ body ┤
 /// ```
-
 final class DelayedFile {
     private static final int OPCODE = 4;
     private static final int UNIQUE = 8;

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 /// - `readMillis`: the mean time of a random read of 4 KiB.
 /// - `parallelReadsPerSecond`: the rate of such reads by `READERS` threads.
 /// - `sequentialBytesPerSecond`: the throughput of adjacent reads of 1 MiB, with eight in flight.
-
 public record DiskSpeed(double readMillis, double parallelReadsPerSecond, double sequentialBytesPerSecond) {
     public static final int READERS = 32;
     private static final int SEQUENTIAL_READERS = 8;

@@ -18,7 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// Integers and pointers travel in the same registers there, so one signature serves all functions that return an
 /// `int`.
-
 @SuppressWarnings("restricted")
 final class Libc {
     static final int O_RDONLY = 0;

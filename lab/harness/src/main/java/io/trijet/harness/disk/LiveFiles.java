@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 /// Lists the files of a running broker. Unlike `Files.walk`, it tolerates files that are deleted meanwhile.
-
 public final class LiveFiles {
     private LiveFiles() {}
 

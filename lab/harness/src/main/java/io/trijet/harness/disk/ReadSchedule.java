@@ -5,7 +5,6 @@ import java.util.concurrent.TimeUnit;
 
 /// Computes when the reads of a slow disk complete. Reads share the throughput in order of arrival, and their latencies
 /// overlap. Thread-safe.
-
 final class ReadSchedule {
     private final long bytesPerSecond;
     private long latencyNanos;

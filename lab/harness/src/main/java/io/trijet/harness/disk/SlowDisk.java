@@ -18,7 +18,6 @@ import java.util.List;
 /// The delay lies below the page cache, so it applies equally to system calls, page faults and metadata. Writes are not
 /// delayed, and not durable. If the `SlowDiskServer` dies, the disk's users get I/O errors. Needs
 /// `Prerequisite.SLOW_DISK`.
-
 public final class SlowDisk implements BenchDisk {
     private static final String EXITED = "the slow disk's server has exited";
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 ///
 /// Each layer is held only by the one above it, so the last unmount frees the loop device, the FUSE mount and the
 /// image.
-
 final class SlowDiskServer {
     /// The usual read-ahead of Linux, 128 KiB. That of a loop device varies with the kernel.
     private static final String READ_AHEAD_SECTORS = "256";

@@ -62,11 +62,13 @@ final class SourceTreeRulesTest {
 
     private static final Pattern PROCESS = Pattern.compile("ProcessBuilder|\\.exec\\(");
 
-    /// For measurements beside other products: the `main` of one in a process that we started, and Kafka's producer.
+    /// For measurements beside other products: the `main` of one in a process that we started, and Kafka's
+    /// producer.
     private static final Set<String> CALLS_OTHER_PRODUCTS = Set.of("ChildMain.java", "KafkaClient.java");
 
     private static final Set<String> STARTS_PROCESSES = Set.of(
             "ParentProcess.java",
+            "SlowDisk.java",
             "NodeProcess.java",
             "ShortProcess.java",
             "PeerProcess.java",
