@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// `prepare` makes the copy in steps, so that a long tail does not block the log's lane, which owns this object.
 final class LogTruncation {
     private static final Tunable CHUNK_BYTES = new Tunable("LogTruncation.CHUNK_BYTES", 1 << 16, 512);
-    private static final int READ_AHEAD_CHUNKS = 4;
+    private static final Tunable READ_AHEAD_CHUNKS = new Tunable("LogTruncation.READ_AHEAD_CHUNKS", 4, 0);
 
     private final StorageContext context;
     private final DivergedRetention retention;
@@ -70,7 +70,7 @@ final class LogTruncation {
             cold.load(
                     context.lane(),
                     ReadPriority.CLIENT,
-                    (long) READ_AHEAD_CHUNKS * context.tuned(TailCopy.CHUNK_BYTES),
+                    (long) context.tuned(READ_AHEAD_CHUNKS) * context.tuned(TailCopy.CHUNK_BYTES),
                     next);
         }
         return false;

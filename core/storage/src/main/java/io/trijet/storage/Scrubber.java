@@ -39,7 +39,7 @@ final class Scrubber {
     /// Longest pause after a slow read.
     private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(10).toNanos();
 
-    private static final int READ_AHEAD_STEPS = 4;
+    private static final Tunable READ_AHEAD_STEPS = new Tunable("Scrubber.READ_AHEAD_STEPS", 4, 0);
     private static final long SECOND_NANOS = 1_000_000_000L;
 
     private final StorageContext context;
@@ -164,10 +164,14 @@ final class Scrubber {
             // The step keeps its turn, so that it reads what was loaded.
             isIncludedNext = wasIncludedNext;
             isLoading = true;
-            cold.load(context.lane(), ReadPriority.BACKGROUND, READ_AHEAD_STEPS * buffer.byteSize(), () -> {
-                isLoading = false;
-                tick();
-            });
+            cold.load(
+                    context.lane(),
+                    ReadPriority.BACKGROUND,
+                    context.tuned(READ_AHEAD_STEPS) * buffer.byteSize(),
+                    () -> {
+                        isLoading = false;
+                        tick();
+                    });
         }
     }
 

@@ -4,6 +4,7 @@ package io.trijet.broker.admin;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -25,7 +26,7 @@ public final class ConsumeQueueQueries implements Feature {
     /// The maximum number of entries in one response.
     static final int MAX_ENTRIES = 1000;
 
-    private static final int READ_AHEAD_BYTES = 32 << 10;
+    private static final Tunable READ_AHEAD_BYTES = new Tunable("ConsumeQueueQueries.READ_AHEAD_BYTES", 32 << 10, 0);
 
     private final ConsumeQueues queues;
     private final BrokerTopics topics;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class TagScan {
     private static final Tunable ENTRIES_AT_ONCE = new Tunable("TagScan.ENTRIES_AT_ONCE", 2_000, 1);
 
-    private static final int READ_AHEAD_BYTES = 64 << 10;
+    private static final Tunable READ_AHEAD_BYTES = new Tunable("TagScan.READ_AHEAD_BYTES", 64 << 10, 0);
 
     private final ConsumeQueues queues;
     private final StoreTimes times;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class TimerRoller {
     private static final Tunable STEP_ENTRIES = new Tunable("TimerRoller.STEP_ENTRIES", 1024, 1);
     private static final Tunable STEP_COPIES = new Tunable("TimerRoller.STEP_COPIES", 32, 1);
-    private static final int READ_AHEAD_BYTES = 64 << 10;
+    private static final Tunable READ_AHEAD_BYTES = new Tunable("TimerRoller.READ_AHEAD_BYTES", 64 << 10, 0);
     private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
 
     private final ShardContext context;
@@ -85,7 +85,11 @@ final class TimerRoller {
             else if (begun.isOver() && found.isEmpty() && !index.hasTakenBelow(limit)) clear();
             else context.after(PAUSE_NANOS, () -> continueScan(begun));
         } catch (ColdReadException cold) {
-            cold.load(context.lane(), ReadPriority.BACKGROUND, READ_AHEAD_BYTES, () -> continueScan(begun));
+            cold.load(
+                    context.lane(),
+                    ReadPriority.BACKGROUND,
+                    context.tuned(READ_AHEAD_BYTES),
+                    () -> continueScan(begun));
         } catch (IOException e) {
             throw new UncheckedIOException("delayed messages below " + limit, e);
         }

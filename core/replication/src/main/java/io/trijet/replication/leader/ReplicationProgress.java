@@ -5,6 +5,7 @@ import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Tunable;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.member.MemberParts;
@@ -27,7 +28,7 @@ final class ReplicationProgress {
     /// bytes.
     private static final int PARTS_OF_A_CHUNK = 64;
 
-    private static final int READ_AHEAD_PASSES = 4;
+    private static final Tunable READ_AHEAD_PASSES = new Tunable("ReplicationProgress.READ_AHEAD_PASSES", 4, 0);
 
     private final NodeId to;
     private final long term;
@@ -134,7 +135,7 @@ final class ReplicationProgress {
                 areCommitsWaiting || unsent() <= parts.config().limits().inSyncLagBytes();
         var priority = isNeeded ? ReadPriority.CLIENT : ReadPriority.BACKGROUND;
         isLoading = true;
-        cold.load(parts.lane(), priority, (long) READ_AHEAD_PASSES * shipping.passBytes(), () -> {
+        cold.load(parts.lane(), priority, (long) parts.tuning().get(READ_AHEAD_PASSES) * shipping.passBytes(), () -> {
             isLoading = false;
             whenLoaded.run();
         });

@@ -5,6 +5,7 @@ import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Tunable;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationMetric;
@@ -46,7 +47,7 @@ public final class KeptFetch {
     private static final int REWRITE_HEARTBEATS = 6000;
 
     /// The read-ahead in a file that another member fetches.
-    private static final long READ_AHEAD_BYTES = 4 << 20;
+    private static final Tunable READ_AHEAD_BYTES = new Tunable("KeptFetch.READ_AHEAD_BYTES", 4 << 20, 0);
 
     private static final NodeId NOBODY = new NodeId("none");
 
@@ -434,7 +435,7 @@ public final class KeptFetch {
             context.send(from, new Kept(term, ask.link(), answer));
         } catch (ColdReadException cold) {
             var before = leadership.get();
-            cold.load(parts.lane(), ReadPriority.BACKGROUND, READ_AHEAD_BYTES, () -> {
+            cold.load(parts.lane(), ReadPriority.BACKGROUND, parts.tuning().get(READ_AHEAD_BYTES), () -> {
                 try {
                     if (isRunning())
                         serve(from, ask, isSource && leadership.get().equals(before));

@@ -42,7 +42,7 @@ public final class TimerCounter {
     /// The maximum number of recalled messages that wait to be read. Beyond it, all timers are counted again.
     private static final Tunable MAX_RECALLED = new Tunable("TimerCounter.MAX_RECALLED", 4096, 1);
 
-    private static final int READ_AHEAD_BYTES = 16 << 10;
+    private static final Tunable READ_AHEAD_BYTES = new Tunable("TimerCounter.READ_AHEAD_BYTES", 16 << 10, 0);
 
     /// The time limit of a step, which ends it early if messages are large.
     private static final long STEP_NANOS = 500_000;
@@ -203,7 +203,7 @@ public final class TimerCounter {
 
     private void stepAfter(ColdReadException cold) {
         isStepDue = true;
-        cold.load(context.lane(), ReadPriority.BACKGROUND, READ_AHEAD_BYTES, this::step);
+        cold.load(context.lane(), ReadPriority.BACKGROUND, context.tuned(READ_AHEAD_BYTES), this::step);
     }
 
     private void countRepaired() throws ColdReadException {

@@ -28,7 +28,7 @@ final class TopicSizes {
     private static final Logger logger = LoggerFactory.getLogger(TopicSizes.class);
     private static final long STEP_NANOS = Duration.ofNanos(500_000).toNanos();
     private static final long PAUSE_NANOS = Duration.ofMillis(2).toNanos();
-    private static final long READ_AHEAD_BYTES = 64 << 10;
+    private static final Tunable READ_AHEAD_BYTES = new Tunable("TopicSizes.READ_AHEAD_BYTES", 64 << 10, 0);
     /// The number of messages counted between two clock reads.
     private static final Tunable BATCH_MESSAGES = new Tunable("TopicSizes.BATCH_MESSAGES", 256, 1);
     /// The maximum number of messages counted in one step.
@@ -100,7 +100,7 @@ final class TopicSizes {
                 if (!countBatch()) return;
             context.after(PAUSE_NANOS, this::resume);
         } catch (ColdReadException cold) {
-            cold.load(context.lane(), ReadPriority.BACKGROUND, READ_AHEAD_BYTES, this::resume);
+            cold.load(context.lane(), ReadPriority.BACKGROUND, context.tuned(READ_AHEAD_BYTES), this::resume);
         }
         isPosted = true;
     }

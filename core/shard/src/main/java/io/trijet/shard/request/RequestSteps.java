@@ -89,6 +89,10 @@ public final class RequestSteps {
     }
 
     /// Declares that the request reads sequentially, so that each load also covers the next `bytes`.
+    public RequestSteps readAhead(ReadPriority loadPriority, Tunable bytes) {
+        return readAhead(loadPriority, context.tuned(bytes));
+    }
+
     public RequestSteps readAhead(ReadPriority loadPriority, long bytes) {
         priority = loadPriority;
         readAheadBytes = bytes;

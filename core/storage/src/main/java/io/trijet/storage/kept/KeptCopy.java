@@ -31,9 +31,9 @@ final class KeptCopy {
     private static final Tunable STEP_RECORDS = new Tunable("KeptCopy.STEP_RECORDS", 1000, 1);
 
     /// The read-ahead in the index entries of a queue.
-    private static final long ENTRIES_AHEAD_BYTES = 64 << 10;
+    private static final Tunable ENTRIES_AHEAD_BYTES = new Tunable("KeptCopy.ENTRIES_AHEAD_BYTES", 64 << 10, 0);
     /// The read-ahead in a file that is rewritten.
-    private static final long RECORDS_AHEAD_BYTES = 4 << 20;
+    private static final Tunable RECORDS_AHEAD_BYTES = new Tunable("KeptCopy.RECORDS_AHEAD_BYTES", 4 << 20, 0);
 
     /// The size limits of a file, whose index is in memory while it is written. If the last file is smaller than
     /// `smallBytes`, it is rewritten together with the new messages, to avoid many small files.
@@ -129,7 +129,7 @@ final class KeptCopy {
 
     /// Finds the first messages to copy, until the deadline.
     Plan plan(Clock clock, long untilNanos) throws IOException, ColdReadException {
-        readAheadBytes = ENTRIES_AHEAD_BYTES;
+        readAheadBytes = kept.tuning().get(ENTRIES_AHEAD_BYTES);
         do {
             var files = rewritten;
             if (!order.isReady()) order.readMore();
@@ -175,7 +175,7 @@ final class KeptCopy {
 
     /// Copies a batch of records. Returns false once the current file should be finished with `end`.
     boolean step(Clock clock, long untilNanos) throws IOException, ColdReadException {
-        readAheadBytes = ENTRIES_AHEAD_BYTES;
+        readAheadBytes = kept.tuning().get(ENTRIES_AHEAD_BYTES);
         var out = draft;
         if (out == null) {
             kept.directory().discard(KeptDraft.NAME);
@@ -242,7 +242,7 @@ final class KeptCopy {
         var spans = order.spans();
         // The records of a kept file are adjacent, however far apart they were in the log.
         if (spans.firsts().getFirst().record() < log.startPosition()) {
-            readAheadBytes = RECORDS_AHEAD_BYTES;
+            readAheadBytes = kept.tuning().get(RECORDS_AHEAD_BYTES);
             return first;
         }
         readAheadBytes = spans.bytes();

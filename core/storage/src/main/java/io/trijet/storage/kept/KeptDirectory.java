@@ -7,6 +7,8 @@ import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
@@ -26,10 +28,11 @@ final class KeptDirectory {
     static final String CLEARED = "cleared-";
 
     /// The read-ahead for searches in a file's index, which visit one queue after another.
-    static final long INDEX_AHEAD_BYTES = 256 << 10;
+    private static final Tunable INDEX_AHEAD_BYTES = new Tunable("KeptDirectory.INDEX_AHEAD_BYTES", 256 << 10, 0);
 
     private final Disk disk;
     private final Lane lane;
+    private final int readAheadBytes;
     /// The deletions and what waits for them. The first is in progress, and calls `next` when it is done.
     private final ArrayDeque<Runnable> pending = new ArrayDeque<>();
 
@@ -44,7 +47,8 @@ final class KeptDirectory {
         void accept(T result) throws IOException;
     }
 
-    KeptDirectory(Disk disk, Lane lane) {
+    KeptDirectory(Disk disk, Lane lane, Tuning tuning) {
+        readAheadBytes = tuning.get(INDEX_AHEAD_BYTES);
         this.disk = disk;
         this.lane = lane;
     }
@@ -77,7 +81,7 @@ final class KeptDirectory {
         try {
             then.accept(CachedReads.attempt(read));
         } catch (ColdReadException cold) {
-            cold.load(lane, ReadPriority.BACKGROUND, INDEX_AHEAD_BYTES, () -> {
+            cold.load(lane, ReadPriority.BACKGROUND, readAheadBytes, () -> {
                 try {
                     read(isWanted, read, then);
                 } catch (IOException e) {

@@ -58,7 +58,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         this.context = context;
         this.disk = context.disk().directory(DIRECTORY);
         this.keyReader = keyReader;
-        directory = new KeptDirectory(disk, context.lane());
+        directory = new KeptDirectory(disk, context.lane(), context.tuning());
         cache = new KeptCache(disk, context, memory);
         extents = new KeptExtents(this, cache);
         damage = new KeptDamage(context, disk, directory, files);
