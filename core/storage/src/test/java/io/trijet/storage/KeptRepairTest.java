@@ -315,6 +315,25 @@ final class KeptRepairTest {
     }
 
     @Test
+    void a_file_without_tables_is_repaired_although_the_replica_has_deleted_its_expired_part() throws IOException {
+        var other = replica(2, 3);
+        long start = other.queues.get(QUEUES.getFirst(), 18).orElseThrow().record();
+        assertThat(start / SEGMENT_BYTES).isEqualTo(3);
+        test.fixture.powerCut();
+        test.open();
+        var name = files(test).names().get(1);
+        files(test).truncate(name, OlderKeptFiles.tableAt(files(test).bytes(name)));
+        for (var each : List.of(test, other)) {
+            each.fixture.on(() -> each.queues.topicBegins("audit", start, each.queues.position()));
+            each.deleteSegments(SEGMENTS);
+        }
+        assertThat(damaged(test)).containsExactly("kept/" + name);
+        test.takeFrom(other);
+        assertThat(damaged(test)).isEmpty();
+        test.assertKeptFrom(72);
+    }
+
+    @Test
     void a_file_opens_by_its_second_frame_and_table_and_is_rejected_without_a_frame() throws IOException {
         var name = files(test).names().getFirst();
         files(test).rot(name, OlderKeptFiles.tableAt(files(test).bytes(name)) + 5, 1);

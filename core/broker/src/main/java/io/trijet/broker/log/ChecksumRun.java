@@ -20,7 +20,7 @@ import java.util.zip.CRC32C;
 /// truncated, reset or closed meanwhile, or when no caller is waiting any more.
 final class ChecksumRun {
     private static final Tunable STEP_BYTES = new Tunable("ChecksumRun.STEP_BYTES", 1 << 16, 64);
-    private static final int READ_AHEAD_BYTES = 1 << 20;
+    private static final int READ_AHEAD_BYTES = 4 << 20;
 
     private final Log log;
     private final Lane lane;

@@ -12,7 +12,6 @@ import io.trijet.storage.kept.ArchivedFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
@@ -29,6 +28,8 @@ final class ObjectDeleter {
 
     /// The maximum number of objects in one round of deletions, and in one record.
     static final Tunable MAX_OBJECTS = new Tunable("ObjectDeleter.MAX_OBJECTS", 100, 1);
+    /// The maximum number of released objects that one round examines.
+    private static final Tunable CHECKED_OBJECTS = new Tunable("ObjectDeleter.CHECKED_OBJECTS", 1024, 32);
 
     private final ShardContext context;
     private final StateMachine machine;
@@ -37,6 +38,8 @@ final class ObjectDeleter {
 
     /// The number of delete requests in flight in the current round.
     private int inFlight;
+    /// The name at which the next round continues.
+    private String nextName = "";
 
     ObjectDeleter(ShardContext context, StateMachine machine, ObjectNames names, LongSupplier graceMillis) {
         this.context = context;
@@ -55,7 +58,7 @@ final class ObjectDeleter {
     void deleteDue(ObjectStorage archive, Optional<String> reserved) {
         if (inFlight > 0) return;
         var done = new ArrayList<String>();
-        for (var object : due(reserved)) {
+        for (var object : nextDue(reserved)) {
             if (names.isOwn(object)) {
                 delete(archive, object, done);
             } else {
@@ -68,20 +71,29 @@ final class ObjectDeleter {
         if (inFlight == 0) forget(done);
     }
 
-    /// Returns the objects that are scheduled for deletion and can be deleted now. An object must be unused in both
-    /// the committed and the latest state, because an uncommitted removal of its file may be rolled back, and an
-    /// uncommitted addition may still commit.
-    private List<String> due(Optional<String> reserved) {
+    /// Examines the next released objects, and returns those that can be deleted now.
+    private List<String> nextDue(Optional<String> reserved) {
+        var rest =
+                machine.state().releasedObjects().tailMap(nextName).entrySet().iterator();
+        var due = new ArrayList<String>();
+        int maxCount = context.tuned(MAX_OBJECTS);
+        for (int left = context.tuned(CHECKED_OBJECTS); left > 0 && due.size() < maxCount && rest.hasNext(); left--) {
+            var released = rest.next();
+            if (!isPastGrace(released.getValue())) continue;
+            var object = released.getKey();
+            if (isUnused(object) && !reserved.equals(Optional.of(object))) due.add(object);
+        }
+        nextName = rest.hasNext() ? rest.next().getKey() : "";
+        return due;
+    }
+
+    /// Returns true if a released object is unused in both the committed and the latest state. An uncommitted
+    /// removal of its file may be rolled back, and an uncommitted addition may still commit.
+    private boolean isUnused(String object) {
         var safe = machine.safeState();
-        var latest = machine.state();
-        if (safe.releasedObjects().isEmpty()) return List.of();
-        return latest.releasedObjects().entrySet().stream()
-                .filter(released -> isPastGrace(released.getValue()))
-                .map(Map.Entry::getKey)
-                .filter(object -> safe.releasedObjects().containsKey(object) && !reserved.equals(Optional.of(object)))
-                .filter(object -> !isListed(object, safe.archived()) && !isListed(object, latest.archived()))
-                .limit(context.tuned(MAX_OBJECTS))
-                .toList();
+        return safe.releasedObjects().containsKey(object)
+                && !isListed(object, safe.archived())
+                && !isListed(object, machine.state().archived());
     }
 
     private static boolean isListed(String object, SortedMap<Long, ArchivedFile> files) {

@@ -80,8 +80,14 @@ final class ExpirySearch {
                 .orElse(0L);
     }
 
+    /// Returns true if the message has expired. If its index entry is lost, a later message must prove that.
     private boolean isOld(QueueKey queue, long queueOffset) throws IOException {
-        return isOld(sources.times().at(queue, queueOffset));
+        long last = sources.queues().maxOffset(queue) - 1;
+        for (long distance = 0; ; distance = 2 * distance + 1) {
+            long offset = Math.min(last, queueOffset + distance);
+            var stored = sources.times().at(queue, offset);
+            if (stored.isPresent() || offset == last) return isOld(stored);
+        }
     }
 
     private boolean isOld(OptionalLong stored) {

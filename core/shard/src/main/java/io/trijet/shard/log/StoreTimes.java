@@ -5,6 +5,7 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
@@ -83,11 +84,13 @@ public final class StoreTimes {
         }
 
         /// Completes the search, and returns the offset found, within the queue's current range. Once it has
-        /// returned, further calls read nothing.
+        /// returned, further calls read nothing. Throws if it meets a damaged message or index entry.
         public long offset() throws IOException {
             while (low < high) {
                 long middle = low + (high - low) / 2;
                 var stored = at(queue, middle);
+                if (stored.isEmpty() && middle >= queues.minOffset(queue) && middle < queues.maxOffset(queue))
+                    throw new CorruptRecordException(-1, "no entry of queue " + queue + " at offset " + middle);
                 if (stored.isPresent() && isLate.test(stored.getAsLong())) high = middle;
                 else low = middle + 1;
             }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Each condition for deleting an object from the archive, with all the others met.
@@ -107,6 +108,21 @@ final class ObjectDeleterTest {
         shard.propose(new StateChange.ObjectsReleased(0, List.of(OBJECT)));
 
         assertThat(deletions()).isZero();
+    }
+
+    @Test
+    void a_round_examines_a_bounded_number_of_names_and_the_next_continues_after_them() {
+        releaseLongAgo(OBJECT);
+        for (int i = 0; i < 1500; i += 100) {
+            var young =
+                    IntStream.range(i, i + 100).mapToObj(number -> "a" + number).toList();
+            shard.on(() -> deleter.release(young, AppendListener.NOBODY));
+        }
+        assertThat(deletions()).isZero();
+        assertThat(deletions()).isOne();
+        shard.node.clock().jumpWall(GRACE_MILLIS);
+        for (int round = 0; round < 15; round++) deletions();
+        assertThat(shard.machine.state().releasedObjects()).isEmpty();
     }
 
     @Test

@@ -81,8 +81,8 @@ final class KeptQueues implements OlderMessages {
         return previous == null ? 0 : previous.extent().end();
     }
 
-    /// Returns offsets that include all of the queue's messages in `file`. If its table is lost, they span the gap
-    /// between the neighbouring files, unless a copy from another replica shows where they end.
+    /// Returns offsets that include the queue's unexpired messages in `file`. If its table is lost, they span the
+    /// gap between the neighbouring files, unless a copy from another replica shows where they begin or end.
     Offsets offsetsIn(KeptFile file, KeptQueue queue) {
         var extent = kept.extents().of(file, queue);
         if (extent.isPresent())
@@ -90,8 +90,9 @@ final class KeptQueues implements OlderMessages {
         int index = files.indexFrom(file.from());
         var next = nearest(queue, index + 1, files.size());
         long end = next == null ? Long.MAX_VALUE : next.extent().firstOffset();
+        long expiredEnd = kept.peerCopies().provenBelow(queue.key, topicStarts.applyAsLong(queue.key.topic()));
         return new Offsets(
-                endBefore(queue, index),
+                Math.max(endBefore(queue, index), expiredEnd),
                 kept.peerCopies().endBelow(queue.key, file.to()).orElse(end));
     }
 

@@ -82,6 +82,20 @@ final class PeerCopies {
         return Optional.empty();
     }
 
+    /// Returns the offset after the queue's last message that the copies show to lie below `position`, or 0 if they
+    /// have none.
+    long provenBelow(QueueKey queue, long position) {
+        long end = 0;
+        for (var copy : copies) {
+            var extent = copy.table.find(queue).orElse(null);
+            if (extent == null || copy.file.to() <= position) continue;
+            long offset =
+                    read(copy, () -> extent.firstAtOrAbove(copy.file, position)).orElse(0L);
+            if (offset > extent.firstOffset()) end = Math.max(end, offset);
+        }
+        return end;
+    }
+
     private interface Reading<T> {
         T read() throws IOException;
     }
