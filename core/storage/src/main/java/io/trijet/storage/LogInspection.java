@@ -56,6 +56,10 @@ public final class LogInspection {
 
     /// Verifies the records in order and passes each to the visitor, stopping at the first invalid one.
     public static Report walk(Disk shard, long segmentBytes, Visitor visitor) throws IOException {
+        // The files of an unfinished reset belong to the old log. The next startup deletes them.
+        var reset = new RecoveryNotes(shard).reset();
+        if (reset.isPresent())
+            return new Report(reset.get(), reset.get(), reset.get(), Map.of(), List.of(), Optional.empty());
         var start = LogHistory.baseIn(new StoredValue(shard, LogHistory.NAME));
         var mark = DurableMark.inspect(shard)
                 .orElseThrow(() -> new IOException("both slots of " + DurableMark.NAME + " are damaged"));

@@ -95,6 +95,19 @@ final class ColdLogTest {
         assertThat(LogFixture.texts(fixture.open())).isEqualTo(LogFixture.texts(5, 500));
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {0, 20 * SEGMENT + 40})
+    void a_log_that_was_closed_during_a_reset_is_inspected_as_empty(long position) throws IOException {
+        var start = position == 0 ? origin : new LogPoint(2, position, 7);
+        fixture.on(() -> {
+            log.resetTo(start);
+            log.close();
+        });
+        var report = LogInspection.verify(fixture.shard(), SEGMENT);
+        assertThat(report.damage()).isEmpty();
+        assertThat(report.end()).isEqualTo(start);
+    }
+
     private void prepare(long position) throws IOException {
         var isReady = new boolean[1];
         while (!isReady[0]) {
