@@ -28,7 +28,6 @@ public final class CommitLog implements Log {
 
     private final StorageContext context;
     private final LogHistory history;
-    private final DurableMark mark;
     private final RestartPoint restartPoint;
     private final Segments segments;
     private final SegmentDeletions deletions;
@@ -59,8 +58,7 @@ public final class CommitLog implements Log {
             throws IOException {
         this.context = context;
         this.history = history;
-        this.mark = mark;
-        this.restartPoint = new RestartPoint(context, history, mark);
+        this.restartPoint = new RestartPoint(context, history, mark, this::fail);
         var notes = new RecoveryNotes(context.disk());
         var disk = context.disk().directory(DIRECTORY);
         this.deletions = new SegmentDeletions(context, disk, this::fail);
@@ -619,7 +617,7 @@ public final class CommitLog implements Log {
         damage.scrubber().stop();
         try {
             if (failure == null) closeDurably();
-            mark.close();
+            restartPoint.close();
             segments.close();
             truncation.close();
         } catch (IOException e) {

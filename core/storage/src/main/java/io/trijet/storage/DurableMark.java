@@ -68,6 +68,10 @@ final class DurableMark implements AutoCloseable {
     private LogPoint point;
     private long sequence;
     private int slot;
+    /// Whether the slot that was written last carries terms.
+    private boolean carriesTerms;
+    /// The position in the slot that this process fsynced last; 0 if there is none, or if it carries terms.
+    private long covered;
     /// A newer durable position, to be written once the previous one has been fsynced; null if there is none.
     private @Nullable LogPoint waiting;
     /// The timer for the next fsync of this file; null if none is scheduled.
@@ -234,6 +238,12 @@ final class DurableMark implements AutoCloseable {
         return point;
     }
 
+    /// Returns true if the log may start at `position` without another fsync of the mark: after any crash the mark
+    /// is at or above it, and carries no terms below it.
+    boolean covers(long position) {
+        return position <= covered;
+    }
+
     /// Returns true if a new fsync position can be saved. Any term start positions that are missing from the log's
     /// history file must be saved with it, so this is false if too many are missing.
     boolean canMove() {
@@ -270,12 +280,19 @@ final class DurableMark implements AutoCloseable {
         if (fsyncing) slot = 1 - slot;
         write(next);
         file.fsync();
+        slotFsynced();
+    }
+
+    private void slotFsynced() {
+        covered = carriesTerms ? 0 : point.position();
         slot = 1 - slot;
     }
 
     private void write(LogPoint next) throws IOException {
         point = next;
-        encode(scratch, new Slot(++sequence, next, history.unstoredBelow(next.position())));
+        var recent = history.unstoredBelow(next.position());
+        carriesTerms = recent.isPresent();
+        encode(scratch, new Slot(++sequence, next, recent));
         file.write((long) slot * SLOT_DISTANCE, scratch.asSlice(0, RECENT_FROM + scratch.get(INT, RECENT_BYTES)));
     }
 
@@ -296,7 +313,7 @@ final class DurableMark implements AutoCloseable {
     }
 
     private void onFsynced(long fsyncedSequence) throws IOException {
-        if (fsyncedSequence == sequence) slot = 1 - slot;
+        if (fsyncedSequence == sequence) slotFsynced();
         var next = waiting;
         waiting = null;
         if (next != null) moveTo(next);

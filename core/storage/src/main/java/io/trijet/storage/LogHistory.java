@@ -2,6 +2,7 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Clock;
+import io.trijet.environment.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ import java.util.Optional;
 /// segment then counts as sealed at the next start.
 final class LogHistory {
     static final String NAME = "history";
+    /// The free space that a write needs in addition to its data, for the file system's own use.
+    static final long SPARE_BYTES = 1 << 16;
 
     private static final int FORMAT = 1;
 
@@ -28,6 +31,13 @@ final class LogHistory {
     private boolean changed;
     /// The position from which term starts have not been saved yet; `Long.MAX_VALUE` if all are saved.
     private long unstoredFrom = Long.MAX_VALUE;
+
+    private long saveCount;
+    private long sealCount;
+    private long savedSealCount;
+
+    /// Identifies a state of the history by the numbers of calls to `save` and `sealed` that have changed it.
+    record Version(long saveCount, long sealCount) {}
 
     private LogHistory(StoredValue stored, LogPoint base, SealTimes sealTimes) {
         this.stored = stored;
@@ -73,9 +83,22 @@ final class LogHistory {
         return new LogPoint(in.getLong(), in.getLong(), in.getInt());
     }
 
-    /// Returns true if there are unsaved changes.
+    /// Returns true if there are unsaved changes other than new seal times.
     boolean isChanged() {
         return changed || sealTimes.isOutdated();
+    }
+
+    boolean hasNewSealTimes() {
+        return savedSealCount < sealCount;
+    }
+
+    Version version() {
+        return new Version(saveCount, sealCount);
+    }
+
+    /// Notes that the file holds the seal times of `version`.
+    void sealTimesSaved(Version version) {
+        savedSealCount = version.sealCount();
     }
 
     /// Returns the unsaved term starts below `position`, or empty if all are saved.
@@ -94,17 +117,33 @@ final class LogHistory {
         changed(recent.from());
     }
 
+    /// Returns true if the disk has room for a new version of the file. A failed write would stop the node.
+    boolean fitsOn(Disk disk) throws IOException {
+        return disk.usableBytes() >= SPARE_BYTES + encodedBytes();
+    }
+
     /// Saves the history if it has changed. Durable on return.
     void save() throws IOException {
-        if (!isChanged()) return;
-        var out = ByteBuffer.allocate(4 + 20 + 4 + 16 * terms.size() + 4 + 16 * sealTimes.count());
+        if (!isChanged() && !hasNewSealTimes()) return;
+        saveCount++;
+        stored.write(encode());
+        changed = false;
+        savedSealCount = sealCount;
+        unstoredFrom = Long.MAX_VALUE;
+    }
+
+    private int encodedBytes() {
+        return 4 + 20 + 4 + 16 * terms.size() + 4 + 16 * sealTimes.count();
+    }
+
+    /// Returns the value of the file, which the caller must store.
+    byte[] encode() {
+        var out = ByteBuffer.allocate(encodedBytes());
         out.putInt(FORMAT).putLong(base.term()).putLong(base.position()).putInt(base.chain());
         out.putInt(terms.size());
         for (var term : terms) out.putLong(term.term()).putLong(term.position());
         sealTimes.store(out.putInt(sealTimes.count()));
-        stored.write(out.array());
-        changed = false;
-        unstoredFrom = Long.MAX_VALUE;
+        return out.array();
     }
 
     /// Returns the term, end position and checksum of the record just before the log's first record.
@@ -150,7 +189,7 @@ final class LogHistory {
     /// Records the current time as the segment's seal time.
     void sealed(long segmentStart) {
         sealTimes.sealed(segmentStart);
-        changed = true;
+        sealCount++;
     }
 
     SealTimes sealTimes() {

@@ -92,7 +92,7 @@ final class Recovery {
         try {
             history.save();
         } catch (IOException e) {
-            if (new RestartPoint(context, history, mark).hasRoomForHistory()) throw e;
+            if (history.fitsOn(context.disk())) throw e;
             LOG.error("cannot store the log's history mark={} why={}", mark.point(), e.toString());
         }
         if (!end.equals(mark.point()) && mark.canMove()) mark.setDurably(end);

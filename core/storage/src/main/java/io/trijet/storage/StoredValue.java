@@ -88,6 +88,16 @@ public final class StoredValue {
         }
     }
 
+    /// Returns the content of a file that holds `value`.
+    static MemorySegment encode(byte[] value) {
+        var file = MemorySegment.ofArray(new byte[HEADER_BYTES + value.length]);
+        file.set(INT, MARK, MAGIC);
+        file.set(INT, LENGTH, value.length);
+        file.asSlice(HEADER_BYTES).copyFrom(MemorySegment.ofArray(value));
+        file.set(INT, CRC, checksum(file));
+        return file;
+    }
+
     /// Removes the value, durable on return.
     public void clear() throws IOException {
         CachedReads.blockingStep(() -> disk.delete(name));
