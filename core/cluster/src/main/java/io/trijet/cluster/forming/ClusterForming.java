@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.cluster.forming;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.ClusterNodes;
 import io.trijet.cluster.config.NodeConfig;
@@ -228,10 +229,11 @@ public final class ClusterForming {
     private void report() {
         waitsFor = "";
         try {
-            if (isPending(disk)) {
+            CachedReads.blockingStep(() -> {
+                if (!isPending(disk)) return;
                 disk.delete(FILE);
                 disk.fsyncNames();
-            }
+            });
             whenDecided.accept(Optional.empty());
         } catch (IOException e) {
             whenDecided.accept(Optional.of(e));
