@@ -111,6 +111,10 @@ class DefaultClusterTest {
     void a_consumer_that_is_handed_a_message_is_given_its_broker_name() {
         var sent = new TestClient(cluster, cluster.node(1), 1).sendMessage("T", "body");
         var consumer = consumer("T");
+        cluster.pass(Duration.ofSeconds(2));
+        var cache = cluster.node(0).machine.disk().pageCache();
+        cache.coldReadTakes(1_000_000);
+        cache.evictAll();
         client(0)
                 .send(
                         RequestCode.CONSUME_MESSAGE_DIRECTLY,
@@ -121,6 +125,7 @@ class DefaultClusterTest {
                 .singleElement()
                 .satisfies(
                         push -> assertThat(TestClient.field(push, "brokerName")).isEqualTo("broker-b"));
+        assertThat(cache.loadCount()).isPositive();
     }
 
     @Test

@@ -206,6 +206,14 @@ class ReplicatedBrokerTest {
         cluster.pass(Duration.ofSeconds(2));
 
         var found = unserved(1);
+        var cache = cluster.node(1).machine.disk().pageCache();
+        cluster.node(1).kill();
+        cluster.node(1).start();
+        cluster.pass(Duration.ofSeconds(2));
+        cache.coldReadTakes(1_000_000);
+        cache.evictAll();
+        assertThat(TestClient.text(unserved(1).messages())).contains("unserved");
+        assertThat(cache.loadCount()).isPositive();
 
         assertThat(found.to()).isEqualTo(found.end());
         assertThat(MessageCodec.decodeAll(found.messages()))

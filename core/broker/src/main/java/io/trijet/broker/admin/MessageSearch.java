@@ -45,7 +45,7 @@ public final class MessageSearch implements Feature {
     private static final int SMALL_RESPONSE_BYTES = 1 << 20;
     /// The number of copies of a response that are in memory at once: the messages, the body and the frame.
     private static final int COPIES = 3;
-    /// The maximum number of concurrent key searches that take several steps.
+    /// The maximum number of concurrent key searches that extend to messages retained beyond the commit log.
     private static final int MAX_LONG_SEARCHES = 32;
     private static final int PARALLEL_LOADS = 16;
 
@@ -107,9 +107,14 @@ public final class MessageSearch implements Feature {
                             request.beginTimestamp(),
                             request.endTimestamp(),
                             indexes.queues().servedFrom(request.topic()));
-            steps.read(search::step, hasMore -> {
-                if (hasMore) beginLongSearch(search);
-                else readHits(search);
+            searchLog(search);
+        }
+
+        private void searchLog(KeySearch search) {
+            steps.read(search::stepInLog, hasMore -> {
+                if (hasMore) steps.yieldThen(() -> searchLog(search));
+                else if (search.isOver()) readHits(search);
+                else beginLongSearch(search);
             });
         }
 

@@ -91,8 +91,7 @@ public final class RedriveGuard {
         var key = redrive.properties().get(PropertyNames.UNIQUE_KEY).orElse("");
         try {
             return CachedReads.attempt(() ->
-                    keys.query(MessageKeys.indexed(redrive.topic(), key), MAX_HITS, 0, Long.MAX_VALUE).stream()
-                            .filter(hit -> hit.position() > position)
+                    keys.queryFrom(MessageKeys.indexed(redrive.topic(), key), MAX_HITS, position).stream()
                             .flatMap(hit -> finder.bytesAt(hit.record(), hit.position()).stream())
                             .anyMatch(message -> isCopyOf(letter(redrive), MessageCodec.decode(message, 0))));
         } catch (IOException e) {

@@ -19,16 +19,20 @@ import io.trijet.shard.index.MessageKeys;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.request.RequestSteps;
 import io.trijet.shard.timer.Timers;
 import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.storage.index.KeyIndex;
+import io.trijet.storage.index.KeySearch;
 import io.trijet.storage.index.TimerKey;
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Cancels pending delayed messages (RocketMQ: `RecallMessageProcessor`) by logging a record that prevents their
 /// delivery. Owned by the shard's lane.
@@ -73,19 +77,34 @@ public final class RecallHandler implements Feature {
         leadership.whenCertain(
                 () -> exchange.guard(() -> {
                     // A leadership transfer may have begun meanwhile.
-                    if (writer.isReady()) exchange.steps().run(() -> recallIndexed(request, exchange));
+                    if (writer.isReady()) recallIndexed(request, exchange);
                     else exchange.reroute();
                 }),
                 () -> exchange.answer(leadership.notLeader()));
     }
 
-    /// Finds and cancels the message in one task. After a load it searches again, because the message may have been
-    /// copied meanwhile.
-    private void recallIndexed(Request.RecallMessage request, Exchange exchange) throws ColdReadException {
+    /// Searches the key index in steps, and then cancels the message in one task.
+    private void recallIndexed(Request.RecallMessage request, Exchange exchange) {
         var handle = RecallHandle.decode(request.recallHandle());
-        var fault = fault(request, handle);
-        if (fault.isPresent()) exchange.reject(ResponseCode.ILLEGAL_OPERATION, fault.get());
-        else recall(handle.orElseThrow(), exchange);
+        if (exchange.rejectIfPresent(ResponseCode.ILLEGAL_OPERATION, fault(request, handle))) return;
+        var key = MessageKeys.indexed(Names.TIMER_TOPIC, handle.orElseThrow().uniqueKey());
+        long searchedUntil = keys.position();
+        var search = keys.search(key, MAX_HITS, 0, Long.MAX_VALUE, 0);
+        searchLog(search, exchange.steps(), () -> {
+            // The message may have become due, or have been copied, since the search began.
+            if (exchange.rejectIfPresent(ResponseCode.ILLEGAL_OPERATION, fault(request, handle))) return;
+            var hits = new LinkedHashSet<>(search.found());
+            if (keys.position() > searchedUntil)
+                hits.addAll(CachedReads.attempt(() -> keys.queryFrom(key, MAX_HITS, searchedUntil)));
+            recall(handle.orElseThrow(), hits, exchange);
+        });
+    }
+
+    private static void searchLog(KeySearch search, RequestSteps steps, RequestSteps.Step then) {
+        steps.read(search::stepInLog, hasMore -> {
+            if (hasMore) steps.yieldThen(() -> searchLog(search, steps, then));
+            else steps.run(then);
+        });
     }
 
     private Optional<String> fault(Request.RecallMessage request, Optional<RecallHandle> handle) {
@@ -103,9 +122,9 @@ public final class RecallHandler implements Feature {
 
     /// Cancels every pending copy of the message, because a producer that received no response may have sent it
     /// again.
-    private void recall(RecallHandle handle, Exchange exchange) throws ColdReadException {
+    private void recall(RecallHandle handle, Set<KeyIndex.Hit> hits, Exchange exchange) throws ColdReadException {
         try {
-            var copies = copies(handle);
+            var copies = copies(handle, hits);
             var waiting = new ArrayList<Copy>();
             for (var copy : copies) if (copy.isWaiting && timers.index().take(copy.timer)) waiting.add(copy);
             if (!waiting.isEmpty()) recall(waiting, handle, exchange);
@@ -126,10 +145,8 @@ public final class RecallHandler implements Feature {
 
     /// Returns the stored copies of the delayed message. Throws `CorruptRecordException` if a pending copy is
     /// unreadable. The recall must then fail, because that copy would still be delivered once it is repaired.
-    private List<Copy> copies(RecallHandle handle) throws IOException, ColdReadException {
+    private List<Copy> copies(RecallHandle handle, Set<KeyIndex.Hit> hits) throws IOException, ColdReadException {
         var copies = new ArrayList<Copy>();
-        var key = MessageKeys.indexed(Names.TIMER_TOPIC, handle.uniqueKey());
-        var hits = CachedReads.attempt(() -> keys.query(key, MAX_HITS, 0, Long.MAX_VALUE));
         CachedReads.attemptEach(hits, hit -> {
             var timer = new TimerKey(handle.dueMillis(), hit.position());
             boolean isPending = timers.index().isPending(timer);

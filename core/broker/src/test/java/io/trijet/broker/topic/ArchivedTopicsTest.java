@@ -19,13 +19,18 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.storage.Retention;
 import io.trijet.storage.StorageMetric;
+import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.ArchivedFile;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
+import io.trijet.storage.kept.KeptPoint;
 import io.trijet.world.SimulatedArchive;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -291,6 +296,25 @@ final class ArchivedTopicsTest {
                 .add("_UNIQUE_KEY_QUERY", "false")
                 .build();
         return ConsumerWorld.bodies(world.ask(world.leader(), line, RequestCode.QUERY_MESSAGE, fields));
+    }
+
+    @Test
+    void a_backup_gets_the_checkpoint_and_kept_messages_from_a_cold_disk() {
+        archive(3);
+        var broker = world.leader().broker();
+        var checkpoints = new ArrayList<Optional<Checkpoints.Checkpoint>>();
+        var responses = new ArrayList<KeptFetchResponse>();
+        var cache = world.leader().machine().disk().pageCache();
+        cache.coldReadTakes(ConsumerWorld.MILLI);
+        cache.evictAll();
+        broker.checkpoint(ConsumerWorld.SHARD, checkpoints::add);
+        broker.kept(ConsumerWorld.SHARD, new KeptFetchRequest(KeptPoint.NOTHING, 1 << 20, -1, 0), responses::add);
+        world.world.runFor(ConsumerWorld.MILLI / 4);
+        assertThat(checkpoints).isEmpty();
+        assertThat(responses).isEmpty();
+        world.settle();
+        assertThat(checkpoints).singleElement().matches(Optional::isPresent);
+        assertThat(responses).singleElement().isInstanceOf(KeptFetchResponse.Piece.class);
     }
 
     @Test

@@ -21,10 +21,12 @@ import io.trijet.protocol.body.TransactionPage;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.storage.index.IndexConfig;
 import io.trijet.world.SimulatedPageCache;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -84,6 +86,24 @@ final class ColdTransactionsTest {
         assertThat(TransactionTest.checks(producer))
                 .map(check -> ConsumerWorld.bodies(check).getFirst())
                 .isEqualTo(bodies);
+    }
+
+    @Test
+    void the_topics_of_saved_transactions_are_loaded_after_a_restart() {
+        cache.coldReadTakes(0);
+        node.restartWith(settings -> settings.with(new IndexConfig(10, 1 << 18)));
+        world.settle();
+        SmallLog.fill(world, 3);
+        node.kill();
+        cache.coldReadTakes(MILLI);
+        cache.evictAll();
+        // Opening the shard may wait for the disk.
+        cache.whenLaneBlocked(_ -> {});
+        node.start();
+        world.world.runFor(3 * SECOND);
+        var shard = node.broker().view(ConsumerWorld.SHARD).orElseThrow();
+        assertThat(shard.accounts().undecided()).isEqualTo(Map.of("orders", 40L));
+        assertThat(cache.loadCount()).isGreaterThanOrEqualTo(bodies.size());
     }
 
     private TransactionPage page(long index) {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.cluster.forming;
 
-import io.trijet.environment.CachedReads;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.ClusterNodes;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.cluster.forming.FormingMessage.Kind;
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Environment;

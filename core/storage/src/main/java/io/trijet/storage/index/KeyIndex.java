@@ -118,7 +118,15 @@ public final class KeyIndex extends RunIndex {
     ///
     /// It may read every index file, and starts over after a cold read. A `search` does neither in one step.
     public List<Hit> query(String key, int maxCount, long beginMillis, long endMillis) throws IOException {
-        var search = search(key, maxCount, beginMillis, endMillis, startPosition);
+        return allInLog(search(key, maxCount, beginMillis, endMillis, startPosition));
+    }
+
+    /// Works like `query`, but reads only the index files of records at or above the position `start`.
+    public List<Hit> queryFrom(String key, int maxCount, long start) throws IOException {
+        return allInLog(search(key, maxCount, 0, Long.MAX_VALUE, start));
+    }
+
+    private static List<Hit> allInLog(KeySearch search) throws IOException {
         search.searchLog(Integer.MAX_VALUE);
         return search.found();
     }

@@ -39,9 +39,22 @@ public final class KeySearch {
     /// Performs the next step, and returns false when the search is complete. A step that throws
     /// `ArchivedRecordException` or meets a cold read can be retried.
     public boolean step() throws IOException {
-        if (searchedFrom > keys.startPosition()) searchLog(keys.tuning.get(STEP_RUNS));
+        if (isInLog()) searchLog(keys.tuning.get(STEP_RUNS));
         else searchedFrom = older.find(query, searchedFrom, found);
-        return searchedFrom > query.startPosition() && found.size() < query.maxCount();
+        return !isOver();
+    }
+
+    /// Performs the next step if it lies within the log, and returns false when no such step is left.
+    public boolean stepInLog() throws IOException {
+        return isInLog() && step() && isInLog();
+    }
+
+    private boolean isInLog() {
+        return searchedFrom > keys.startPosition();
+    }
+
+    public boolean isOver() {
+        return searchedFrom <= query.startPosition() || found.size() >= query.maxCount();
     }
 
     /// Searches the entries in memory and the next `maxRuns` index files.
