@@ -36,6 +36,8 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.request.CloseListeners;
 import io.trijet.shard.request.PendingResult;
 import io.trijet.shard.request.Principal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -531,6 +533,52 @@ final class AccessTest {
         assertThat(client(0, ADMIN).sendMessage("orders", "m").code()).isZero();
     }
 
+    @Test
+    void a_recovery_outlasts_an_outage_and_the_eviction_of_its_file() throws Exception {
+        var node = interruptedRecovery(TEAM_A);
+        node.machine.disk().pageCache().coldReadTakes(1_000_000);
+        node.machine.disk().pageCache().evictAll();
+        endOutageAround(node);
+        assertThat(node.machine.disk().exists(SuperUserFile.NAME)).isFalse();
+        assertThat(client(0, TEAM_A).mayListUsers()).isTrue();
+    }
+
+    @Test
+    void a_recovery_is_not_retried_once_its_file_is_deleted() throws Exception {
+        var node = interruptedRecovery(TEAM_A);
+        node.machine.disk().delete(SuperUserFile.NAME);
+        endOutageAround(node);
+        assertThat(client(0, TEAM_A).mayListUsers()).isFalse();
+    }
+
+    @Test
+    void a_recovery_does_not_report_its_success_for_the_next_one() throws Exception {
+        var node = claimedRecovery(TEAM_A);
+        wantSuperUser(node, TEAM_B);
+        cluster.until(() -> !node.machine.disk().exists(SuperUserFile.NAME));
+        assertThat(client(0, TEAM_B).mayListUsers()).isTrue();
+    }
+
+    /// Returns a follower that has just claimed the file, and has not yet reached the leader.
+    private TestCluster.Node claimedRecovery(Credentials user) throws Exception {
+        var node = cluster.node(cluster.node(0).leads(0) ? 1 : 0);
+        wantSuperUser(node, user);
+        cluster.until(() -> read(node).startsWith(SuperUserFile.TAKEN));
+        return node;
+    }
+
+    private TestCluster.Node interruptedRecovery(Credentials user) throws Exception {
+        var node = claimedRecovery(user);
+        for (var other : cluster.nodes) if (other != node) other.kill();
+        return node;
+    }
+
+    private void endOutageAround(TestCluster.Node survivor) {
+        cluster.pass(Duration.ofSeconds(40));
+        for (var other : cluster.nodes) if (other != survivor) other.start();
+        cluster.pass(Duration.ofSeconds(15));
+    }
+
     private static void wantSuperUser(TestCluster.Node node, Credentials user) throws Exception {
         write(node, new SuperUserFile.Requested(user).text());
     }
@@ -539,8 +587,12 @@ final class AccessTest {
         node.machine.disk().replace(SuperUserFile.NAME, TestClient.bytes(text));
     }
 
-    private static String read(TestCluster.Node node) throws Exception {
-        return TestClient.text(node.machine.disk().read(SuperUserFile.NAME));
+    private static String read(TestCluster.Node node) {
+        try {
+            return TestClient.text(node.machine.disk().read(SuperUserFile.NAME));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test

@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
 /// every user's secret, so the node signs its request to the leader as an existing super user: no member has to trust
 /// an unsigned request. A file placed while the node is stopped is processed once there is a leader. It is processed at
 /// most once, so a node that crashed meanwhile does not restore a secret that may have been replaced since.
+/// Deleting or replacing the file stops the retries, but cannot recall a request that has been sent.
 public final class SuperUserRecovery implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(SuperUserRecovery.class);
 
@@ -64,9 +65,14 @@ public final class SuperUserRecovery implements Feature {
 
     @Override
     public void everySecond() {
-        if (isRequestInFlight || (pending == null && !data.exists(SuperUserFile.NAME))) return;
+        if (isRequestInFlight) return;
+        if (!data.exists(SuperUserFile.NAME)) {
+            pending = null;
+            return;
+        }
+        if (!parts.catalog.isKnown() || parts.leadership.leader().isEmpty()) return;
         try {
-            if (pending == null) claimFile();
+            claimFile();
             if (pending != null) submit(pending);
             isUnreadable = false;
         } catch (ColdReadException cold) {
@@ -80,10 +86,11 @@ public final class SuperUserRecovery implements Feature {
     }
 
     private void claimFile() throws IOException, ColdReadException {
-        boolean isReady = parts.catalog.isKnown() && parts.leadership.leader().isPresent();
-        if (!isReady) return;
         var text = HeapBytes.text(CachedReads.attempt(() -> data.read(SuperUserFile.NAME)));
-        switch (SuperUserFile.parse(text)) {
+        var content = SuperUserFile.parse(text);
+        if (pending != null && content instanceof SuperUserFile.Taken) return;
+        pending = null;
+        switch (content) {
             case SuperUserFile.Requested(var user) -> {
                 write(new SuperUserFile.Taken());
                 pending = user;
@@ -132,21 +139,34 @@ public final class SuperUserRecovery implements Feature {
     /// because it is idempotent.
     private void onResponse(Credentials user, Optional<Frame> response) {
         isRequestInFlight = false;
-        if (response.isEmpty() || response.get().code() == ResponseCode.SYSTEM_BUSY) return;
+        if (response.isEmpty() || isTransient(response.get().code())) return;
         pending = null;
+        var result = response.get();
+        if (result.code() == ResponseCode.SUCCESS) parts.access.recovered(user.user());
+        else
+            LOG.warn("super user from the data directory rejected name={} reason=\"{}\"", user.user(), result.remark());
         try {
-            if (response.get().code() == ResponseCode.SUCCESS) {
-                parts.access.recovered(user.user());
-                data.delete(SuperUserFile.NAME);
-                data.fsyncNames();
-            } else {
-                var reason = String.valueOf(response.get().remark());
-                LOG.warn("super user from the data directory rejected name={} reason=\"{}\"", user.user(), reason);
-                write(new SuperUserFile.Rejected(reason));
-            }
+            CachedReads.blockingStep(() -> report(result));
         } catch (IOException e) {
             LOG.warn(
                     "file {} remains in the data directory: delete it reason=\"{}\"", SuperUserFile.NAME, e.toString());
+        }
+    }
+
+    private static boolean isTransient(int code) {
+        return code == ResponseCode.SYSTEM_BUSY || code == ResponseCode.SERVICE_NOT_AVAILABLE;
+    }
+
+    /// Durably reports the result through the file, unless the operator has deleted or replaced it meanwhile.
+    private void report(Frame result) throws IOException {
+        boolean isClaimed = data.exists(SuperUserFile.NAME)
+                && SuperUserFile.parse(HeapBytes.text(data.read(SuperUserFile.NAME))) instanceof SuperUserFile.Taken;
+        if (!isClaimed) return;
+        if (result.code() == ResponseCode.SUCCESS) {
+            data.delete(SuperUserFile.NAME);
+            data.fsyncNames();
+        } else {
+            write(new SuperUserFile.Rejected(String.valueOf(result.remark())));
         }
     }
 }
