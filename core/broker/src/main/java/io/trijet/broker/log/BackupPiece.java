@@ -34,7 +34,7 @@ public record BackupPiece(LogPoint start, long safeEnd, long from, long termBefo
     public static void read(
             Log log, RequestSteps steps, Tuning tuning, long safeEnd, long from, Consumer<BackupPiece> whenRead) {
         var reader = new Reader(log, steps, tuning, safeEnd, from, whenRead);
-        steps.readAhead(ReadPriority.BACKGROUND, tuning.get(PIECE_BYTES))
+        steps.readAhead(ReadPriority.BACKGROUND, PIECE_BYTES)
                 .retaining(reader.found::size)
                 .run(reader::step);
     }

@@ -20,7 +20,7 @@ import java.util.zip.CRC32C;
 /// truncated, reset or closed meanwhile, or when no caller is waiting any more.
 final class ChecksumRun {
     private static final Tunable STEP_BYTES = new Tunable("ChecksumRun.STEP_BYTES", 1 << 16, 64);
-    private static final int READ_AHEAD_BYTES = 4 << 20;
+    private static final Tunable READ_AHEAD_BYTES = new Tunable("ChecksumRun.READ_AHEAD_BYTES", 4 << 20, 0);
 
     private final Log log;
     private final Lane lane;
@@ -29,10 +29,12 @@ final class ChecksumRun {
     private final List<ChecksumCaller> callers = new ArrayList<>();
     private final CRC32C crc = new CRC32C();
     private final int stepBytes;
+    private final int readAheadBytes;
     private long next;
 
     ChecksumRun(Log log, Lane lane, long from, long to, Tuning tuning) {
         stepBytes = tuning.get(STEP_BYTES);
+        readAheadBytes = tuning.get(READ_AHEAD_BYTES);
         this.log = log;
         this.lane = lane;
         this.from = from;
@@ -74,7 +76,7 @@ final class ChecksumRun {
             crc.update(view.bytes().asByteBuffer());
             next += view.bytes().byteSize();
         } catch (ColdReadException cold) {
-            cold.load(lane, ReadPriority.BACKGROUND, READ_AHEAD_BYTES, this::step);
+            cold.load(lane, ReadPriority.BACKGROUND, readAheadBytes, this::step);
             return;
         } catch (CorruptRecordException _) {
             // The log itself handles the corrupt record.

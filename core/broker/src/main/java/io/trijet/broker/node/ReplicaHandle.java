@@ -52,7 +52,7 @@ public final class ReplicaHandle implements ShardEndpoint {
     /// The maximum size of a response that carries messages retained beyond the commit log.
     private static final Tunable KEPT_BYTES = new Tunable("ReplicaHandle.KEPT_BYTES", 1 << 20, 4096);
 
-    private static final int READ_AHEAD_BYTES = 4 << 20;
+    private static final Tunable READ_AHEAD_BYTES = new Tunable("ReplicaHandle.READ_AHEAD_BYTES", 4 << 20, 0);
 
     private final ShardParts parts;
     private final ShardServices services;

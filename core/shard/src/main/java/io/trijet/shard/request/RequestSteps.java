@@ -73,7 +73,9 @@ public final class RequestSteps {
                 if (isOpen.getAsBoolean()) guard.execute(next);
             }
         };
-        return new RequestSteps(context, owner).readAhead(ReadPriority.BACKGROUND, 0);
+        var steps = new RequestSteps(context, owner);
+        steps.priority = ReadPriority.BACKGROUND;
+        return steps;
     }
 
     /// Declares the heap size of the partial results, which is charged to the memory budget during each wait.
@@ -90,12 +92,8 @@ public final class RequestSteps {
 
     /// Declares that the request reads sequentially, so that each load also covers the next `bytes`.
     public RequestSteps readAhead(ReadPriority loadPriority, Tunable bytes) {
-        return readAhead(loadPriority, context.tuned(bytes));
-    }
-
-    public RequestSteps readAhead(ReadPriority loadPriority, long bytes) {
         priority = loadPriority;
-        readAheadBytes = bytes;
+        readAheadBytes = context.tuned(bytes);
         return this;
     }
 

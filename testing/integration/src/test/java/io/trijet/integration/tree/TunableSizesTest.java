@@ -25,6 +25,7 @@ final class TunableSizesTest {
             "SettingsRules.BATCH",
             "StaleOffsets.CACHE_SPAN",
             // These are defaults, bounds or weights of a size that is drawn.
+            "ColdBatch.BATCHES_AHEAD",
             "DecompressionQueue.STEP_OVERHEAD_BYTES",
             "IndexConfig.MAX_STEP_ENTRIES",
             "KeyRegion.MIN_PIECE_BYTES",
