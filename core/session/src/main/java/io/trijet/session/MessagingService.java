@@ -97,7 +97,10 @@ public final class MessagingService implements CallService {
                 node.environment().clock(),
                 node.environment().tuning());
         var broker = new BrokerRequests(
-                node.requests().router(), () -> config.added().open(), lane);
+                node.requests().router(),
+                () -> config.added().open(),
+                node.routes().leaders(),
+                lane);
         access = node.cluster().access();
         routes = new Routes(lane, broker, types, limits, node.routes().grpc());
         renewals = new Renewals(

@@ -164,6 +164,29 @@ final class ReceivingTest {
                 .isEqualTo(Code.TOO_MANY_REQUESTS);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {700, 1600})
+    void a_receive_that_waits_for_the_disk_does_not_release_the_message_that_it_delivers(long readMillis) {
+        cluster.createGroup(GROUP, "{\"consumeMessageOrderly\":true}");
+        sendCold(Duration.ofMillis(readMillis));
+        var request = receivingSimply(TOPIC).setBatchSize(1).setLongPollingTimeout(Times.duration(20_000));
+        var message = client.receive(request.setAttemptId("one")).getFirst();
+        cluster.pass(Duration.ofSeconds(3));
+        var acknowledged = client.acknowledge(TOPIC, List.of(TestClient.handle(message)));
+        assertThat(acknowledged.getStatus().getCode()).isEqualTo(Code.OK);
+        assertThat(cluster.count(BrokerMetric.POP_RELEASED)).isZero();
+    }
+
+    @Test
+    void a_short_poll_does_not_wait_for_the_disk_of_a_leaderless_shard() {
+        cluster.node(0).machine().kill();
+        cluster.node(2).machine().kill();
+        cluster.pass(Duration.ofSeconds(5));
+        var begun = cluster.now();
+        assertThat(client.receive(receivingSimply(TOPIC))).isEmpty();
+        assertThat(cluster.now().minus(begun)).isLessThan(Duration.ofMillis(600));
+    }
+
     // ---- in order
 
     private void sendInOrder(int queues, String... messageGroups) {

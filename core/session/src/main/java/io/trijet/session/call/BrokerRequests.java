@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.call;
 
+import io.trijet.dispatch.route.KnownLeaders;
 import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.Connection;
+import io.trijet.environment.NodeId;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
@@ -10,6 +12,7 @@ import io.trijet.protocol.Result;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.shard.request.PendingResult;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -27,11 +30,13 @@ public final class BrokerRequests {
 
     private final RequestRouter router;
     private final Supplier<List<String>> shards;
+    private final KnownLeaders leaders;
     private final SessionLane lane;
 
-    public BrokerRequests(RequestRouter router, Supplier<List<String>> shards, SessionLane lane) {
+    public BrokerRequests(RequestRouter router, Supplier<List<String>> shards, KnownLeaders leaders, SessionLane lane) {
         this.router = router;
         this.shards = shards;
+        this.leaders = leaders;
         this.lane = lane;
     }
 
@@ -39,6 +44,12 @@ public final class BrokerRequests {
     /// requests.
     public List<String> brokerNames() {
         return shards.get();
+    }
+
+    /// Returns the leader of a shard, if this node knows one.
+    public Optional<NodeId> leaderOf(String brokerName) {
+        int shard = shards.get().indexOf(brokerName);
+        return shard < 0 ? Optional.empty() : leaders.of(shard);
     }
 
     /// Submits a request to one shard on behalf of a call. If the call ends first, `then` might never run.
