@@ -61,7 +61,7 @@ public enum BrokerMetric implements Metric {
     REQUESTS_MALFORMED(Unit.COUNT, "Requests rejected: missing or invalid field."),
     REQUESTS_DENIED(Unit.COUNT, "Unauthorized requests; permissive nodes serve them."),
     REQUESTS_UNKNOWN(Unit.COUNT, "Requests rejected: unsupported code."),
-    REQUESTS_BUSY(Unit.COUNT, "Requests rejected: lane-limit reached."),
+    REQUESTS_BUSY(Unit.COUNT, "Requests rejected: lane-limit, slow reads."),
     REQUESTS_SLOWED_BY_QUOTA(Unit.COUNT, "Sends and pulls throttled by quotas."),
     REQUESTS_REFUSED_BY_QUOTA(Unit.COUNT, "Sends and pulls rejected by quotas."),
     REQUESTS_FORWARDED(Unit.COUNT, "Requests forwarded to a leader."),

@@ -168,8 +168,12 @@ public final class OffsetHandler implements Feature {
         long before = offsets.committed(request.group(), queue).orElse(-1);
         exchange.steps().run(() -> {
             long current = offsets.committed(request.group(), queue).orElse(-1);
-            if (current != before && current > request.queueOffset()) exchange.answer(Response.ok());
-            else commit(request, queue, exchange);
+            if (current == before) commit(request, queue, exchange);
+            else if (current >= request.queueOffset()) exchange.answer(Response.ok());
+            else
+                exchange.reject(
+                        ResponseCode.SYSTEM_BUSY,
+                        "the offset changed while this commit waited for the disk; try again");
         });
     }
 

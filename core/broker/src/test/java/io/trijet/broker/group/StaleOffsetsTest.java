@@ -474,6 +474,27 @@ final class StaleOffsetsTest {
     }
 
     @Test
+    void a_commit_that_waits_for_the_disk_does_not_undo_a_later_rewind() {
+        loseTailInAsync();
+        world.node(1).restartWith(settings -> settings.with(new IndexConfig(2, 1 << 20)));
+        world.world.runFor(10 * SECOND);
+        promote(1);
+        send(5);
+        register();
+        var cache = world.node(1).machine.disk().pageCache();
+        cache.coldReadTakes(ConsumerWorld.MILLI);
+        cache.evictAll();
+        var line = from(1);
+        for (long offset : new long[] {3, 0}) {
+            var fields = queue().add("commitOffset", offset).build();
+            world.post(world.leader(), line, RequestCode.UPDATE_CONSUMER_OFFSET, fields);
+        }
+        world.settle();
+        assertThat(cache.loadCount()).isPositive();
+        assertThat(committed()).isZero();
+    }
+
+    @Test
     void a_promotion_begins_a_generation_if_the_last_leader_responds_with_a_new_disk() {
         loseTailInAsync();
         world.node(0).replaceDisk();
