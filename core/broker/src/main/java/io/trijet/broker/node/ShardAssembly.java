@@ -6,6 +6,7 @@ import static io.trijet.cluster.config.Limit.MAX_PENDING_TRANSACTIONS;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.cluster.leader.LeaderShare;
 import io.trijet.cluster.retention.ComparedSetting;
+import io.trijet.environment.CachedReads;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.Membership;
@@ -87,7 +88,12 @@ final class ShardAssembly {
                 config, shard, number, environment, environment.lanes().apply(shard));
     }
 
+    /// Waits for the disk. Declaring that lets the consume queues prefetch what they search.
     ShardParts build() throws IOException {
+        return CachedReads.blocking(this::open);
+    }
+
+    private ShardParts open() throws IOException {
         var disk = DataDirectory.shard(context.environment().disk(), context.number());
         var files = new StorageContext(
                 disk, context.lane(), context.clock(), node.gauges().of(context.number()), context.tuning());

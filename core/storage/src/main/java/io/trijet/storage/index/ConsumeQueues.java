@@ -2,7 +2,6 @@
 package io.trijet.storage.index;
 
 import io.trijet.environment.CachedReads;
-import io.trijet.storage.StartupProgress;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -72,8 +71,11 @@ public final class ConsumeQueues extends RunIndex {
 
     private void hideUnserved() throws IOException {
         ranges.restart(queues.values());
-        for (var deletion : deleted.deletions().entrySet()) hide(deletion.getKey(), deletion.getValue());
-        for (var start : starts.all().entrySet()) hide(start.getKey(), start.getValue());
+        var below = new TreeMap<>(deleted.deletions());
+        starts.all().forEach((topic, start) -> below.merge(topic, start, Math::max));
+        runs.forRecord.prepareIfBlocking(
+                this, queues.values(), queue -> below.getOrDefault(queue.key().topic(), 0L));
+        for (var topic : below.entrySet()) hide(topic.getKey(), topic.getValue());
         account();
     }
 
@@ -441,14 +443,12 @@ public final class ConsumeQueues extends RunIndex {
     @Override
     public void deleteBelow(long below) throws IOException {
         keptFrom = Math.max(keptFrom, below);
-        var progress = new StartupProgress(
-                context.clock(), "finding the queue starts", queues.values().size(), "queues");
+        runs.forDeletion.prepareIfBlocking(this, queues.values(), _ -> below);
         try {
             for (var queue : queues.values()) {
                 long before = queue.minOffset();
                 queue.deleteBelow(below, runs);
                 if (queue.minOffset() != before) ranges.changed(queue);
-                progress.advance(1);
             }
         } catch (DamagedRunException e) {
             throw discard(e);

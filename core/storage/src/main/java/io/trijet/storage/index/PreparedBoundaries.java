@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.ReadPriority;
+import io.trijet.storage.StartupProgress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,6 +38,45 @@ final class PreparedBoundaries {
             ToLongFunction<ConsumeQueue> positionOf,
             Runnable retry)
             throws IOException {
+        return new ReadSteps<>(index, plan(queues, positionOf), priority, batch -> find(index, batch)).run(retry);
+    }
+
+    /// Finds the boundaries within this task, if the caller may wait for the disk, as at startup.
+    void prepareIfBlocking(
+            ConsumeQueues index, Collection<ConsumeQueue> queues, ToLongFunction<ConsumeQueue> positionOf)
+            throws IOException {
+        if (CachedReads.mode() != CachedReads.Mode.BLOCK) return;
+        var missing = plan(queues, positionOf);
+        var progress = new StartupProgress(index.context.clock(), "finding the queue starts", missing.size(), "queues");
+        int batchItems = index.tuning.get(ReadSteps.BATCH_ITEMS);
+        try {
+            for (int first = 0; first < missing.size(); first += batchItems) {
+                var batch = missing.subList(first, Math.min(missing.size(), first + batchItems));
+                findBlocking(index, batch);
+                progress.advance(batch.size());
+            }
+        } catch (DamagedRunException e) {
+            throw index.discard(e);
+        }
+    }
+
+    /// Searches in rounds. The I/O threads prefetch the next block of every search, so that the blocking reads of a
+    /// round overlap. Progress does not depend on those threads.
+    private void findBlocking(ConsumeQueues index, List<QueueBoundary> batch) throws DamagedRunException {
+        for (var boundary : batch) boundary.locate(runs);
+        while (true) {
+            try {
+                CachedReads.attemptEach(batch, QueueBoundary::search);
+                return;
+            } catch (ColdReadException cold) {
+                cold.load(index.context.lane(), ReadPriority.CLIENT, () -> {});
+            }
+            for (var boundary : batch) boundary.probe();
+        }
+    }
+
+    /// Keeps only the boundaries that these queues need, and returns those that are yet to be found.
+    private List<QueueBoundary> plan(Collection<ConsumeQueue> queues, ToLongFunction<ConsumeQueue> positionOf) {
         var needed = new HashMap<ConsumeQueue, QueueBoundary>();
         var missing = new ArrayList<QueueBoundary>();
         for (var queue : queues) {
@@ -49,7 +91,7 @@ final class PreparedBoundaries {
             needed.put(queue, boundary);
         }
         boundaries = needed;
-        return new ReadSteps<>(index, missing, priority, batch -> find(index, batch)).run(retry);
+        return missing;
     }
 
     private void find(ConsumeQueues index, List<QueueBoundary> batch) throws IOException {

@@ -43,6 +43,11 @@ final class QueueBoundary {
         search = null;
     }
 
+    /// Reads the next block of an unfinished search.
+    void probe() throws DamagedRunException {
+        if (search != null) search.probe();
+    }
+
     /// Returns the offset of the queue's first entry in the file.
     long firstInRun() {
         return firstInRun;

@@ -85,16 +85,21 @@ final class QueueExtent {
         }
 
         long result() throws DamagedRunException {
-            for (; low < high; probeCount++) {
-                double share =
-                        probeCount < INTERPOLATIONS ? (double) (position - lowRecord) / (highRecord - lowRecord) : 0.5;
-                long guess = Math.clamp(low + (long) (share * (high - low)), low, high - 1);
-                long blockStart = guess - indexOf(guess) % cache.blockEntries();
-                narrow(Math.min(high, blockStart + cache.blockEntries()) - 1);
-                narrow(blockStart);
-                narrow(guess);
-            }
+            while (low < high) probe();
             return low;
+        }
+
+        /// Narrows the search by reading one block.
+        void probe() throws DamagedRunException {
+            if (low >= high) return;
+            double share =
+                    probeCount < INTERPOLATIONS ? (double) (position - lowRecord) / (highRecord - lowRecord) : 0.5;
+            long guess = Math.clamp(low + (long) (share * (high - low)), low, high - 1);
+            long blockStart = guess - indexOf(guess) % cache.blockEntries();
+            narrow(Math.min(high, blockStart + cache.blockEntries()) - 1);
+            narrow(blockStart);
+            narrow(guess);
+            probeCount++;
         }
 
         private void narrow(long queueOffset) throws DamagedRunException {

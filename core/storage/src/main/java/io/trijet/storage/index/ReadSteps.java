@@ -12,7 +12,7 @@ import java.util.List;
 /// Reads something for each of many queues, a batch in each task, and loads what is cold in between. It ends silently
 /// if the index is closed. Owned by the shard's lane.
 final class ReadSteps<T> {
-    private static final Tunable BATCH_ITEMS = new Tunable("ReadSteps.BATCH_ITEMS", 64, 1);
+    static final Tunable BATCH_ITEMS = new Tunable("ReadSteps.BATCH_ITEMS", 64, 1);
 
     private final RunIndex index;
     private final List<T> items;

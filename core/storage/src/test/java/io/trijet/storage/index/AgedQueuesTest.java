@@ -121,6 +121,28 @@ final class AgedQueuesTest {
         assertThat(node.disk().directory("queues").names()).doesNotContain(RunFile.name(0));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_startup_prefetches_a_block_of_each_queue(boolean hasTopicStart) throws IOException {
+        queueCount = 70;
+        try (var queues = open(70_000)) {
+            feed(queues, 69_000);
+            if (hasTopicStart) queues.topicBegins("orders", 3_012_300, queues.position());
+            for (int i = 0; i <= RunFiles.MAX_UNSYNCED; i++) {
+                feed(queues, 69_001 + i);
+                queues.flush();
+            }
+            evict();
+        }
+
+        var queues = CachedReads.blocking(() -> open(70_000));
+        if (!hasTopicStart) CachedReads.blockingStep(() -> queues.deleteBelow(3_012_300));
+        world.runFor(SECOND);
+
+        assertBeginsAt(queues, 30_123);
+        assertThat(cache.loadCount()).isBetween(70L, 105L);
+    }
+
     @Test
     void a_deletion_is_prepared_again_if_a_merge_replaces_its_file() throws IOException {
         var queues = open(1000);
