@@ -211,14 +211,8 @@ final class KeptTopicsTest {
                 .isPositive();
         world.world.runFor(5 * SECOND);
         assertThat(node.machine().meter().count(ReplicationMetric.KEPT_FILES_TAKEN))
-                .as("the files in which the leader has these messages")
-                .isEqualTo(world.leader()
-                        .machine()
-                        .disk()
-                        .directory("group-0")
-                        .directory("kept")
-                        .names()
-                        .size());
+                .as("the leader deletes what it has copied before it copies more, so it extends a single file")
+                .isEqualTo(1);
         assertAllIsRead();
     }
 
