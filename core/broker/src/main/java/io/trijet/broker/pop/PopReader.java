@@ -105,7 +105,7 @@ final class PopReader {
                     if (entries.isEmpty() || !visitAll(entries)) return;
                 }
             } catch (ColdReadException cold) {
-                stopAtCold(() -> load(List.of(at), ColdBatch.ofIndex(cold)));
+                stopAtCold(() -> load(List.of(at), ColdBatch.ofIndex(cold, tuning)));
             }
         }
 

@@ -21,15 +21,15 @@ public record ColdBatch(List<ColdReadException> reads, long readAheadBytes) {
     private static final Tunable MAX_BYTES = new Tunable("ColdBatch.MAX_BYTES", 512 << 10, 1);
 
     private static final Tunable MAX_READ_AHEAD_BYTES = new Tunable("ColdBatch.MAX_READ_AHEAD_BYTES", 1 << 20, 1);
-    private static final long INDEX_READ_AHEAD_BYTES = 32 << 10;
+    private static final Tunable INDEX_READ_AHEAD_BYTES = new Tunable("ColdBatch.INDEX_READ_AHEAD_BYTES", 32 << 10, 0);
     /// The number of further batches that read-ahead is meant to cover.
     private static final int BATCHES_AHEAD = 8;
     /// The mean gap between records up to which reading the gaps too is cheaper than one read per record.
     private static final long DENSE_GAP_BYTES = 16 << 10;
 
     /// Returns the batch for a cold read of a consume queue.
-    public static ColdBatch ofIndex(ColdReadException cold) {
-        return new ColdBatch(List.of(cold), INDEX_READ_AHEAD_BYTES);
+    public static ColdBatch ofIndex(ColdReadException cold, Tuning tuning) {
+        return new ColdBatch(List.of(cold), tuning.get(INDEX_READ_AHEAD_BYTES));
     }
 
     /// Returns the batch for some messages of one queue, given in order. Reading the first of them has thrown

@@ -214,7 +214,7 @@ final class PullAnswers {
             scanTags(pulling, visible, scan);
             return Optional.empty();
         } catch (ColdReadException cold) {
-            return Optional.of(ColdBatch.ofIndex(cold));
+            return Optional.of(ColdBatch.ofIndex(cold, tuning));
         }
     }
 

@@ -18,6 +18,7 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
@@ -98,6 +99,7 @@ public final class PullHandler implements Feature {
     private final Clock clock;
     private final Meter meter;
     private final Lane lane;
+    private final Tuning tuning;
     private final Replication replication;
     private final LongPolls polls;
     private final LoadingPulls loading;
@@ -122,6 +124,7 @@ public final class PullHandler implements Feature {
         clock = context.clock();
         meter = context.meter();
         lane = context.lane();
+        tuning = context.tuning();
         replication = messages.replication;
         readers = messages.traffic.readers();
         queues = new PullableQueues(messages.log, messages.queues, messages.writer, replication, this::wake);
@@ -279,7 +282,7 @@ public final class PullHandler implements Feature {
         try {
             serveAtOffset(pulling, validation.verdict(pulling), first);
         } catch (ColdReadException cold) {
-            load(pulling, ColdBatch.ofIndex(cold), first);
+            load(pulling, ColdBatch.ofIndex(cold, tuning), first);
         }
     }
 
