@@ -100,19 +100,22 @@ final class KeptCopy {
             for (var queue : QueueKey.ofTopic(all, topic).keySet())
                 inLog.put(queue, new KeptQueues.Offsets(sources.queues.firstInLog(queue), Long.MAX_VALUE));
         var copy = new KeptCopy(sources, inLog, sources.log.startPosition(), to);
-        if (!inLog.isEmpty() && copy.isLastFileSmall())
+        if (!inLog.isEmpty() && copy.mayExtendLastFile())
             copy.rewritten =
                     new RewrittenOffsets(sources, List.of(sources.kept.files().getLast()));
         return copy;
     }
 
-    private boolean isLastFileSmall() {
+    /// Returns true if the last file is small and may be replaced. One that is being fetched stays, because its
+    /// transfer would start again with each replacement.
+    private boolean mayExtendLastFile() {
         if (kept.isEmpty()) return false;
         var last = kept.files().getLast();
         return !last.isArchived()
                 && last.dataBytes() < sizes.smallBytes
                 && last.to() <= from
-                && !kept.damage().has(last);
+                && !kept.damage().has(last)
+                && !kept.scrub().isBeingSent(last);
     }
 
     /// Creates a job that copies the unexpired messages of the given consecutive files to new files, which cover

@@ -128,6 +128,11 @@ final class KeptScrub implements ScrubbedFiles {
         if (check.isDone()) transfers.remove(file.name());
     }
 
+    /// Returns true if a replica has begun to fetch the file, and has not reached its end.
+    boolean isBeingSent(KeptFile file) {
+        return transfers.containsKey(file.name());
+    }
+
     /// Cancels all checks of a file that was removed.
     void forget(KeptFile file) {
         if (pass.removeIf(scan -> scan.file.equals(file))) continuePassAt(file.to());
