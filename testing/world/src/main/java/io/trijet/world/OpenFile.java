@@ -48,6 +48,7 @@ final class OpenFile implements DiskFile {
         if (!file.canWrite(position, bytes.byteSize())) throw new IOException(path + ": Input/output error");
         medium.reserve(file, position, bytes.byteSize(), path);
         medium.world().trace(bytes.toArray(ValueLayout.JAVA_BYTE));
+        medium.pageCache().write(file, position, bytes.byteSize());
         long target = position + faults.misdirection();
         file.write(target, bytes);
         if (faults.losesWrite(path)) {

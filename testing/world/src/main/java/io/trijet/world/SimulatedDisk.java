@@ -67,6 +67,7 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public boolean exists(String name) {
+        medium.pageCache().checkName(path + name, table.file(name));
         return table.file(name).isPresent();
     }
 
@@ -341,6 +342,7 @@ public final class SimulatedDisk implements Disk {
     }
 
     private FileImage file(String name) throws IOException {
+        medium.pageCache().checkName(path + name, table.file(name));
         return table.file(name).orElseThrow(() -> new FileNotFoundException(path + name));
     }
 

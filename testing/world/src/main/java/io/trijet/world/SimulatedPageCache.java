@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.world;
 
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.Set;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Lane;
 import io.trijet.environment.ReadPriority;
@@ -22,6 +25,9 @@ public final class SimulatedPageCache {
     /// The time at which each I/O thread becomes idle.
     private final long[] idleNanos = new long[QUEUE_DEPTH];
 
+    /// The paths of missing files that were looked up since the last eviction.
+    private final Set<String> knownMissing = new TreeSet<>();
+
     private Consumer<String> whenLaneBlocked = what -> {
         throw new AssertionError(what);
     };
@@ -29,6 +35,7 @@ public final class SimulatedPageCache {
     private long lastDeletionNanos;
     private long loadCount;
     private long blockingCount;
+    private long coldWriteCount;
     private long bytesRead;
 
     SimulatedPageCache(SimulatedMedium medium, RandomGenerator latency) {
@@ -46,6 +53,7 @@ public final class SimulatedPageCache {
     /// Evicts the clean pages and the metadata of all files, as a kernel does that is short of memory.
     public void evictAll() {
         medium.forEachFile(FileImage::makeCold);
+        knownMissing.clear();
     }
 
     /// Sets the listener for cold reads that block a lane outside `CachedReads.blocking`. The default throws.
@@ -68,6 +76,20 @@ public final class SimulatedPageCache {
         return bytesRead;
     }
 
+    /// Returns the number of writes that have changed only a part of a cold page, which a kernel must read first.
+    /// They take no extra time here.
+    public long coldWriteCount() {
+        return coldWriteCount;
+    }
+
+    void write(FileImage file, long position, long bytes) {
+        if (splitsColdPage(file, position) || splitsColdPage(file, position + bytes)) coldWriteCount++;
+    }
+
+    private static boolean splitsColdPage(FileImage file, long position) {
+        return position % FileImage.SECTOR != 0 && position < file.length() && file.isCold(position, 1);
+    }
+
     void read(String path, FileImage file, long position, long bytes) {
         if (coldNanos > 0 && file.isCold(position, bytes)) miss("read", path, file, position, bytes);
         bytesRead += bytes;
@@ -76,6 +98,14 @@ public final class SimulatedPageCache {
     /// Accounts for a call that needs the file's metadata.
     void lookUp(String call, String path, FileImage file) {
         if (coldNanos > 0 && file.isMetadataCold()) miss(call, path, file, 0, 0);
+    }
+
+    /// Aborts the current attempt, if any, unless it is cached whether the file exists.
+    void checkName(String path, Optional<FileImage> file) {
+        if (coldNanos == 0 || CachedReads.mode() != CachedReads.Mode.ABORT) return;
+        if (file.isPresent()) lookUp("find", path, file.get());
+        else if (!knownMissing.contains(path))
+            throw CachedReads.miss((priority, _, lane, loaded) -> load(priority, () -> knownMissing.add(path), lane, loaded));
     }
 
     private void miss(String call, String path, FileImage file, long position, long bytes) {
