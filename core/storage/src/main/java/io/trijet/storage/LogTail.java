@@ -147,7 +147,7 @@ final class LogTail implements AutoCloseable {
             for (long at = start; at < end; ) {
                 var segment = segmentAt(at);
                 long bytes = Math.min(end, segment.end()) - at;
-                segment.write(at, batch.from(at, bytes));
+                segment.write(at, batch.padded(at, bytes, preallocator.paddingBytes(segment, at, at + bytes)));
                 at += bytes;
                 if (at == segment.end()) files.history().sealed(segment.start());
             }

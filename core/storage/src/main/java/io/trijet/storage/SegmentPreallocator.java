@@ -69,6 +69,14 @@ final class SegmentPreallocator {
         return frontier;
     }
 
+    /// Returns the number of zeros that extend a write of `[from, to)` to the end of a preallocated page that it
+    /// enters. That page may have been evicted, and the kernel would read it before writing only a part of it.
+    long paddingBytes(Segment segment, long from, long to) {
+        long pageEnd = SectorSalvage.pageEnd(to - segment.start());
+        if (pageEnd == SectorSalvage.pageEnd(from - segment.start())) return 0;
+        return Math.clamp(Math.min(segment.start() + pageEnd, frontier), to, segment.end()) - to;
+    }
+
     /// Records how many bytes the fsync that has just started will flush. `bytes` is 0 if no fsync has started.
     void fsynced(long bytes) {
         if (bytes > 0) fsyncedBytes = Math.max(bytes, fsyncedBytes - fsyncedBytes / 4);

@@ -88,6 +88,15 @@ final class TailBuffer implements AutoCloseable {
         return bytes.asSlice(position - first, length);
     }
 
+    /// Returns the same bytes as `from`, followed by up to `zeroBytes` zeros if the buffer has room. Only the last
+    /// record can be followed by zeros.
+    MemorySegment padded(long position, long length, long zeroBytes) {
+        if (zeroBytes == 0) return from(position, length);
+        assert position + length == end() : position + " + " + length + " does not end at " + end();
+        var zeros = bytes.asSlice(used, Math.min(zeroBytes, bytes.byteSize() - used)).fill((byte) 0);
+        return bytes.asSlice(position - first, length + zeros.byteSize());
+    }
+
     /// Returns a view of whole records from the `length` bytes at `position`. The view is limited to `maxBytes`,
     /// but always includes the first record.
     LogView transientView(long position, long length, int maxBytes) {
