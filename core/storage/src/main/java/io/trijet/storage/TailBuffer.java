@@ -93,7 +93,8 @@ final class TailBuffer implements AutoCloseable {
     MemorySegment padded(long position, long length, long zeroBytes) {
         if (zeroBytes == 0) return from(position, length);
         assert position + length == end() : position + " + " + length + " does not end at " + end();
-        var zeros = bytes.asSlice(used, Math.min(zeroBytes, bytes.byteSize() - used)).fill((byte) 0);
+        var zeros = bytes.asSlice(used, Math.min(zeroBytes, bytes.byteSize() - used))
+                .fill((byte) 0);
         return bytes.asSlice(position - first, length + zeros.byteSize());
     }
 

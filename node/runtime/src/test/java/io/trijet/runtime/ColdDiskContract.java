@@ -179,6 +179,13 @@ abstract class ColdDiskContract {
     }
 
     @Test
+    void an_unknown_name_is_looked_up_by_an_io_thread() throws Exception {
+        assertThatThrownBy(() -> CachedReads.attempt(() -> disk().open("f"))).isInstanceOf(ColdReadException.class);
+        assertThatThrownBy(() -> CachedReads.attempt(() -> disk().exists("f"))).isInstanceOf(ColdReadException.class);
+        assertThat(readWithLoads(() -> disk().exists("f"))).isFalse();
+    }
+
+    @Test
     void deletions_complete_on_the_lane_in_order() throws Exception {
         coldFile("large").close();
         disk().create("small", 1).close();

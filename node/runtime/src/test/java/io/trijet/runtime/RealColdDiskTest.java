@@ -6,19 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.trijet.environment.CachedReads;
-import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Lane;
 import io.trijet.environment.ReadPriority;
 import io.trijet.runtime.metrics.CountingMeter;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.pagecache.ColdReads;
+import io.trijet.runtime.pagecache.SharedChannel;
 import java.io.EOFException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -73,13 +76,19 @@ final class RealColdDiskTest extends ColdDiskContract {
     }
 
     @Test
-    void a_range_that_never_stays_cached_is_read_by_the_caller_even_after_reopening() throws Exception {
+    void a_range_that_never_stays_cached_is_left_to_the_caller_even_after_reopening() throws Exception {
         coldFile("f").close();
-        for (int loadCount = 0; loadCount < 3; loadCount++)
-            try (var file = disk.open("f")) {
+        var path = disk.path().resolve("f");
+        // Direct I/O stands for a file system that bypasses the page cache.
+        var direct = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                .getField("DIRECT")
+                .get(null);
+        for (int loadCount = 0; loadCount < 2; loadCount++) {
+            var channel = new SharedChannel(path, FileChannel.open(path, direct), Files.getFileStore(path));
+            try (var file = new RealFile(channel, new ColdReads("fuse"), new FsyncThread("f"))) {
                 load(miss(file, 0, 10), 0);
-                evict(file);
             }
+        }
         try (var file = disk.open("f")) {
             attemptRead(file, 0, 10);
             var _ = miss(file, MIDDLE, 10);
@@ -88,11 +97,10 @@ final class RealColdDiskTest extends ColdDiskContract {
     }
 
     @Test
-    void a_range_that_is_evicted_after_each_use_is_loaded_every_time() throws Exception {
+    void a_range_that_is_evicted_again_is_loaded_every_time_even_if_nobody_has_read_it() throws Exception {
         try (var file = coldFile("f")) {
             for (int round = 0; round < 5; round++) {
                 load(miss(file, 0, 10), 0);
-                attemptRead(file, 0, 10);
                 evict(file);
             }
         }
@@ -129,10 +137,13 @@ final class RealColdDiskTest extends ColdDiskContract {
     }
 
     @Test
-    void an_unknown_name_is_looked_up_by_an_io_thread() throws Exception {
-        assertThatThrownBy(() -> CachedReads.attempt(() -> disk.open("f"))).isInstanceOf(ColdReadException.class);
-        assertThatThrownBy(() -> CachedReads.attempt(() -> disk.exists("f"))).isInstanceOf(ColdReadException.class);
-        assertThat(readWithLoads(() -> disk.exists("f"))).isFalse();
+    void attempts_and_loads_leave_the_access_time_alone() throws Exception {
+        try (var file = coldFile("f")) {
+            var path = disk.path().resolve("f");
+            Files.setAttribute(path, "lastAccessTime", FileTime.fromMillis(0));
+            load(miss(file, 0, 10), 0);
+            assertThat(Files.getAttribute(path, "lastAccessTime")).isEqualTo(FileTime.fromMillis(0));
+        }
     }
 
     @Test

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.world;
 
-import java.util.Optional;
-import java.util.TreeSet;
-import java.util.Set;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Lane;
 import io.trijet.environment.ReadPriority;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -105,7 +105,8 @@ public final class SimulatedPageCache {
         if (coldNanos == 0 || CachedReads.mode() != CachedReads.Mode.ABORT) return;
         if (file.isPresent()) lookUp("find", path, file.get());
         else if (!knownMissing.contains(path))
-            throw CachedReads.miss((priority, _, lane, loaded) -> load(priority, () -> knownMissing.add(path), lane, loaded));
+            throw CachedReads.miss(
+                    (priority, _, lane, loaded) -> load(priority, () -> knownMissing.add(path), lane, loaded));
     }
 
     private void miss(String call, String path, FileImage file, long position, long bytes) {

@@ -4,7 +4,7 @@ package io.trijet.runtime.pagecache;
 import io.trijet.runtime.pagecache.PageCache.Residency;
 import java.lang.foreign.MemorySegment;
 
-/// Finds out whether the reads of one open file are cached. Owned by the file's lane.
+/// Finds out whether the reads of one open file are cached. Owned by one thread.
 ///
 /// `mincore` is exact, starts no I/O and works on any kernel, but it is a second system call for each read. A read with
 /// `RWF_NOWAIT` costs nothing extra, but if it misses, the caller submits the I/O, regardless of its priority. The
@@ -42,12 +42,11 @@ final class CacheProbe {
 
     private boolean mapUpTo(long end) {
         close();
+        PageCache.disableImplicitIo(descriptor);
         long bytes = Math.ceilDiv(end, MAPPING_STEP_BYTES) * MAPPING_STEP_BYTES;
         address = PageCache.map(descriptor, bytes);
         if (address == PageCache.MAP_FAILED) return false;
         mappedBytes = bytes;
-        // Readers request their own read-ahead. The kernel's would inflate sparse reads, and start I/O on the lane.
-        PageCache.disableReadAhead(descriptor);
         return true;
     }
 

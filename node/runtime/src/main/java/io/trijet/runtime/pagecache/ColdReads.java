@@ -10,6 +10,7 @@ import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.pagecache.LoadQueue.Load;
 import io.trijet.runtime.pagecache.PageCache.Residency;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -41,7 +42,8 @@ public final class ColdReads {
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
     /// The target of all loads. The threads can share it because nobody reads it.
-    private static final ByteBuffer DISCARDED = ByteBuffer.allocateDirect(LoadQueue.PIECE_BYTES);
+    private static final ByteBuffer DISCARDED =
+            Arena.global().allocate(LoadQueue.PIECE_BYTES, 4096).asByteBuffer();
 
     private final boolean isInMemory;
     private final boolean hasOwnCache;
@@ -51,10 +53,11 @@ public final class ColdReads {
         hasOwnCache = fileSystemType.equals("zfs");
     }
 
-    /// Starts recording the process's cold reads. Also links the system calls, which would delay a lane's first
-    /// read.
+    /// Starts recording the process's cold reads. Also links the system calls and starts the I/O threads, which
+    /// would delay a lane's first reads.
     public static void start(Meter recording) {
         meter = recording;
+        THREADS.start();
         recording.set(ServerMetric.COLD_READS_QUEUED, 0);
         var _ = PageCache.hasMetadata(Path.of("/"));
     }
@@ -87,10 +90,7 @@ public final class ColdReads {
 
     private static void check(SharedChannel file, long from, long to) throws IOException {
         var residency = file.probe().residency(from, to);
-        if (residency == Residency.CACHED) {
-            HISTORY.hit(file.path(), from, to);
-            return;
-        }
+        if (residency == Residency.CACHED) return;
         long size = file.channel().size();
         if (to > size) {
             // The caller will read up to the end of the file, and then fail.
@@ -101,7 +101,7 @@ public final class ColdReads {
             meter.add(ServerMetric.COLD_READS_BLOCKING, 1);
             warn(file, "the data is unreadable, or does not stay in the page cache");
         } else {
-            throw CachedReads.miss(new MissedBytes(file, from, to, size, System.nanoTime()));
+            throw CachedReads.miss(new MissedBytes(file, from, to, size));
         }
     }
 
@@ -129,17 +129,13 @@ public final class ColdReads {
         });
     }
 
-    private record MissedBytes(SharedChannel file, long from, long to, long fileBytes, long missNanos)
-            implements ColdRange {
+    private record MissedBytes(SharedChannel file, long from, long to, long fileBytes) implements ColdRange {
         @Override
         public void load(ReadPriority priority, long readAheadBytes, Lane lane, Runnable loaded) {
             long readAheadTo = pageEnd(to + Math.min(readAheadBytes, fileBytes));
             submit(
                     new Load(file.path(), PageCache.pageStart(from), pageEnd(to), readAheadTo, priority, this::read),
-                    () -> {
-                        HISTORY.loaded(file.path(), from, to, missNanos, System.nanoTime());
-                        IoExecutors.post(lane::post, loaded);
-                    });
+                    () -> IoExecutors.post(lane::post, loaded));
         }
 
         private long pageEnd(long position) {
@@ -149,7 +145,9 @@ public final class ColdReads {
         private void read(long pieceFrom, long pieceTo) {
             var buffer = DISCARDED.slice(0, Math.toIntExact(pieceTo - pieceFrom));
             try {
-                file.load(pieceFrom, buffer);
+                // Only a repeated load is verified, because that needs a mapping.
+                if (file.load(pieceFrom, buffer, HISTORY.recordLoad(file.path(), pieceFrom)) == Residency.COLD)
+                    HISTORY.exempt(file.path(), pieceFrom, pieceTo, System.nanoTime());
             } catch (NoSuchFileException _) {
                 // The next attempt cannot open the file either.
             } catch (IOException _) {

@@ -15,14 +15,12 @@ final class IoExecutors {
 
     private IoExecutors() {}
 
-    /// Returns a pool whose threads start on demand and end after an idle minute. It cannot be shut down, because
+    /// Returns a pool whose threads start on demand and never end. It cannot be shut down, because
     /// an interrupt would close the channel that a thread is reading.
-    static Executor pool(String name, int threadCount) {
+    static ThreadPoolExecutor pool(String name, int threadCount) {
         var threads = Thread.ofPlatform().name(name + "-", 0).daemon(true).factory();
-        var pool = new ThreadPoolExecutor(
-                threadCount, threadCount, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), threads);
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+        return new ThreadPoolExecutor(
+                threadCount, threadCount, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
     }
 
     /// Posts a callback, unless the event loop has shut down.

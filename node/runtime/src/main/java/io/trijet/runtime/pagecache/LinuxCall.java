@@ -16,6 +16,7 @@ import java.util.Set;
 enum LinuxCall {
     CLOSE("close"),
     FADVISE("posix_fadvise"),
+    FCNTL("fcntl"),
     GETPAGESIZE("getpagesize"),
     MADVISE("madvise"),
     MINCORE("mincore"),

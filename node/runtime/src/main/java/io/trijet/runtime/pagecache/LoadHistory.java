@@ -9,39 +9,28 @@ import java.util.concurrent.TimeUnit;
 
 /// Remembers which loads did not help, so that no reader repeats its attempt forever. Thread-safe.
 ///
-/// A range is *exempt* from aborting for a while if its load failed, or if it was loaded several times in a row and
-/// never found in the cache. The lane then reads it itself, and gets the real data or error. Files are identified by
-/// their paths, because they may be closed and opened again between two attempts.
+/// A range is *exempt* from aborting for a while if its load failed, or did not leave it in the cache. The lane then
+/// reads it itself, and gets the real data or error. Files are identified by their paths, because they may be closed
+/// and opened again between two attempts.
 final class LoadHistory {
-    static final int MAX_FUTILE_LOADS = 3;
     static final int MAX_ENTRIES = 4096;
     static final long EXPIRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final SequencedMap<Range, Loads> unconfirmed = new LinkedHashMap<>();
+    private final SequencedMap<Place, Boolean> loads = new LinkedHashMap<>();
     private final SequencedMap<Path, Exemption> exemptions = new LinkedHashMap<>();
     private final SequencedMap<Path, Long> lookupNanos = new LinkedHashMap<>();
 
-    private record Range(Path file, long from, long to) {}
-
-    private record Loads(int count, long lastNanos) {}
+    private record Place(Path file, long position) {}
 
     /// One range that covers all exempt bytes of a file, so that an attempt with any number of reads can complete.
     private record Exemption(long from, long to, long sinceNanos) {}
 
-    /// Records the completed load of a range that was found cold at `missNanos`.
-    synchronized void loaded(Path file, long from, long to, long missNanos, long nowNanos) {
-        var range = new Range(file, from, to);
-        var earlier = unconfirmed.get(range);
-        // Readers that missed at the same time say nothing about the effect of a load.
-        if (earlier != null && missNanos - earlier.lastNanos() < 0) return;
-        int count = earlier != null && missNanos - earlier.lastNanos() < EXPIRY_NANOS ? earlier.count() + 1 : 1;
-        put(unconfirmed, range, new Loads(count, nowNanos));
-        if (count >= MAX_FUTILE_LOADS) exempt(file, from, to, nowNanos);
-    }
-
-    /// Records that a range was found in the cache.
-    synchronized void hit(Path file, long from, long to) {
-        unconfirmed.remove(new Range(file, from, to));
+    /// Records a load, and returns whether a recent one began at the same position.
+    synchronized boolean recordLoad(Path file, long position) {
+        var place = new Place(file, position);
+        boolean isRepeated = loads.containsKey(place);
+        put(loads, place, true);
+        return isRepeated;
     }
 
     synchronized void exempt(Path file, long from, long to, long nowNanos) {

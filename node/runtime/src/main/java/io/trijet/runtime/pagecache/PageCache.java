@@ -14,7 +14,10 @@ final class PageCache {
     static final long MAP_FAILED = -1;
 
     private static final int AT_FDCWD = -100;
+    private static final int F_GETFL = 3;
+    private static final int F_SETFL = 4;
     private static final int O_RDONLY = 0;
+    private static final int O_NOATIME = 0x40000;
     private static final int O_CLOEXEC = 0x80000;
     private static final int O_PATH = 0x200000;
     private static final int RESOLVE_CACHED = 0x20;
@@ -108,8 +111,11 @@ final class PageCache {
         }
     }
 
-    /// Makes the kernel read only the requested pages through this descriptor.
-    static void disableReadAhead(int descriptor) {
+    /// Turns off the I/O that even a cached read or a new mapping can cause: the kernel's read-ahead, which would
+    /// also inflate sparse reads, and the update of the access time, which may wait for the inode or the journal.
+    static void disableImplicitIo(int descriptor) {
+        int flags = LinuxCall.FCNTL.callInt(descriptor, F_GETFL);
+        if (flags >= 0) LinuxCall.FCNTL.callInt(descriptor, F_SETFL, flags | O_NOATIME);
         LinuxCall.FADVISE.callInt(descriptor, 0, 0, POSIX_FADV_RANDOM);
     }
 

@@ -2,17 +2,22 @@
 package io.trijet.runtime.pagecache;
 
 import java.util.List;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.IntConsumer;
 
 /// The I/O threads that serve a `LoadQueue`. Thread-safe; the lock is never held during I/O.
 final class ReadThreads {
-    private final Executor pool = IoExecutors.pool("disk-read", LoadQueue.MAX_RUNNING);
+    private final ThreadPoolExecutor pool = IoExecutors.pool("disk-read", LoadQueue.MAX_RUNNING);
     private final LoadQueue queue = new LoadQueue();
     private final IntConsumer queueGauge;
 
     ReadThreads(IntConsumer queueGauge) {
         this.queueGauge = queueGauge;
+    }
+
+    /// Starts all threads now. Otherwise `submit` starts them, and waits until the kernel has scheduled each.
+    void start() {
+        pool.prestartAllCoreThreads();
     }
 
     /// Starts a load, and runs `loaded` on an I/O thread when all but its read-ahead is done.

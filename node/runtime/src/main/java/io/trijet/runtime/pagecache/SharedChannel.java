@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime.pagecache;
 
+import io.trijet.runtime.pagecache.PageCache.Residency;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -78,23 +79,33 @@ public final class SharedChannel implements Closeable {
 
     /// Reads into `buffer` until it is full or the file ends. A closed file is opened again, since an aborted
     /// attempt closes the files that it has opened.
-    void load(long position, ByteBuffer buffer) throws IOException {
+    ///
+    /// Returns whether the bytes are cached afterwards if `verifies`, and otherwise `UNKNOWN`.
+    Residency load(long position, ByteBuffer buffer, boolean verifies) throws IOException {
         if (userCount.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0) {
             try {
-                fill(channel, position, buffer);
+                return fill(channel, position, buffer, verifies);
             } finally {
                 release();
             }
-            return;
         }
         try (var reopened = FileChannel.open(path)) {
-            PageCache.disableReadAhead(Descriptors.of(reopened));
-            fill(reopened, position, buffer);
+            PageCache.disableImplicitIo(Descriptors.of(reopened));
+            return fill(reopened, position, buffer, verifies);
         }
     }
 
-    private static void fill(FileChannel source, long position, ByteBuffer buffer) throws IOException {
-        while (buffer.hasRemaining()) if (source.read(buffer, position + buffer.position()) < 0) return;
+    private static Residency fill(FileChannel source, long position, ByteBuffer buffer, boolean verifies)
+            throws IOException {
+        while (buffer.hasRemaining())
+            if (source.read(buffer, position + buffer.position()) < 0) return Residency.UNKNOWN;
+        if (!verifies) return Residency.UNKNOWN;
+        var ownProbe = new CacheProbe(Descriptors.of(source));
+        try {
+            return ownProbe.residency(position, position + buffer.position());
+        } finally {
+            ownProbe.close();
+        }
     }
 
     @Override

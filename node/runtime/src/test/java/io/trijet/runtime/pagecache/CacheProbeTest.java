@@ -13,7 +13,6 @@ import java.lang.foreign.ValueLayout;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,10 +23,10 @@ final class CacheProbeTest {
     @TempDir(factory = OnDisk.class)
     Path directory;
 
+    /// Opens a file whose page is dirty, so that the kernel cannot evict it.
     private SharedChannel open() throws IOException {
         OnDisk.assumePageCache(directory);
-        var path =
-                Files.write(directory.resolve("f"), new byte[] {7}, StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+        var path = Files.write(directory.resolve("f"), new byte[] {7});
         return new SharedChannel(path, FileChannel.open(path), Files.getFileStore(path));
     }
 
@@ -64,6 +63,7 @@ final class CacheProbeTest {
     @Test
     void file_systems_that_cannot_be_probed_leave_the_read_to_the_caller() throws Exception {
         try (var file = open()) {
+            file.channel().force(false);
             PageCache.evict(file.path(), 0, PageCache.PAGE_BYTES);
             assertThat(file.probe().residency(0, 1)).isEqualTo(Residency.COLD);
             for (var type : List.of("tmpfs", "zfs"))

@@ -12,12 +12,11 @@ final class LoadHistoryTest {
     private final LoadHistory history = new LoadHistory();
 
     @Test
-    void readers_that_miss_together_count_as_one_load() {
-        for (int reader = 0; reader < 10; reader++) history.loaded(FILE, 0, 10, reader, 100 + reader);
-        history.loaded(FILE, 0, 10, 200, 300);
-        assertThat(history.isExempt(FILE, 0, 10, 400)).isFalse();
-        history.loaded(FILE, 0, 10, 400, 500);
-        assertThat(history.isExempt(FILE, 0, 10, 600)).isTrue();
+    void a_load_is_repeated_only_at_the_same_position_of_the_same_file() {
+        assertThat(history.recordLoad(FILE, 0)).isFalse();
+        assertThat(history.recordLoad(FILE, 1)).isFalse();
+        assertThat(history.recordLoad(Path.of("g"), 0)).isFalse();
+        assertThat(history.recordLoad(FILE, 0)).isTrue();
     }
 
     @Test
