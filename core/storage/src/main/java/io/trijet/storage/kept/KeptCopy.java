@@ -5,6 +5,8 @@ import io.trijet.environment.CachedReads;
 import io.trijet.environment.Clock;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk.DiskFile;
+import io.trijet.environment.Lane;
+import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.storage.Log;
@@ -59,6 +61,9 @@ final class KeptCopy {
     private CopyOrder order;
     /// The files that this copy replaces, until their messages have been added to `order`.
     private @Nullable RewrittenOffsets rewritten;
+
+    /// The cold reads that the copy does not wait for. They keep the disk busy while earlier records are copied.
+    private List<ColdReadException> laterReads = List.of();
 
     private long readAheadBytes;
     private long from;
@@ -164,9 +169,11 @@ final class KeptCopy {
         return order.peek() == null;
     }
 
-    /// Returns the read-ahead for the cold read at which `plan` or `step` has stopped.
-    long readAheadBytes() {
-        return readAheadBytes;
+    /// Loads the cold read at which `plan` or `step` has stopped, with read-ahead, and then runs `retry`.
+    void load(ColdReadException cold, Lane lane, Runnable retry) {
+        cold.load(lane, ReadPriority.BACKGROUND, readAheadBytes, retry);
+        for (var later : laterReads) later.load(lane, ReadPriority.BACKGROUND, readAheadBytes, () -> {});
+        laterReads = List.of();
     }
 
     /// Returns the disk space that the next file may need, including its index.
@@ -259,7 +266,9 @@ final class KeptCopy {
                 // The copy handles the damage when it reaches the record.
             }
         }
-        return ColdReadException.of(reads);
+        int awaitedCount = Math.ceilDiv(reads.size(), 2);
+        laterReads = reads.subList(awaitedCount, reads.size());
+        return ColdReadException.of(reads.subList(0, awaitedCount));
     }
 
     /// Finishes the file, which must then be fsynced and given its final name.

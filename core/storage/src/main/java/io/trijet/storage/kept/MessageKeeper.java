@@ -5,7 +5,6 @@ import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane.Timer;
-import io.trijet.environment.ReadPriority;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
@@ -153,7 +152,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 }
             }
         } catch (ColdReadException cold) {
-            cold.load(context.lane(), ReadPriority.BACKGROUND, copy.readAheadBytes(), next);
+            copy.load(cold, context.lane(), next);
         } catch (CorruptRecordException e) {
             defer(e);
         } catch (IOException e) {
@@ -312,8 +311,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 fsync(copy, copy.end(), whenDone);
             }
         } catch (ColdReadException cold) {
-            cold.load(
-                    context.lane(), ReadPriority.BACKGROUND, copy.readAheadBytes(), () -> continueCopy(copy, whenDone));
+            copy.load(cold, context.lane(), () -> continueCopy(copy, whenDone));
         } catch (CorruptRecordException e) {
             defer(e);
         } catch (IOException e) {
