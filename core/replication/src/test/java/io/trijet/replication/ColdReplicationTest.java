@@ -122,6 +122,31 @@ final class ColdReplicationTest {
     }
 
     @Test
+    void a_promotion_waits_for_the_deletion_of_the_old_log() {
+        var cluster = ReplicatedShard.running(5, ReplicationMode.SYNC, 3);
+        var member = cluster.member(0);
+        cluster.network.isolate(member.id());
+        send(cluster, 450);
+        member.node.kill();
+        cluster.network.healAll();
+        cluster.run(2 * SECOND);
+        assertThat(cluster.promote(1, false)).isInstanceOf(PromoteOutcome.Promoted.class);
+        cluster.sendSafely(1, 200);
+        cluster.member(2).checkpoint();
+        cluster.member(2).deleteWhatIsNotNeeded();
+        cluster.member(1).node.kill();
+        member.start();
+        cluster.run(2 * SECOND);
+
+        member.disk().pageCache().coldReadTakes(300 * MILLI);
+        var outcome = member.promote(false);
+        cluster.await("a reset", member.log()::isResetting);
+        cluster.await("an outcome", 60 * SECOND, () -> outcome.get() != null);
+        assertThat(outcome.get()).isInstanceOf(PromoteOutcome.Promoted.class);
+        cluster.assertNothingLost(0);
+    }
+
+    @Test
     void a_corrupt_range_is_fetched_from_a_cold_log() {
         var cluster = ReplicatedShard.running(4, ReplicationMode.SYNC, 2);
         send(cluster, 100);

@@ -267,6 +267,7 @@ public final class TermTakeover implements ReplicaRole {
         }
         long now = parts.clock().nanos();
         if (log.end() != moved.end
+                || log.isResetting()
                 || parts.local().state().isLoading()
                 || parts.local().truncation().isBusy()) {
             moved.end = log.end();
