@@ -54,7 +54,7 @@ final class DivergedTails {
     static void keep(StorageContext context, DivergedLimits limits, SegmentFiles source, LogPoint point, long end)
             throws IOException {
         var disk = context.disk().directory(DIRECTORY);
-        try (var copy = new TailCopy(context, source, point.position(), end)) {
+        try (var copy = new TailCopy(context, disk, source, point.position(), end)) {
             var newest = copy.commit(point);
             for (var file : excess(examineAll(disk), limits, newest)) {
                 reportDeletion(context, limits, file);

@@ -32,6 +32,8 @@ final class LogTruncation {
     private final int chunkBytes;
     /// The copy of the tail that is about to be truncated; null if there is none.
     private @Nullable TailCopy copy;
+    /// The directory of the copies; null until the first one. It is reused, since each `Disk` has an fsync thread.
+    private @Nullable Disk diverged;
 
     LogTruncation(
             StorageContext context,
@@ -79,7 +81,10 @@ final class LogTruncation {
     private TailCopy copyOf(long position, long end) throws IOException {
         if (copy != null && copy.beginsAt(position)) return copy;
         cancel();
-        copy = new TailCopy(context, new SegmentFiles(disk, segments.segmentBytes()), position, end);
+        // An operator may have deleted the directory.
+        if (diverged == null || !context.disk().hasDirectory(DivergedTails.DIRECTORY))
+            diverged = context.disk().directory(DivergedTails.DIRECTORY);
+        copy = new TailCopy(context, diverged, new SegmentFiles(disk, segments.segmentBytes()), position, end);
         return copy;
     }
 
@@ -104,7 +109,8 @@ final class LogTruncation {
         mark.truncateTo(point);
         segments.deleteFrom(point.position());
         wipe(point.position(), oldEnd);
-        for (var segment : segments.from(point.position())) segment.truncateTo(point.position());
+        // Earlier segments are included, because the results of their fsyncs in flight are discarded too.
+        for (var segment : segments.list()) segment.truncateTo(point.position());
     }
 
     /// Zeroes the truncated bytes in the segment that contains `position`, starting with the first record's header.

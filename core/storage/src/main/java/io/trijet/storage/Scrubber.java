@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// mappings. It also reads the files that are included (`ScrubbedFiles`).
 ///
 /// Works in small steps with pauses, and leaves cold reads to the I/O threads. It pauses while fsyncs are slow, and
-/// longer after a slow read. Damage that a reader found is checked immediately, starting at the nearest intact segment.
+/// longer after a slow step. Damage that a reader found is checked immediately, starting at the nearest intact segment.
 ///
 /// The log and the included files take turns and share the rate limit, but neither waits for the other's pass: a pass
 /// over a log that retention deletes faster than it is read never ends.
@@ -33,10 +33,11 @@ final class Scrubber {
     static final long INITIAL_DELAY_NANOS = Duration.ofSeconds(60).toNanos();
 
     private static final long MIN_PAUSE_NANOS = Duration.ofMillis(1).toNanos();
-    /// Pause after a slow read, as a multiple of the read's duration.
+    /// Pause after a slow step, as a multiple of its time on the lane. Loads do not count, since they block
+    /// nothing.
     private static final int BACKOFF_FACTOR = 20;
 
-    /// Longest pause after a slow read.
+    /// Longest pause after a slow step.
     private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final Tunable READ_AHEAD_STEPS = new Tunable("Scrubber.READ_AHEAD_STEPS", 4, 0);

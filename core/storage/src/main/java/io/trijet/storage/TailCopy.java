@@ -32,15 +32,15 @@ final class TailCopy implements AutoCloseable {
     private final CRC32C crc = new CRC32C();
     private long next;
 
-    /// Begins a copy of `[from, end)`, which takes ownership of `source`.
-    TailCopy(StorageContext context, SegmentFiles source, long from, long end) throws IOException {
+    /// Begins a copy of `[from, end)` into the directory `disk`, and takes ownership of `source`.
+    TailCopy(StorageContext context, Disk disk, SegmentFiles source, long from, long end) throws IOException {
         this.context = context;
+        this.disk = disk;
         this.source = source;
         this.from = from;
         this.end = end;
         next = from;
         chunk = MemorySegment.ofArray(new byte[(int) Math.min(context.tuned(CHUNK_BYTES), end - from)]);
-        disk = context.disk().directory(DivergedTails.DIRECTORY);
         temporaryName = DivergedTails.freeName(disk, DivergedTails.TEMPORARY);
         file = disk.create(temporaryName, DivergedTails.HEADER_BYTES + end - from);
     }

@@ -138,6 +138,20 @@ final class ColdLogTest {
         assertThat(blockingCount()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_truncation_repeats_the_fsyncs_in_flight_of_earlier_segments(boolean isAtSegmentStart) throws IOException {
+        fixture.appendAll(log, 1, 0, 50);
+        long position = isAtSegmentStart ? log.end() - log.end() % SEGMENT : log.end();
+        fixture.appendAll(log, 1, 0, 1);
+        fixture.on(() -> {
+            log.persist();
+            log.truncateTo(position);
+        });
+        fixture.settle();
+        assertThat(log.persistedEnd()).isEqualTo(position);
+    }
+
     @Test
     void an_append_discards_the_prepared_copy() throws IOException {
         prepare(0);
