@@ -165,6 +165,21 @@ final class KeptMessagesTest {
     }
 
     @Test
+    void a_finished_copy_still_frees_the_log_after_another_has_found_no_room() throws IOException {
+        test.write(100);
+        test.fixture.on(() -> test.keeper.isKeptBelow(2L * SEGMENT_BYTES, () -> {}));
+        test.fixture.settle();
+        // While the deletion searches for the queue starts, a replica asks for more than the disk can hold.
+        test.fixture.root().limitFreeSpace(1 << 20);
+        test.fixture.on(() -> test.keeper.isFetchableBelow(3L * SEGMENT_BYTES, true));
+        test.fixture.settle();
+        assertThat(test.fixture.meter().count(StorageMetric.KEPT_PUT_OFF)).isPositive();
+        test.deleteSegments(2);
+        assertThat(test.log.startPosition()).isEqualTo(2L * SEGMENT_BYTES);
+        test.assertKeptFrom(0);
+    }
+
+    @Test
     void a_damaged_message_is_not_served_and_the_others_are() throws IOException {
         test.write(100);
         test.deleteSegments(2);

@@ -206,8 +206,12 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     }
 
     private void drop() {
-        mayCompact = false;
         keptTo = 0;
+        abortCopy();
+    }
+
+    private void abortCopy() {
+        mayCompact = false;
         shared = new Shared(0, Set.of());
         var copy = copying;
         copying = null;
@@ -304,7 +308,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                     LOG.error("not enough disk space for messages with a longer retention than the log,"
                             + " so log deletion is paused: free some space, or lower the retention of topics");
                 isFullReported = true;
-                drop();
+                // An earlier copy stays valid. Its deletion may be pending, and there is no room to repeat it.
+                abortCopy();
             } else if (copy.step(context.clock(), context.clock().nanos() + STEP_NANOS)) {
                 context.lane().yieldThen(() -> continueCopy(copy, whenDone));
             } else {
