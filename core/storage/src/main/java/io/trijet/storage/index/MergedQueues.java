@@ -93,6 +93,10 @@ final class MergedQueues implements RunFile.Content {
         private final ArrayDeque<QueueExtent> extents = new ArrayDeque<>();
         private final CRC32C sum = new CRC32C();
         private final CRC32C extentSum = new CRC32C();
+
+        /// True if an entry of the current extent has no checksum of its own. Otherwise the extent's checksum
+        /// is ignored, as it is by readers, because `QueueRunRepair` does not update it.
+        private boolean needsExtentSum;
         /// The number of input files in whose tables the queue has been looked up.
         private int locatedCount;
 
@@ -144,8 +148,9 @@ final class MergedQueues implements RunFile.Content {
             if (extent == null) return false;
             if (next < stop) copy(extent, out);
             if (next < stop) return true;
-            if (stop == extent.end()) extent.checkSum((int) extentSum.getValue());
-            else extents.clear();
+            if (stop < extent.end()) extents.clear();
+            else if (needsExtentSum) extent.checkSum((int) extentSum.getValue());
+            needsExtentSum = false;
             extentSum.reset();
             extents.poll();
             return !extents.isEmpty();
@@ -156,7 +161,10 @@ final class MergedQueues implements RunFile.Content {
             var copied = out.next(count * EntryLayout.BYTES);
             copied.copyFrom(buffer.asSlice(0, copied.byteSize()));
             extentSum.update(copied.asByteBuffer());
-            for (int i = 0; i < count; i++) extent.seal(copied, i, next + i);
+            for (int i = 0; i < count; i++) {
+                needsExtentSum |= !EntryLayout.isSealed(copied, i);
+                extent.seal(copied, i, next + i);
+            }
             sum.update(copied.asByteBuffer());
             next += count;
         }

@@ -107,6 +107,20 @@ final class QueueRunRepairTest {
     }
 
     @Test
+    void a_file_whose_expired_entries_were_repaired_is_merged() throws IOException {
+        firstMessage = 42;
+        var queues = restartWithDamaged(MAX_DAMAGED);
+        queues.deleteBelow(4200);
+        int bytesBefore = file().length;
+
+        ConsumeQueuesTest.feed(queues, 1400);
+        world.runFor(1_000_000_000);
+
+        assertThat(file().length).isGreaterThan(bytesBefore);
+        ConsumeQueuesTest.assertHolds(queues, 42, 1400);
+    }
+
+    @Test
     void a_file_with_too_much_damage_is_indexed_again() throws IOException {
         var queues = restartWithDamaged(MAX_DAMAGED + 1);
 
