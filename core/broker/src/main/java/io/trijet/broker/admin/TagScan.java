@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
+import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
@@ -102,8 +103,11 @@ final class TagScan {
             int tagHash = (int) TagHash.of(request.key());
             begin = Math.max(begin, queues.minOffset(queue));
             long from = Math.max(begin, end - entriesAtOnce);
-            for (var entry :
-                    queues.get(queue, from, (int) Math.max(0, end - from)).reversed()) {
+            var entries = queues.get(queue, from, (int) Math.max(0, end - from));
+            long readEnd = from + entries.size();
+            if (readEnd < Math.min(end, queues.maxOffset(queue)))
+                throw new CorruptRecordException(-1, "no entry of queue " + queue + " at offset " + readEnd);
+            for (var entry : entries.reversed()) {
                 if (entry.tagHash() != tagHash || foundCount == max) continue;
                 found.add(entry);
                 foundCount++;

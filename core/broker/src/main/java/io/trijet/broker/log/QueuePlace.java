@@ -16,6 +16,9 @@ public record QueuePlace(QueueKey queue, long queueOffset) {
     /// The position reported if the message and all later ones in its queue have been deleted.
     public static final long DELETED = -1;
 
+    /// The position reported for a kept message whose index entry is damaged, until that is repaired.
+    public static final long UNKNOWN = -2;
+
     private static final int MAX_PLACES = 256;
 
     /// Looks up the log positions of the given queue offsets in the index, without reading messages. Resolves only
@@ -31,8 +34,8 @@ public record QueuePlace(QueueKey queue, long queueOffset) {
 
     private long position(ConsumeQueues queues) throws IOException {
         if (queueOffset >= queues.maxOffset(queue)) return queues.position();
-        return queues.get(queue, Math.max(queueOffset, queues.minOffset(queue)))
-                .map(QueueEntry::record)
-                .orElse(DELETED);
+        long first = Math.max(queueOffset, queues.minOffset(queue));
+        if (first == queues.maxOffset(queue)) return DELETED;
+        return queues.get(queue, first).map(QueueEntry::record).orElse(UNKNOWN);
     }
 }

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.topic;
 
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Fields;
+import io.trijet.broker.log.QueuePlace;
+import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.index.EntryLayout;
+import java.lang.foreign.MemorySegment;
 import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,6 +71,15 @@ final class DamagedKeptFilesTest {
 
         void rot(int node, int entry) {
             assertThat(world.node(node).rot(audit.get(entry))).isTrue();
+        }
+
+        /// Damages an entry in the first node's first file.
+        void rotIndexEntry(long queueOffset) {
+            var name = files(0).names().getFirst();
+            var content = MemorySegment.ofArray(files(0).bytes(name));
+            long at = 0;
+            while (!EntryLayout.isSound(content.asSlice(at), 0, queueOffset)) at++;
+            files(0).rot(name, at, 1);
         }
 
         long count(int node, StorageMetric metric) {
@@ -166,6 +181,37 @@ final class DamagedKeptFilesTest {
         assertThat(cluster.view(0).damage()).hasSize(1);
         assertThat(cluster.read(0)).isEqualTo(cluster.audit.subList(0, 2));
         assertThat(cluster.filesTaken(0)).isBetween(2L, 10L);
+    }
+
+    @Test
+    void a_search_by_tag_fails_rather_than_skip_a_lost_entry() {
+        var cluster = new Cluster(ReplicationMode.SINGLE, 1);
+        // The search for the start of the time range does not read this entry.
+        cluster.rotIndexEntry(2);
+        var search = Fields.builder()
+                .add("topic", "audit")
+                .add("key", "tag")
+                .add("indexType", "T")
+                .add("maxNum", 32)
+                .add("beginTimestamp", 0)
+                .add("endTimestamp", Long.MAX_VALUE);
+
+        var answer = cluster.world.ask(cluster.world.leader(), cluster.line, RequestCode.QUERY_MESSAGE, search.build());
+
+        assertThat(answer.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
+    }
+
+    @Test
+    void the_position_of_a_lost_entry_is_unknown() {
+        var cluster = new Cluster(ReplicationMode.SINGLE, 1);
+        cluster.rotIndexEntry(2);
+        var places = List.of(new QueuePlace(new QueueKey("audit", 0), 2));
+        var found = new ArrayList<Long>();
+
+        cluster.world.leader().broker().positions(ConsumerWorld.SHARD, places, found::addAll);
+        cluster.world.settle();
+
+        assertThat(found).containsExactly(QueuePlace.UNKNOWN);
     }
 
     @Test

@@ -133,7 +133,7 @@ final class LagAges {
             var sampled = new Stored(
                     timeline.nanosBefore(position),
                     position == QueuePlace.DELETED || !timeline.isBeforeFirst(position));
-            if (sampled.isFinal || readsLeft-- <= 0) return sampled;
+            if (sampled.isFinal || position == QueuePlace.UNKNOWN || readsLeft-- <= 0) return sampled;
             return locator.storedMillis(shard, place)
                     .map(millis -> TimeUnit.MILLISECONDS.toNanos(Math.max(0, wallMillis.getAsLong() - millis)))
                     .map(ageNanos -> new Stored(nanos.getAsLong() - ageNanos, true))

@@ -32,6 +32,7 @@ class LagAgesTest implements MessageLocator {
 
     private long seconds;
     private long lookupSeconds;
+    private boolean isIndexDamaged;
     private final List<Long> reads = new ArrayList<>();
     private final MemoryBudget budget = MemoryBudget.standard();
     private final LagAges ages =
@@ -40,7 +41,7 @@ class LagAgesTest implements MessageLocator {
     @Override
     public List<Long> positions(String shard, List<QueuePlace> places) {
         seconds += lookupSeconds;
-        return List.of(places.getFirst().queueOffset());
+        return List.of(isIndexDamaged ? QueuePlace.UNKNOWN : places.getFirst().queueOffset());
     }
 
     @Override
@@ -80,6 +81,16 @@ class LagAgesTest implements MessageLocator {
         assertThat(scrape(0, 5, 2)).containsExactly(600);
         assertThat(scrape(15, 9, 2, 7)).containsExactly(615, 15);
         assertThat(reads).as("each is read once, and only old ones").containsExactly(2L);
+    }
+
+    @Test
+    void an_age_is_provisional_until_a_damaged_index_entry_is_repaired() {
+        scrape(0, 5);
+        isIndexDamaged = true;
+        assertThat(scrape(15, 5, 2)).containsExactly(15);
+
+        isIndexDamaged = false;
+        assertThat(scrape(30, 5, 2)).containsExactly(630);
     }
 
     @Test
