@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
@@ -12,6 +11,7 @@ import io.trijet.shard.request.RequestSteps;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

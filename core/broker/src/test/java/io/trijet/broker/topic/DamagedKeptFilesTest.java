@@ -1,25 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.topic;
 
-import io.trijet.protocol.ResponseCode;
-import io.trijet.protocol.Fields;
-import io.trijet.broker.log.QueuePlace;
-import io.trijet.storage.index.QueueKey;
-import io.trijet.storage.index.EntryLayout;
-import java.lang.foreign.MemorySegment;
 import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.broker.log.QueuePlace;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.view.NodeView;
 import io.trijet.shard.view.Rejection;
 import io.trijet.storage.Retention;
 import io.trijet.storage.StorageMetric;
+import io.trijet.storage.index.EntryLayout;
+import io.trijet.storage.index.QueueKey;
 import io.trijet.world.SimulatedDisk;
+import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -94,6 +94,32 @@ final class TimerIndexTest {
     }
 
     @Test
+    void crashes_and_truncations_during_slow_deletions_neither_lose_nor_revive_a_timer() throws IOException {
+        node.disk().pageCache().coldReadTakes(1_000_000);
+        var log = log(1, 6000);
+        var random = new Random(1);
+        var index = open();
+        for (int until = 400; until <= log.size(); until += 40) {
+            long start = 100L * (until - 400);
+            index.deleteBelow(start);
+            feed(index, log, until);
+            world.runFor(random.nextLong(30_000_000));
+            if (random.nextInt(4) == 0) index.truncateAfter(100L * (until - random.nextInt(30)));
+            if (random.nextInt(3) == 0) {
+                node.cutPower();
+                node.start();
+                index = open();
+                index.deleteBelow(start);
+            }
+            feed(index, log, until);
+
+            var expected = pending(log, until).stream().filter(key -> key.position() >= start);
+            assertThat(takeAll(index)).isEqualTo(expected.toList());
+        }
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
     void an_index_that_ends_before_the_log_counts_the_copy_of_a_deleted_timer() throws IOException {
         var index = open();
         index.resetTo(100);
