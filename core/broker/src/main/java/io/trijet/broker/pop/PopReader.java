@@ -71,7 +71,7 @@ final class PopReader {
 
     private List<QueueEntry> entries(QueueKey queue, long from, int count) throws ColdReadException {
         try {
-            return CachedReads.attempt(() -> queues.get(queue, from, count));
+            return queues.getCached(queue, from, count);
         } catch (IOException e) {
             throw new UncheckedIOException("consume queue " + queue + " at " + from, e);
         }

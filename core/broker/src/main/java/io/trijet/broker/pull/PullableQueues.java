@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pull;
 
-import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
@@ -54,11 +53,11 @@ final class PullableQueues implements QueueListener {
         return index.maxOffset(queue);
     }
 
-    /// Returns up to `maxCount` entries in the range `[offset, visible)`.
+    /// Returns up to `maxCount` entries in the range `[offset, visible)`, ending before a cold one.
     List<QueueEntry> entries(QueueKey queue, long offset, long visible, int maxCount) throws ColdReadException {
         int count = (int) Math.min(maxCount, visible - offset);
         try {
-            return count <= 0 ? List.of() : CachedReads.attempt(() -> index.get(queue, offset, count));
+            return count <= 0 ? List.of() : index.getCached(queue, offset, count);
         } catch (IOException e) {
             throw new UncheckedIOException("consume queue " + queue + " at " + offset, e);
         }

@@ -19,7 +19,9 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.index.IndexConfig;
 import io.trijet.world.SimulatedPageCache;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +91,41 @@ final class ColdPopTest {
                         .filter(i -> expression.equals("*") || i % 10 == 9)
                         .mapToObj(i -> i + "/0")
                         .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_queue_that_spans_many_index_files_is_consumed_under_repeated_eviction(boolean isPull) {
+        var sizes = Map.of("MergeRule.MAX_BYTES", 1310, "EntryCache.SLOTS", 1);
+        world.leader().machine.tuning(size -> sizes.getOrDefault(size.name(), size.standard()));
+        world.leader().restartWith(settings -> settings);
+        world.settle();
+        var sent = IntStream.range(0, 32).mapToObj(Integer::toString).toList();
+        for (var body : sent) {
+            world.send("T", 0, body);
+            world.sendBatch("filler", 0, Collections.nCopies(100, "x").toArray(String[]::new));
+            world.settle();
+        }
+        evict(10 * MILLI);
+        evictEvery(150 * MILLI);
+
+        var consumer = new PoppingClient(world, "g");
+        var received = new ArrayList<String>();
+        while (received.size() < sent.size()) {
+            var pull = ConsumerWorld.pull("g", "T", 0, received.size(), PullSysFlag.SUBSCRIPTION, 0, "*", 1);
+            var response = isPull
+                    ? consumer.ask(RequestCode.PULL_MESSAGE, Fields.builder().addAll(pull))
+                    : consumer.pop(request().add("pollTime", 15_000).add("invisibleTime", 600_000));
+            assertThat(response.code()).as(response.remark()).isZero();
+            received.addAll(ConsumerWorld.bodies(response));
+        }
+
+        assertThat(received).isEqualTo(sent);
+    }
+
+    private void evictEvery(long intervalNanos) {
+        cache.evictAll();
+        world.world.after(intervalNanos, () -> evictEvery(intervalNanos));
     }
 
     @Test

@@ -2,6 +2,7 @@
 package io.trijet.storage.index;
 
 import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -419,19 +420,36 @@ public final class ConsumeQueues extends RunIndex {
     /// Returns up to `maxCount` entries starting at `queueOffset`, or none if that is outside `[minOffset,
     /// maxOffset)`. Stops before a corrupt entry of a message retained beyond the commit log.
     public List<QueueEntry> get(QueueKey key, long queueOffset, int maxCount) throws IOException {
+        var found = new ArrayList<QueueEntry>();
+        addEntries(key, queueOffset, maxCount, found);
+        return found;
+    }
+
+    /// Returns the entries like `get`, but stops before a cold one, and throws only if that is the first. Each
+    /// entry of a sparse queue may lie in another file, and those files may never be cached all at once.
+    public List<QueueEntry> getCached(QueueKey key, long queueOffset, int maxCount)
+            throws IOException, ColdReadException {
+        var found = new ArrayList<QueueEntry>(maxCount);
+        try {
+            CachedReads.attemptStep(() -> addEntries(key, queueOffset, maxCount, found));
+        } catch (ColdReadException cold) {
+            if (found.isEmpty()) throw cold;
+        }
+        return found;
+    }
+
+    private void addEntries(QueueKey key, long queueOffset, int maxCount, List<QueueEntry> found) throws IOException {
         var queue = queues.get(key);
-        if (queue == null || queueOffset < queue.minOffset()) return List.of();
+        if (queue == null || queueOffset < queue.minOffset()) return;
         long end = Math.min(queue.maxOffset(), queueOffset + maxCount);
-        var found = new ArrayList<QueueEntry>((int) Math.max(0, end - queueOffset));
         long begin = Math.min(end, queue.firstInLog());
-        if (queueOffset < begin) found.addAll(older.get(key, queueOffset, (int) (begin - queueOffset)));
-        if (queueOffset + found.size() < begin) return found;
+        if (queueOffset < begin) older.addEntries(key, queueOffset, (int) (begin - queueOffset), found);
+        if (queueOffset + found.size() < begin) return;
         for (long offset = queueOffset + found.size(); offset < end; offset++) {
             var entry = get(key, offset);
             assert entry.isPresent() : "no entry at " + offset;
             found.add(entry.get());
         }
-        return found;
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// Messages that are kept although the log no longer has their records: the location of each, by queue and offset.
@@ -23,9 +24,7 @@ public interface OlderMessages {
         }
 
         @Override
-        public List<QueueEntry> get(QueueKey queue, long queueOffset, int maxCount) {
-            return List.of();
-        }
+        public void addEntries(QueueKey queue, long queueOffset, int maxCount, List<QueueEntry> found) {}
     };
 
     boolean isEmpty();
@@ -33,7 +32,14 @@ public interface OlderMessages {
     /// Returns the first offset whose record lies at or above `start`; `NOTHING` if there is none.
     long firstOffset(QueueKey queue, long start);
 
-    /// Returns up to `maxCount` entries starting at `queueOffset`. Stops at the end of the messages retained beyond
-    /// the commit log, or at a corrupt entry.
-    List<QueueEntry> get(QueueKey queue, long queueOffset, int maxCount);
+    /// Adds up to `maxCount` entries starting at `queueOffset` to the empty list `found`. Stops at the end of the
+    /// messages retained beyond the commit log, or at a corrupt entry.
+    void addEntries(QueueKey queue, long queueOffset, int maxCount, List<QueueEntry> found);
+
+    /// Returns the entries that `addEntries` finds.
+    default List<QueueEntry> get(QueueKey queue, long queueOffset, int maxCount) {
+        var found = new ArrayList<QueueEntry>();
+        addEntries(queue, queueOffset, maxCount, found);
+        return found;
+    }
 }

@@ -77,4 +77,8 @@ final class OlderOffsets {
     List<QueueEntry> get(QueueKey queue, long queueOffset, int maxCount) {
         return messages.get(queue, queueOffset, maxCount);
     }
+
+    void addEntries(QueueKey queue, long queueOffset, int maxCount, List<QueueEntry> found) {
+        messages.addEntries(queue, queueOffset, maxCount, found);
+    }
 }

@@ -7,7 +7,6 @@ import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.KeptQueue.First;
 import io.trijet.storage.kept.KeptQueue.Located;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -97,17 +96,15 @@ final class KeptQueues implements OlderMessages {
     }
 
     @Override
-    public List<QueueEntry> get(QueueKey key, long queueOffset, int maxCount) {
-        var found = new ArrayList<QueueEntry>();
+    public void addEntries(QueueKey key, long queueOffset, int maxCount, List<QueueEntry> found) {
         var queue = sets.get(key);
-        if (queue == null) return found;
+        if (queue == null) return;
         while (found.size() < maxCount) {
             if (read(queue, queueOffset + found.size(), maxCount - found.size(), found)) continue;
             var copy = kept.peerCopies().entry(key, queueOffset + found.size(), topicStarts.applyAsLong(key.topic()));
             if (copy.isEmpty()) break;
             found.add(copy.get());
         }
-        return found;
     }
 
     /// Appends entries of one file to `found`. Returns false if it stopped at a missing or unreadable one.

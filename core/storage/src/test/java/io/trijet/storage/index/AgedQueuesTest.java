@@ -222,9 +222,7 @@ final class AgedQueuesTest {
         }
 
         @Override
-        public List<QueueEntry> get(QueueKey queue, long queueOffset, int maxCount) {
-            return List.of();
-        }
+        public void addEntries(QueueKey queue, long queueOffset, int maxCount, List<QueueEntry> found) {}
     }
 
     @Test
