@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime.pagecache;
 
+import java.util.Objects;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -16,20 +17,25 @@ final class LoadHistory {
     static final int MAX_ENTRIES = 4096;
     static final long EXPIRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final SequencedMap<Place, Boolean> loads = new LinkedHashMap<>();
-    private final SequencedMap<Path, Exemption> exemptions = new LinkedHashMap<>();
-    private final SequencedMap<Path, Long> lookupNanos = new LinkedHashMap<>();
+    /// A ring with the hashes of the latest loads, which take far less heap than their paths. A collision only causes a needless check.
+    private final int[] loads = new int[MAX_ENTRIES];
 
-    private record Place(Path file, long position) {}
+    private final SequencedMap<Path, Exemption> exemptions = new LinkedHashMap<>();
+    /// The latest lookups by the hash of their path. A collision lets one `open` block.
+    private final SequencedMap<Integer, Long> lookupNanos = new LinkedHashMap<>();
+
+    private int nextLoad;
 
     /// One range that covers all exempt bytes of a file, so that an attempt with any number of reads can complete.
     private record Exemption(long from, long to, long sinceNanos) {}
 
     /// Records a load, and returns whether a recent one began at the same position.
     synchronized boolean recordLoad(Path file, long position) {
-        var place = new Place(file, position);
-        boolean isRepeated = loads.containsKey(place);
-        put(loads, place, true);
+        int hash = Objects.hash(file, position);
+        boolean isRepeated = false;
+        for (int known : loads) isRepeated |= known == hash;
+        loads[nextLoad] = hash;
+        nextLoad = (nextLoad + 1) % loads.length;
         return isRepeated;
     }
 
@@ -51,11 +57,11 @@ final class LoadHistory {
 
     /// Records that an I/O thread has looked up a path, whether or not the file exists.
     synchronized void lookedUp(Path file, long nowNanos) {
-        put(lookupNanos, file, nowNanos);
+        put(lookupNanos, file.hashCode(), nowNanos);
     }
 
     synchronized boolean wasLookedUp(Path file, long nowNanos) {
-        var nanos = lookupNanos.get(file);
+        var nanos = lookupNanos.get(file.hashCode());
         return nanos != null && nowNanos - nanos < EXPIRY_NANOS;
     }
 
