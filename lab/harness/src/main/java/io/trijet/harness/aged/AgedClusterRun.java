@@ -23,6 +23,7 @@ final class AgedClusterRun {
     static final int NODES = 3;
     private static final String RUNNING_HEAP = "live heap while running, MiB";
     private static final String STARTED_HEAP = "live heap after a start, MiB";
+    private static final String FLUSHED_HEAP = "live heap after a clean restart, MiB";
     static final String START = "start of all nodes until in sync, s";
 
     /// One pull's messages are sent in a row. Otherwise it would open a small segment for each, as no real pull
@@ -64,7 +65,7 @@ final class AgedClusterRun {
         for (var latency : Stream.concat(Stream.of(Duration.ZERO), latencies.stream())
                 .distinct()
                 .toList()) {
-            for (var what : List.of(RUNNING_HEAP, STARTED_HEAP, START)) {
+            for (var what : List.of(RUNNING_HEAP, STARTED_HEAP, FLUSHED_HEAP, START)) {
                 var before = report.column(young.name(), latency).find(what);
                 var after = report.column(old.name(), latency).find(what);
                 if (before.isPresent() && after.isPresent())
@@ -99,6 +100,7 @@ final class AgedClusterRun {
         general.add(RUNNING_HEAP, nodes.liveHeapMebibytes(nodes.leader()));
         for (var latency : bench.latenciesOf(AgedPart.FAILOVER)) measureFailover(latency);
         for (var latency : bench.latenciesOf(AgedPart.START)) measureStart(latency);
+        if (bench.parts().contains(AgedPart.START)) measureFlushedHeap();
         if (bench.parts().contains(AgedPart.DAMAGE)) measureDamage();
         nodes.settle();
         var replica = nodes.follower();
@@ -145,6 +147,16 @@ final class AgedClusterRun {
             column.add(START, (System.nanoTime() - began) / 1e9);
             column.add(STARTED_HEAP, nodes.liveHeapMebibytes(nodes.follower()));
         });
+    }
+
+    /// Measures a follower after a clean stop, which writes all index entries. Those in memory take up to several
+    /// MiB at any age, and would otherwise differ by chance.
+    private void measureFlushedHeap() throws Failure, IOException, InterruptedException {
+        nodes.settle();
+        var node = nodes.follower();
+        cluster.process(node).stop(MeasuredNodes.TIMEOUT);
+        cluster.bringBack();
+        general.add(FLUSHED_HEAP, nodes.liveHeapMebibytes(node));
     }
 
     /// Restarts a follower twice: intact, and with a flipped bit in its last segment, which a start verifies.

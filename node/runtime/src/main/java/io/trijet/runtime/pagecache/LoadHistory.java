@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime.pagecache;
 
-import java.util.Objects;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +17,8 @@ final class LoadHistory {
     static final int MAX_ENTRIES = 4096;
     static final long EXPIRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /// A ring with the hashes of the latest loads, which take far less heap than their paths. A collision only causes a needless check.
+    /// A ring with the hashes of the latest loads, which take far less heap than their paths. A collision only
+    /// causes a needless check.
     private final int[] loads = new int[MAX_ENTRIES];
 
     private final SequencedMap<Path, Exemption> exemptions = new LinkedHashMap<>();
