@@ -101,6 +101,8 @@ final class FsyncRounds {
         waiting.clear();
         hasDeferredRequest = false;
         if (isNewStart || persisted.position() > end.position()) persisted = end;
+        // Completed fsyncs of unfinished rounds are repeated too, because only an fsync can complete a round.
+        for (var segment : segments.from(persisted.position())) segment.truncateTo(persisted.position());
     }
 
     private void fsync(Segment segment, long end) {

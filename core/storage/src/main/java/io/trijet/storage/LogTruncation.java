@@ -109,8 +109,6 @@ final class LogTruncation {
         mark.truncateTo(point);
         segments.deleteFrom(point.position());
         wipe(point.position(), oldEnd);
-        // Earlier segments are included, because the results of their fsyncs in flight are discarded too.
-        for (var segment : segments.list()) segment.truncateTo(point.position());
     }
 
     /// Zeroes the truncated bytes in the segment that contains `position`, starting with the first record's header.

@@ -153,6 +153,19 @@ final class ColdLogTest {
     }
 
     @Test
+    void a_truncation_becomes_durable_whichever_fsyncs_have_completed() throws IOException {
+        for (int micros = 0; micros < 500; micros += 25) {
+            long position = log.end() - log.end() % SEGMENT + SEGMENT;
+            fixture.appendAll(log, 1, 0, 50);
+            fixture.on(log::persist);
+            fixture.world.runFor(micros * 1_000L);
+            fixture.on(() -> log.truncateTo(position));
+            fixture.settle();
+            assertThat(log.persistedEnd()).isEqualTo(position);
+        }
+    }
+
+    @Test
     void an_append_discards_the_prepared_copy() throws IOException {
         prepare(0);
         fixture.appendAll(log, 1, 0, 1);
