@@ -71,6 +71,21 @@ final class KeptDeletionTest {
     }
 
     @Test
+    void a_temporary_file_is_deleted_even_if_there_is_no_room_to_rename_it() throws IOException {
+        files(test).create("taking", 1).close();
+        files(test).faults().failRenames(1);
+        var other = written();
+        other.deleteSegments(4);
+        test.fixture.on(() -> {
+            var file = other.exchange.handleFetch(test.exchange.nextRequest(new KeptPoint(0, -1, 0), 0), 1 << 20, true);
+            test.exchange.receive((KeptFetchResponse.Piece) file, 0, false, _ -> {});
+        });
+        test.fixture.settle();
+        assertThat(test.exchange.end()).isEqualTo(other.exchange.end());
+        assertThat(files(test).names()).hasSize(1);
+    }
+
+    @Test
     void a_power_cut_while_files_are_cleared_leaves_all_or_none() throws IOException {
         for (int call = 0; ; call++) {
             var replica = new KeptFixture(call);

@@ -16,6 +16,7 @@ public final class DiskFaults {
     private int fsyncsToFail;
     private int writesToFail;
     private int readsToFail;
+    private int renamesToFail;
     private int writesToLose;
     private int writesToMisdirect;
     private long misdirectedBytes;
@@ -42,6 +43,11 @@ public final class DiskFaults {
     public void failWrites(Predicate<String> files, int count) {
         failingWrites = files;
         writesToFail = count;
+    }
+
+    /// Makes the next `count` renames fail, as if the disk had no room for a new name.
+    public void failRenames(int count) {
+        renamesToFail = count;
     }
 
     /// Makes the next `count` reads of matching files fail.
@@ -96,7 +102,7 @@ public final class DiskFaults {
 
     /// Turns all faults off.
     public void clear() {
-        fsyncsToFail = writesToFail = readsToFail = writesToLose = writesToMisdirect = 0;
+        fsyncsToFail = writesToFail = readsToFail = renamesToFail = writesToLose = writesToMisdirect = 0;
         crashAtCall = Long.MAX_VALUE;
         slowUntilNanos = 0;
         hangUntil(0);
@@ -112,6 +118,10 @@ public final class DiskFaults {
 
     boolean failsRead(String name) {
         return readsToFail > 0 && failingReads.test(name) && readsToFail-- > 0;
+    }
+
+    boolean failsRename() {
+        return renamesToFail > 0 && renamesToFail-- > 0;
     }
 
     boolean losesWrite(String name) {

@@ -112,6 +112,7 @@ public final class SimulatedDisk implements Disk {
         boolean dies = medium.change(path + from, 0);
         if (dies && medium.random().nextBoolean()) throw medium.die("rename " + path + from);
         file(from);
+        if (!dies && medium.faults().failsRename()) throw new IOException(path + to + ": No space left on device");
         table.move(from, to);
         if (dies) throw medium.die("rename " + path + from);
     }

@@ -100,7 +100,13 @@ final class KeptDirectory {
     void discard(String name) throws IOException {
         if (!disk.exists(name)) return;
         var unique = DISCARDED + discardedCount++;
-        disk.rename(name, unique);
+        try {
+            disk.rename(name, unique);
+        } catch (IOException _) {
+            // The disk may be too full for a new name.
+            CachedReads.blockingStep(() -> disk.delete(name));
+            return;
+        }
         delete(unique);
     }
 
