@@ -18,6 +18,7 @@ import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
+import java.util.ArrayList;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConsumeQueueQueries implements Feature {
     /// The maximum number of entries in one response.
     static final int MAX_ENTRIES = 1000;
+    /// The estimated heap size of a `QueueEntry` in a list.
+    private static final long ENTRY_BYTES = 48;
 
     private static final Tunable READ_AHEAD_BYTES = new Tunable("ConsumeQueueQueries.READ_AHEAD_BYTES", 32 << 10, 0);
 
@@ -60,8 +63,11 @@ public final class ConsumeQueueQueries implements Feature {
         var wanted = request.group().flatMap(group -> Optional.ofNullable(wantedBy(group, request.topic())));
         var queue = new QueueKey(request.topic(), request.queueId());
         int count = Math.clamp(request.maxMessages(), 0, MAX_ENTRIES);
-        exchange.steps().readAhead(ReadPriority.CLIENT, READ_AHEAD_BYTES).run(() -> {
-            var entries = CachedReads.attempt(() -> queues.get(queue, request.firstOffset(), count)).stream()
+        var found = new ArrayList<QueueEntry>();
+        var steps = exchange.steps().retaining(() -> ENTRY_BYTES * found.size());
+        steps.readAhead(ReadPriority.CLIENT, READ_AHEAD_BYTES).run(() -> {
+            CachedReads.attemptStep(() -> queues.addEntries(queue, request.firstOffset(), count, found));
+            var entries = found.stream()
                     .map(entry -> entry(entry, wanted.orElse(null)))
                     .toList();
             var body = new QueueContents(

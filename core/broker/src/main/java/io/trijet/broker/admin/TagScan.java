@@ -81,6 +81,10 @@ final class TagScan {
         private long begin;
         private long end;
         private int foundCount;
+        /// The entries from `batchStart` on that were read before a cold one.
+        private List<QueueEntry> batch = new ArrayList<>();
+
+        private long batchStart;
 
         Cursor(QueueKey queue) {
             this.queue = queue;
@@ -103,16 +107,21 @@ final class TagScan {
             int tagHash = (int) TagHash.of(request.key());
             begin = Math.max(begin, queues.minOffset(queue));
             long from = Math.max(begin, end - entriesAtOnce);
-            var entries = queues.get(queue, from, (int) Math.max(0, end - from));
-            long readEnd = from + entries.size();
+            // Retention may have moved the start during a load.
+            if (from != batchStart) batch.clear();
+            batchStart = from;
+            queues.addEntries(queue, from, (int) Math.max(0, end - from), batch);
+            long readEnd = from + batch.size();
             if (readEnd < Math.min(end, queues.maxOffset(queue)))
                 throw new CorruptRecordException(-1, "no entry of queue " + queue + " at offset " + readEnd);
-            for (var entry : entries.reversed()) {
+            for (var entry : batch.reversed()) {
                 if (entry.tagHash() != tagHash || foundCount == max) continue;
                 found.add(entry);
                 foundCount++;
             }
             end = from;
+            // Clearing the list would keep its array, for each of thousands of queues.
+            batch = new ArrayList<>();
         }
     }
 }

@@ -4,6 +4,7 @@ package io.trijet.broker.log;
 import io.trijet.cluster.config.Limit;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.message.MessageFinder;
@@ -33,6 +34,8 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
     private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
 
     private static final int PARALLEL_LOADS = 32;
+    /// The maximum number of entries per task. A page may have to skip all those of a damaged kept file.
+    private static final Tunable STEP_ENTRIES = new Tunable("QueuePage.STEP_ENTRIES", 256, 1);
 
     public QueuePage {
         messages = List.copyOf(messages);
@@ -114,15 +117,18 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
             long end = wanted.isBackwards ? min : max;
             next = Math.clamp(next, min, max);
             isAwaited = false;
+            int left = context.tuned(STEP_ENTRIES);
             try {
-                while (next != end && CachedReads.attempt(this::addNext)) next += wanted.isBackwards ? -1 : 1;
+                for (; left > 0 && next != end && CachedReads.attempt(this::addNext); left--)
+                    next += wanted.isBackwards ? -1 : 1;
             } catch (ColdReadException cold) {
                 throw cold.including(
                         IntStream.range(1, Math.min(PARALLEL_LOADS, wanted.count - found.size()))
                                 .boxed(),
                         this::touch);
             }
-            if (isAwaited && found.isEmpty()) steps.after(PAUSE_NANOS, this::readRest);
+            if (left == 0 && next != end) steps.yieldThen(this::readRest);
+            else if (isAwaited && found.isEmpty()) steps.after(PAUSE_NANOS, this::readRest);
             else whenRead.accept(new QueuePage(found, next, next == end));
         }
 

@@ -23,6 +23,7 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.index.IndexConfig;
 import io.trijet.world.SimulatedPageCache;
 import java.util.ArrayList;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,8 @@ final class ManyIndexFilesTest {
 
     ManyIndexFilesTest() {
         // No files are merged.
-        node.machine.tuning(tunable -> tunable.name().equals("MergeRule.FANOUT") ? 1000 : tunable.standard());
+        var sizes = Map.of("MergeRule.FANOUT", 1000, "EntryCache.SLOTS", 2);
+        node.machine.tuning(size -> sizes.getOrDefault(size.name(), size.standard()));
         node.kill();
         node.start();
         world.settle();
@@ -49,7 +51,7 @@ final class ManyIndexFilesTest {
         delayed = sendDelayed("first");
         sendDelayed("second");
         for (int i = 0; i < FILES; i++) {
-            world.send("T", 0, "m" + i, "KEYS\u0001a" + i + " b" + i + "\u0002");
+            world.send("T", 0, "m" + i, "TAGS\u0001t" + i % 50 + "\u0002KEYS\u0001a" + i + " b" + i + "\u0002");
             world.world.runFor(50 * MILLI);
         }
         world.settle();
@@ -84,14 +86,41 @@ final class ManyIndexFilesTest {
                 .containsOnly(0);
     }
 
-    @Test
-    void a_recall_ends_although_the_cache_never_holds_all_index_files() {
-        int opaque = postRecall();
+    private Frame awaitUnderEviction(int opaque) {
         for (int i = 0; i < 100; i++) {
             cache.evictAll();
             world.world.runFor(8 * MILLI);
         }
-        assertThat(line.answer(opaque).map(Frame::code)).hasValue(0);
+        assertThat(line.answer(opaque)).isPresent();
+        return line.answer(opaque).orElseThrow();
+    }
+
+    @Test
+    void a_recall_ends_although_the_cache_never_holds_all_index_files() {
+        assertThat(awaitUnderEviction(postRecall()).code()).isZero();
+    }
+
+    @Test
+    void a_search_by_tag_ends_under_repeated_eviction() {
+        var fields = Fields.builder()
+                .addAll(Fields.of("topic", "T", "key", "t7", "indexType", "T", "maxNum", "9"))
+                .add("beginTimestamp", 0)
+                .add("endTimestamp", Long.MAX_VALUE);
+
+        var response = awaitUnderEviction(world.post(node, line, RequestCode.QUERY_MESSAGE, fields.build()));
+
+        assertThat(ConsumerWorld.bodies(response)).containsExactlyInAnyOrder("m7", "m57", "m107");
+    }
+
+    @Test
+    void a_consume_queue_is_listed_in_full_under_repeated_eviction() {
+        var fields = Fields.of("topic", "T", "queueId", "0", "index", "0", "count", "1000");
+
+        var cold = awaitUnderEviction(world.post(node, line, RequestCode.QUERY_CONSUME_QUEUE, fields));
+
+        cache.coldReadTakes(0);
+        var cached = world.ask(node, line, RequestCode.QUERY_CONSUME_QUEUE, fields);
+        assertThat(ConsumerWorld.text(cold.body())).isEqualTo(ConsumerWorld.text(cached.body()));
     }
 
     @Test

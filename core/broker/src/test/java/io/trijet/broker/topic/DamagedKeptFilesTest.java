@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.QueuePlace;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -212,6 +213,26 @@ final class DamagedKeptFilesTest {
         cluster.world.settle();
 
         assertThat(found).containsExactly(QueuePlace.UNKNOWN);
+    }
+
+    @Test
+    void a_page_yields_the_lane_while_it_skips_lost_entries() {
+        var cluster = new Cluster(ReplicationMode.SINGLE, 1);
+        var node = cluster.world.leader();
+        node.machine.tuning(size -> size.name().equals("QueuePage.STEP_ENTRIES") ? 1 : size.standard());
+        node.restartWith(settings -> settings);
+        cluster.world.settle();
+        cluster.rotIndexEntry(1);
+        cluster.rotIndexEntry(2);
+        var ends = new ArrayList<Long>();
+
+        for (long start : List.of(1L, 13L)) {
+            var range = new QueuePage.Range(new QueueKey("audit", 0), new QueuePage.Start.Offset(start), false, 1);
+            node.broker().queuePage(ConsumerWorld.SHARD, range, page -> ends.add(page.next()));
+        }
+        cluster.world.settle();
+
+        assertThat(ends).containsExactly(14L, 4L);
     }
 
     @Test

@@ -438,7 +438,9 @@ public final class ConsumeQueues extends RunIndex {
         return found;
     }
 
-    private void addEntries(QueueKey key, long queueOffset, int maxCount, List<QueueEntry> found) throws IOException {
+    /// Adds the entries that `get` returns to `found`, which may hold the first of them already. A call that is
+    /// repeated after a cold read thus continues where it stopped.
+    public void addEntries(QueueKey key, long queueOffset, int maxCount, List<QueueEntry> found) throws IOException {
         var queue = queues.get(key);
         if (queue == null || queueOffset < queue.minOffset()) return;
         long end = Math.min(queue.maxOffset(), queueOffset + maxCount);

@@ -32,7 +32,7 @@ public interface OlderMessages {
     /// Returns the first offset whose record lies at or above `start`; `NOTHING` if there is none.
     long firstOffset(QueueKey queue, long start);
 
-    /// Adds up to `maxCount` entries starting at `queueOffset` to the empty list `found`. Stops at the end of the
+    /// Extends `found`, whose entries start at `queueOffset`, to at most `maxCount` entries. Stops at the end of the
     /// messages retained beyond the commit log, or at a corrupt entry.
     void addEntries(QueueKey queue, long queueOffset, int maxCount, List<QueueEntry> found);
 

@@ -32,7 +32,7 @@ public final class QueueCursor implements Comparable<QueueCursor> {
     private void readAhead(long from) throws IOException {
         // Skip messages that have expired in the meantime.
         long first = Math.max(from, queues.minOffset(queue));
-        read = queues.get(queue, first, ahead);
+        read = NestedReads.untilCold(found -> queues.addEntries(queue, first, ahead, found));
         offset = first;
         at = 0;
         ahead = Math.min(queues.tuning.get(MAX_AHEAD), 4 * ahead);

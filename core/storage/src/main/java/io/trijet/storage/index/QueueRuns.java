@@ -126,22 +126,24 @@ final class QueueRuns {
     QueueExtent extentWith(ConsumeQueue queue, long queueOffset, long from, long to) throws DamagedRunException {
         int slot = Math.floorMod(queue.number(), recent.length);
         var known = recent[slot];
-        if (known != null
-                && known.number == queue.number()
-                && known.extent.has(queueOffset)
-                && queue.spans(known.extent.run())) return known.extent;
-        var found = search(queue, queueOffset, indexAt(from), indexAt(to - 1));
+        // Most consumers are close to the end, or continue in the file after their last one.
+        long likely = to - 1;
+        if (known != null && known.number == queue.number() && queue.spans(known.extent.run())) {
+            if (known.extent.has(queueOffset)) return known.extent;
+            if (known.extent.end() == queueOffset)
+                likely = Math.clamp(known.extent.run().to(), from, to - 1);
+        }
+        var found = search(queue, queueOffset, indexAt(from), indexAt(to - 1), indexAt(likely));
         recent[slot] = new Recent(queue.number(), found);
         return found;
     }
 
-    /// Finds the range of entries that contains `queueOffset` by binary search. Tries the newest index file first,
-    /// because most consumers are close to the end.
-    private QueueExtent search(ConsumeQueue queue, long queueOffset, int oldest, int newest)
+    /// Finds the range of entries that contains `queueOffset` by binary search. Tries the file `likely` first.
+    private QueueExtent search(ConsumeQueue queue, long queueOffset, int oldest, int newest, int likely)
             throws DamagedRunException {
         int low = oldest;
         int high = newest;
-        for (int tried = high; low <= high; tried = (low + high + 1) >>> 1) {
+        for (int tried = likely; low <= high; tried = (low + high + 1) >>> 1) {
             var extent = extent(queue, files.runs().get(tried));
             if (extent.has(queueOffset)) return extent;
             if (queueOffset < extent.firstOffset()) high = tried - 1;

@@ -7,6 +7,7 @@ import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.ReadPriority;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.StorageContext;
 import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -74,6 +76,30 @@ final class ColdIndexReadsTest {
 
         assertThat(cursor.hasNext()).isFalse();
         assertThat(roundCount).isPositive();
+    }
+
+    @Test
+    void a_queue_cursor_advances_although_its_read_ahead_spans_many_files() throws IOException {
+        var sizes = Map.of("MergeRule.FANOUT", 1000, "EntryCache.SLOTS", 2);
+        Tuning tuning = size -> sizes.getOrDefault(size.name(), size.standard());
+        var tuned = new StorageContext(context.disk(), context.lane(), node.clock(), node.meter(), tuning);
+        var config = new IndexConfig(2, 1 << 30);
+        var queues = ConsumeQueues.open(tuned, config, IndexMemory.standalone(), ColdIndexReadsTest::failed);
+        var queue = new QueueKey("orders", 0);
+        for (long i = 0; i < 100; i++) {
+            queues.append(queue, i, new QueueEntry(100 * i, 100 * i + 32, 60, 0));
+            queues.fedTo(100 * i + 100);
+            world.runFor(100_000_000);
+        }
+        var cursor = new QueueCursor(queues, queue, 0, Long.MAX_VALUE);
+        evict();
+
+        for (long i = 0; i < 100; i++) {
+            assertThat(cursor.entry().record()).isEqualTo(100 * i);
+            retry(cursor::advance);
+        }
+
+        assertThat(cursor.hasNext()).isFalse();
     }
 
     @Test
