@@ -59,6 +59,8 @@ final class LogReset {
     void begin(LogPoint point, Segments segments) throws IOException {
         notes.resetBegun(point);
         segments.deleteBelow(Long.MAX_VALUE);
+        // On a full disk, the new history needs the space of old segments.
+        while (deletions.hasWaiting() && !history.fitsOn(disk)) deletions.deleteOldestNow();
         storeStart(point);
         pendingFrom = OptionalLong.of(segments.startOf(point.position()));
         if (deletions.countNamesFrom(pendingFrom.getAsLong()) <= maxRenames) finish();

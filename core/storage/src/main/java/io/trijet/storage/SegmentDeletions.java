@@ -62,6 +62,17 @@ final class SegmentDeletions {
         context.lane().post(this::completed);
     }
 
+    boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
+
+    /// Deletes the oldest file that waits for its turn. Blocks; durable on return.
+    void deleteOldestNow() throws IOException {
+        var name = Segment.name(waiting.removeFirst());
+        CachedReads.blockingStep(() -> disk.delete(name));
+        disk.fsyncNames();
+    }
+
     int countNamesFrom(long position) {
         return waiting.tailSet(position).size();
     }

@@ -73,6 +73,17 @@ final class ColdLogTest {
         assertThat(blockingCount()).isZero();
     }
 
+    @Test
+    void a_reset_whose_intent_fills_the_disk_waits_only_for_the_space_that_it_needs() throws IOException {
+        fixture.root().limitFreeSpace(512);
+        fixture.on(() -> log.resetTo(origin));
+        assertThat(log.isResetting()).isTrue();
+        fixture.settle();
+        assertThat(fixture.failures).isEmpty();
+        assertThat(log.isResetting()).isFalse();
+        assertThat(fixture.segments().names()).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {0, 2, 7, 30})
     void a_power_failure_during_a_reset_brings_no_record_back(long millis) throws IOException {

@@ -102,6 +102,41 @@ final class KeptDeletionTest {
     }
 
     @Test
+    void files_are_cleared_last_first_if_there_is_no_room_for_the_marker() throws IOException {
+        for (int call = 0; ; call++) {
+            var replica = new KeptFixture(call);
+            replica.write(140);
+            for (int count = 1; count <= 4; count++) replica.deleteSegments(count);
+            files(replica).fsyncNames();
+            var before = List.copyOf(files(replica).names());
+            files(replica).limitFreeSpace(0);
+            files(replica).faults().failWrites(name -> name.contains("cleared-"), 1);
+            boolean isInterrupted = isInterrupted(replica, call, replica.exchange::clear);
+            var left = files(replica).names();
+            assertThat(left).isEqualTo(before.subList(0, isInterrupted ? left.size() : 0));
+            assertThat(replica.fixture.failures).isEmpty();
+            if (!isInterrupted) return;
+        }
+    }
+
+    @Test
+    void clearing_a_nearly_full_disk_waits_only_for_the_space_of_the_marker() throws IOException {
+        var replica = new KeptFixture(1);
+        replica.write(140);
+        for (int count = 1; count <= 4; count++) replica.deleteSegments(count);
+        var before = List.copyOf(files(replica).names());
+        files(replica).limitFreeSpace((1 << 16) - 1);
+        files(replica).pageCache().coldReadTakes(1_000_000);
+        files(replica).pageCache().evictAll();
+        replica.fixture.on(() -> {
+            replica.exchange.clear();
+            assertThat(files(replica).names()).contains(before.getFirst()).doesNotContain(before.getLast());
+        });
+        replica.fixture.settle();
+        assertThat(files(replica).names()).isEmpty();
+    }
+
+    @Test
     void a_file_whose_messages_were_all_replaced_is_not_sent() throws IOException {
         var shorter = sharing(3);
         var replica = sharing(4);

@@ -12,9 +12,12 @@ import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Names, reads and deletes the files in `kept/` for background work, without waiting for the disk.
@@ -27,6 +30,10 @@ final class KeptDirectory {
     /// The name prefix of an empty marker file. All files below the sequence number that follows it are obsolete.
     static final String CLEARED = "cleared-";
 
+    static final Pattern FILE_NAME = Pattern.compile("[0-9]{20}");
+
+    /// The free space that a file system may need to create an empty file.
+    private static final long MARKER_BYTES = 1 << 16;
     /// The read-ahead for searches in a file's index, which visit one queue after another.
     private static final Tunable INDEX_AHEAD_BYTES = new Tunable("KeptDirectory.INDEX_AHEAD_BYTES", 256 << 10, 0);
 
@@ -110,14 +117,39 @@ final class KeptDirectory {
         delete(unique);
     }
 
-    /// Durably declares all files obsolete, with a single fsync. Then runs `deleteAll`, which must `delete` them.
-    void clear(Runnable deleteAll) throws IOException {
+    /// Durably declares all files obsolete, with a single fsync unless the disk is full, and deletes them.
+    /// `listed` names those that were in use, in descending log order.
+    void clear(List<String> listed) throws IOException {
         clearedBelow = ++nextSequence;
+        if (isFull() && !makeRoom(listed)) return;
         var marker = CLEARED + KeptFile.name(clearedBelow);
         disk.replace(marker, MemorySegment.ofArray(new byte[0]));
-        deleteAll.run();
+        listed.forEach(this::delete);
         enqueue(() -> disk.fsyncNames(lane, Fsynced.then(this::next, this::fail)));
         delete(marker);
+    }
+
+    private boolean isFull() throws IOException {
+        return disk.usableBytes() < MARKER_BYTES;
+    }
+
+    /// Deletes files until a marker fits, and returns false if it does not although none is left. Blocks.
+    ///
+    /// Unlisted files go first, and each deletion is durable before the next, so that a crash leaves no gap.
+    private boolean makeRoom(List<String> listed) throws IOException {
+        var names = new LinkedHashSet<>(CachedReads.blocking(this::fileNames));
+        listed.forEach(names::addLast);
+        for (var name : names) {
+            CachedReads.blockingStep(() -> disk.delete(name));
+            disk.fsyncNames();
+            if (!isFull()) return true;
+        }
+        return false;
+    }
+
+    /// Returns the names of the finished files on disk, sorted.
+    List<String> fileNames() throws IOException {
+        return disk.names().stream().filter(FILE_NAME.asMatchPredicate()).toList();
     }
 
     /// Returns true if the file was named before the last `clear`.

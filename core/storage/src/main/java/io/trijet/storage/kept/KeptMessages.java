@@ -334,13 +334,14 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     /// Durably removes all files. They leave the disk in the background, or at the next start.
     void clear() throws IOException {
         if (files.isEmpty() && !directory.isDeleting()) return;
-        directory.clear(() -> {
-            while (!files.isEmpty()) {
-                var last = files.getLast();
-                if (unlist(last)) deleteFromDisk(last, false);
-            }
-        });
+        var gone = new ArrayList<KeptFile>();
+        while (!files.isEmpty()) {
+            var last = files.getLast();
+            if (unlist(last)) gone.add(last);
+        }
         sets.clear();
+        directory.clear(gone.stream().map(KeptFile::name).toList());
+        for (var file : gone) damage.deleted(file, false);
         measure();
     }
 

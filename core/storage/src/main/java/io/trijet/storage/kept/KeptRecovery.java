@@ -11,7 +11,6 @@ import io.trijet.storage.StartupProgress;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -19,8 +18,8 @@ import java.util.regex.Pattern;
 ///
 /// It reads the end of each file once, while the I/O threads fetch those of the following files.
 final class KeptRecovery {
-    private static final Pattern FILE_NAME = Pattern.compile("[0-9]{20}");
-    private static final Pattern CLEARED_NAME = Pattern.compile(KeptDirectory.CLEARED + FILE_NAME.pattern());
+    private static final Pattern CLEARED_NAME =
+            Pattern.compile(KeptDirectory.CLEARED + KeptDirectory.FILE_NAME.pattern());
     private static final Set<String> TEMPORARY =
             Set.of(KeptDraft.NAME, KeptExchange.NAME, ArchivedIndex.NAME, ArchiveBlockCache.NAME);
     private static final Tunable AHEAD_FILES = new Tunable("KeptRecovery.AHEAD_FILES", 16, 1);
@@ -43,7 +42,7 @@ final class KeptRecovery {
             if (isTemporary(name)) disk.delete(name);
             else if (CLEARED_NAME.matcher(name).matches()) finishClearing(name);
         }
-        var names = fileNames();
+        var names = kept.directory().fileNames();
         var unopened = new ArrayList<String>();
         var progress = new StartupProgress(context.clock(), "opening kept files", names.size(), "files");
         int ahead = context.tuned(AHEAD_FILES);
@@ -64,14 +63,11 @@ final class KeptRecovery {
                 || name.startsWith(KeptDirectory.DISCARDED);
     }
 
-    private List<String> fileNames() throws IOException {
-        return disk.names().stream().filter(FILE_NAME.asMatchPredicate()).toList();
-    }
-
     private void finishClearing(String marker) throws IOException {
         var below = marker.substring(KeptDirectory.CLEARED.length());
-        var obsolete =
-                fileNames().stream().filter(name -> name.compareTo(below) < 0).toList();
+        var obsolete = kept.directory().fileNames().stream()
+                .filter(name -> name.compareTo(below) < 0)
+                .toList();
         var progress = new StartupProgress(context.clock(), "deleting kept files", obsolete.size(), "files");
         for (var name : obsolete.reversed()) {
             disk.delete(name);
