@@ -334,13 +334,17 @@ public final class ShardFixture {
 
     /// Appends messages, and lets a second pass.
     public void send(String topic, int count) {
+        append(topic, count);
+        runSeconds(1);
+    }
+
+    public void append(String topic, int count) {
         var body = MemorySegment.ofArray(new byte[1000]);
         var drafts =
                 List.of(new MessageDraft(topic, 0, 0, 0, 0, WireHost.of(ADDRESS), 0, 0, MessageProperties.NONE, body));
         int bytes = (int) writer.payloadBytes(drafts);
         for (int i = 0; i < count; i++)
             on(() -> writer.append(new QueueKey(topic, 0), drafts, bytes, AppendListener.NOBODY));
-        runSeconds(1);
     }
 
     /// The offset of the oldest message that the topic still serves.

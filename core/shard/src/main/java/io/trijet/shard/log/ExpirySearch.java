@@ -12,7 +12,8 @@ import java.util.OptionalLong;
 
 /// Searches the queues of one topic for the position below which its messages have expired.
 ///
-/// A queue that is done is not searched again after a cold read. Owned by the shard's lane.
+/// After a cold read it continues where it stopped. Messages keep expiring during each load, so a search that started
+/// over would never end in a busy queue. Owned by the shard's lane.
 final class ExpirySearch {
     /// The number of queues whose cold reads are loaded in parallel.
     private static final Tunable STEP_QUEUES = new Tunable("ExpirySearch.STEP_QUEUES", 16, 1);
@@ -21,7 +22,7 @@ final class ExpirySearch {
     private final TopicRetention.Sources sources;
     private final String topic;
     private final long keepMillis;
-    private final ArrayDeque<QueueKey> remaining;
+    private final ArrayDeque<QueueSearch> remaining = new ArrayDeque<>();
     private long end;
 
     ExpirySearch(ShardContext context, TopicRetention.Sources sources, String topic, long keepMillis) {
@@ -29,8 +30,7 @@ final class ExpirySearch {
         this.sources = sources;
         this.topic = topic;
         this.keepMillis = keepMillis;
-        remaining = new ArrayDeque<>(
-                QueueKey.ofTopic(sources.queues().ranges(), topic).keySet());
+        for (var queue : QueueKey.ofTopic(sources.queues().ranges(), topic).keySet()) remaining.add(new QueueSearch(queue));
     }
 
     boolean isFor(String otherTopic, long otherKeepMillis) {
@@ -42,7 +42,7 @@ final class ExpirySearch {
         while (!remaining.isEmpty())
             CachedReads.attemptEach(
                     remaining.stream().limit(context.tuned(STEP_QUEUES)).toList(), queue -> {
-                        end = Math.max(end, endOfExpired(queue));
+                        end = Math.max(end, queue.endOfExpired());
                         remaining.remove(queue);
                     });
         return pastExpiredFile(Math.max(begin, end));
@@ -58,26 +58,38 @@ final class ExpirySearch {
         return isExpired ? sources.archive().endOfFileAt(start - 1) : start;
     }
 
-    /// Returns the end position of the queue's last expired message, or 0 if there is none. Earlier messages are at
-    /// least as old.
-    private long endOfExpired(QueueKey queue) throws IOException {
-        long low = sources.queues().minOffset(queue);
-        long high = sources.queues().maxOffset(queue);
-        if (low == high || !isOld(queue, low)) return 0;
-        // Exponential search from the oldest message, because usually few have expired since the last check.
-        for (long step = 1; high - low > step; step *= 2) {
-            if (isOld(queue, low + step)) low += step;
-            else high = low + step;
+    /// The search of one queue, whose last expired message lies in `[low, high)`.
+    private final class QueueSearch {
+        private final QueueKey queue;
+        private long low;
+        private long high;
+        private long step = 1;
+        private boolean isLowExpired;
+
+        QueueSearch(QueueKey queue) {
+            this.queue = queue;
+            low = sources.queues().minOffset(queue);
+            high = sources.queues().maxOffset(queue);
         }
-        while (high - low > 1) {
-            long middle = low + (high - low) / 2;
-            if (isOld(queue, middle)) low = middle;
-            else high = middle;
+
+        /// Returns the end position of the last expired message, or 0 if there is none. Earlier messages are at
+        /// least as old.
+        long endOfExpired() throws IOException {
+            if (!isLowExpired && (low == high || !isOld(queue, low))) return 0;
+            isLowExpired = true;
+            // Exponential search from the oldest message, because usually few have expired since the last check.
+            for (; high - low > step; step *= 2) narrow(low + step);
+            while (high - low > 1) narrow(low + (high - low) / 2);
+            return sources.queues()
+                    .get(queue, low)
+                    .map(last -> last.position() + last.size())
+                    .orElse(0L);
         }
-        return sources.queues()
-                .get(queue, low)
-                .map(last -> last.position() + last.size())
-                .orElse(0L);
+
+        private void narrow(long queueOffset) throws IOException {
+            if (isOld(queue, queueOffset)) low = queueOffset;
+            else high = queueOffset;
+        }
     }
 
     /// Returns true if the message has expired. If its index entry is lost, a later message must prove that.

@@ -40,6 +40,24 @@ final class ColdTopicRetentionTest {
     }
 
     @Test
+    void retention_advances_although_messages_expire_faster_than_they_are_read() {
+        shard.retainHours("busy", 1);
+        for (int i = 0; i < 1000; i++) {
+            shard.append("busy", 1);
+            shard.world.runFor(Duration.ofMillis(5).toNanos());
+        }
+        shard.skip(Duration.ofHours(1).minusMillis(4500));
+        var cache = shard.node.disk().pageCache();
+        cache.coldReadTakes(Duration.ofMillis(10).toNanos());
+        cache.evictAll();
+
+        shard.startHousekeeping();
+        shard.runSeconds(3);
+
+        assertThat(shard.minOffset("busy")).isBetween(300L, 710L);
+    }
+
+    @Test
     void a_size_limit_leaves_as_much_as_on_a_cached_disk() {
         shard.send("small", 60);
         var cached = startForSizeLimit();
