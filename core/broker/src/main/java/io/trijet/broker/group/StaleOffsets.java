@@ -17,6 +17,7 @@ import io.trijet.shard.feature.Feature;
 import io.trijet.shard.state.RecentForks;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.index.ConsumeQueues;
+import io.trijet.storage.index.PositionSearch;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -264,19 +265,10 @@ public final class StaleOffsets implements Feature {
 
     /// Returns the first queue offset whose record may lie at or above `position`.
     private long firstFrom(QueueKey queue, long position) {
-        long low = queues.minOffset(queue);
-        long high = queues.maxOffset(queue);
         try {
-            while (low < high) {
-                long middle = (low + high) >>> 1;
-                if (queues.get(queue, middle)
-                        .filter(entry -> entry.record() < position)
-                        .isPresent()) low = middle + 1;
-                else high = middle;
-            }
+            return PositionSearch.firstAtOrAbove(queues, queue, queues.minOffset(queue), position);
         } catch (IOException e) {
             throw new UncheckedIOException("consume queue " + queue, e);
         }
-        return low;
     }
 }

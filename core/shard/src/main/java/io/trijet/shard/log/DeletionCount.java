@@ -13,6 +13,7 @@ import io.trijet.shard.state.Catalog;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.Retention;
 import io.trijet.storage.index.ConsumeQueues;
+import io.trijet.storage.index.PositionSearch;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
 import java.util.LongSummaryStatistics;
@@ -106,14 +107,6 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
     /// Returns the first queue offset that is served from the log and whose record lies at or above `position`.
     private long offsetAt(QueueKey queue, long position) throws IOException {
         long low = Math.max(queues.minOffset(queue), queues.firstInLog(queue));
-        long high = queues.maxOffset(queue);
-        while (low < high) {
-            long middle = low + (high - low) / 2;
-            if (queues.get(queue, middle)
-                    .filter(entry -> entry.record() >= position)
-                    .isPresent()) high = middle;
-            else low = middle + 1;
-        }
-        return low;
+        return PositionSearch.firstAtOrAbove(queues, queue, low, position);
     }
 }

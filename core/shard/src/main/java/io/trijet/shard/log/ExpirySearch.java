@@ -30,7 +30,8 @@ final class ExpirySearch {
         this.sources = sources;
         this.topic = topic;
         this.keepMillis = keepMillis;
-        for (var queue : QueueKey.ofTopic(sources.queues().ranges(), topic).keySet()) remaining.add(new QueueSearch(queue));
+        for (var queue : QueueKey.ofTopic(sources.queues().ranges(), topic).keySet())
+            remaining.add(new QueueSearch(queue));
     }
 
     boolean isFor(String otherTopic, long otherKeepMillis) {

@@ -103,6 +103,47 @@ final class ColdIndexReadsTest {
     }
 
     @Test
+    void a_search_by_position_ends_although_the_queue_grows_during_each_load() throws IOException {
+        var config = new IndexConfig(100_000, 1 << 30);
+        var queues = ConsumeQueues.open(context, config, IndexMemory.standalone(), ColdIndexReadsTest::failed);
+        var queue = new QueueKey("orders", 0);
+        append(queues, queue, 50_000);
+        queues.flush();
+        evict();
+
+        for (long found = -1; found < 0; ) {
+            try {
+                found = CachedReads.attempt(() -> PositionSearch.firstAtOrAbove(queues, queue, 0, 1_234_500));
+                assertThat(found).isEqualTo(12_345);
+            } catch (ColdReadException cold) {
+                assertThat(++roundCount).as("rounds of loads").isLessThan(30);
+                cold.load(context.lane(), ReadPriority.CLIENT, () -> {});
+                world.runFor(10_000_000);
+                append(queues, queue, 200);
+            }
+        }
+    }
+
+    @Test
+    void a_search_by_position_finds_every_offset_of_every_range() throws IOException {
+        var queues = ConsumeQueues.open(context, SMALL, IndexMemory.standalone(), ColdIndexReadsTest::failed);
+        var queue = new QueueKey("orders", 0);
+        for (long end = 0; end < 20; end++) {
+            for (long first = 0; first <= end; first++)
+                for (long wanted = 0; wanted <= end + 1; wanted++)
+                    assertThat(PositionSearch.firstAtOrAbove(queues, queue, first, 100 * wanted))
+                            .isEqualTo(Math.clamp(wanted, first, end));
+            append(queues, queue, 1);
+        }
+    }
+
+    private static void append(ConsumeQueues queues, QueueKey queue, int count) throws IOException {
+        long end = queues.maxOffset(queue) + count;
+        for (long i = end - count; i < end; i++) queues.append(queue, i, new QueueEntry(100 * i, 100 * i + 32, 60, 0));
+        queues.fedTo(100 * end);
+    }
+
+    @Test
     void a_key_search_finds_each_hit_once_and_loads_its_files_in_parallel() throws IOException {
         var keys = KeyIndex.open(context, SMALL, IndexMemory.standalone(), ColdIndexReadsTest::failed);
         KeyIndexTest.feed(keys, 7700);
