@@ -3,9 +3,11 @@ package io.trijet.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Lane;
 import io.trijet.environment.ReadPriority;
@@ -16,6 +18,7 @@ import io.trijet.runtime.pagecache.SharedChannel;
 import java.io.EOFException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -60,6 +63,22 @@ final class RealColdDiskTest extends ColdDiskContract {
     @Override
     void runUntil(BooleanSupplier condition) {
         await().pollInterval(Duration.ofMillis(2)).atMost(Duration.ofMinutes(1)).until(condition::getAsBoolean);
+    }
+
+    @Test
+    void adjacent_reads_load_the_rest_of_the_file_without_asking_for_it() throws Exception {
+        int bytes = 32 << 10;
+        try (var file = coldFile("f")) {
+            for (int position = 0; position < FILE_BYTES * 3 / 4; position += bytes) {
+                long at = position;
+                readWithLoads(() -> {
+                    file.read(at, MemorySegment.ofArray(new byte[bytes]));
+                    return true;
+                });
+            }
+            runUntil(() ->
+                    catchThrowableOfType(ColdReadException.class, () -> attemptRead(file, FILE_BYTES - 1, 1)) == null);
+        }
     }
 
     @Test

@@ -82,10 +82,26 @@ public final class ColdReads {
     /// `target`, and false if the caller must read it.
     public boolean tryRead(SharedChannel file, long position, MemorySegment target) throws IOException {
         if (!isAttempt() || position < 0 || target.byteSize() == 0) return false;
-        if (file.probe().readIfHot(position, target)) return true;
-        if (hasOwnCache) warn(file, "ZFS does not use the page cache");
-        else check(file, position, position + target.byteSize());
-        return false;
+        if (hasOwnCache) {
+            warn(file, "ZFS does not use the page cache");
+            return false;
+        }
+        boolean isFilled = file.probe().readIfHot(position, target);
+        if (!isFilled) check(file, position, position + target.byteSize());
+        long piece = file.readAhead().recordRead(position, target.byteSize());
+        if (piece != ReadAhead.NONE) readAhead(file, piece);
+        return isFilled;
+    }
+
+    private static void readAhead(SharedChannel file, long from) throws IOException {
+        long size = file.channel().size();
+        long to = Math.min(from + LoadQueue.PIECE_BYTES, size);
+        if (from < to && file.probe().residency(from, to) == Residency.COLD) {
+            var piece = new MissedBytes(file, from, to, size);
+            THREADS.submit(new Load(file.path(), from, to, to, ReadPriority.BACKGROUND, piece::read), () -> {});
+        } else {
+            file.readAhead().stopAt(from);
+        }
     }
 
     private static void check(SharedChannel file, long from, long to) throws IOException {
@@ -133,6 +149,7 @@ public final class ColdReads {
         @Override
         public void load(ReadPriority priority, long readAheadBytes, Lane lane, Runnable loaded) {
             long readAheadTo = pageEnd(to + Math.min(readAheadBytes, fileBytes));
+            if (priority == ReadPriority.CLIENT) file.readAhead().recordLoad(from, readAheadTo);
             submit(
                     new Load(file.path(), PageCache.pageStart(from), pageEnd(to), readAheadTo, priority, this::read),
                     () -> IoExecutors.post(lane::post, loaded));

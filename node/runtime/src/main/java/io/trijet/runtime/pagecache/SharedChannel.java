@@ -24,6 +24,7 @@ public final class SharedChannel implements Closeable {
     private final FileStore store;
     private final int descriptor;
     private final CacheProbe probe;
+    private final ReadAhead readAhead = new ReadAhead();
     private final AtomicInteger userCount = new AtomicInteger(1);
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
@@ -48,6 +49,10 @@ public final class SharedChannel implements Closeable {
     CacheProbe probe() throws ClosedChannelException {
         checkOpen();
         return probe;
+    }
+
+    ReadAhead readAhead() {
+        return readAhead;
     }
 
     private void checkOpen() throws ClosedChannelException {
