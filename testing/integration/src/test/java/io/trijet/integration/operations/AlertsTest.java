@@ -125,12 +125,12 @@ final class AlertsTest {
         }
     }
 
-    /// Only the disk may be slow: others use it, too.
+    /// Only the disk and the event loops may be slow, because other tests share the machine.
     private static void awaitQuiet(Prometheus prometheus) {
         awaitUp(prometheus, 3);
         Awaitility.await("no alert")
                 .atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(prometheus.firing()).isSubsetOf("TrijetDiskSlow"));
+                .untilAsserted(() -> assertThat(prometheus.firing()).isSubsetOf("TrijetDiskSlow", "TrijetLongTasks"));
     }
 
     private static void awaitUp(Prometheus prometheus, int nodes) {
@@ -193,6 +193,9 @@ final class AlertsTest {
         var tracer = FsyncTracer.slow(pid, SLOW_MILLIS, directory.resolve("slow"), directory.resolve("strace.log"));
         try {
             sendUntilFiring(prometheus, producer, "TrijetDiskSlow", "TrijetSendsRefused", "TrijetNodeSlow");
+            // This command makes an event loop wait for two of the slow fsyncs.
+            assertThat(cluster.trijetHere("zone", "relax")).startsWith("0 ");
+            awaitFiring(prometheus, "TrijetLongTasks");
         } finally {
             tracer.end();
         }
