@@ -38,10 +38,6 @@ final class TablePages {
         return pages.size();
     }
 
-    int tableBytes() {
-        return tableBytes;
-    }
-
     long heapBytes() {
         return (long) PAGE_HEAP_BYTES * pages.size();
     }
