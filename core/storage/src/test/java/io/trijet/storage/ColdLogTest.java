@@ -2,7 +2,10 @@
 package io.trijet.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.storage.record.CorruptRecordException;
+import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -52,6 +55,15 @@ final class ColdLogTest {
         fixture.on(() -> log.deleteBelow(SEGMENT));
         fixture.settle();
         assertThat(fixture.failures).hasSize(1);
+    }
+
+    @Test
+    void a_corrupt_record_whose_point_is_requested_is_scrubbed_at_once() throws IOException {
+        fixture.on(log::startScrubbing);
+        fixture.segments().rot(Segment.name(SEGMENT), RecordLayout.HEADER_BYTES, 1);
+        assertThatThrownBy(() -> log.pointAt(SEGMENT)).isInstanceOf(CorruptRecordException.class);
+        fixture.world.runFor(1_000_000_000);
+        assertThat(log.corruptRanges()).hasSize(1);
     }
 
     @Test

@@ -183,6 +183,17 @@ final class ColdPopTest {
     }
 
     @Test
+    void a_pop_is_rejected_if_there_is_no_memory_to_wait_for_the_load_of_another() {
+        send(1);
+        evict(20 * SECOND);
+        client.post(request());
+        world.settle();
+        var budget = world.leader().machine.environment().memory();
+        budget.open(MemoryShare.POLLS).reserve(budget.limitBytes(MemoryShare.POLLS));
+        assertThat(client.pop(request()).code()).isEqualTo(ResponseCode.POLLING_FULL);
+    }
+
+    @Test
     void a_cached_message_does_not_overtake_a_cold_one_of_higher_priority() {
         world.createTopic("P", 2, "+message.type=PRIORITY");
         send("P", 1, "high", PropertyNames.PRIORITY + "\u00011\u0002");

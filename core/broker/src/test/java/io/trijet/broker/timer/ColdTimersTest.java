@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.world.SimulatedPageCache;
@@ -60,6 +61,14 @@ final class ColdTimersTest {
         return SmallLog.oldest(world, "T").stream().map(ConsumerWorld::text).toList();
     }
 
+    private void recall(Frame sent) {
+        var handle = Objects.requireNonNull(sent.fields().get("recallHandle"));
+        var fields = Fields.of("producerGroup", "p", "topic", "T", "recallHandle", handle);
+        assertThat(world.ask(world.leader(), world.connect(), RequestCode.RECALL_MESSAGE, fields)
+                        .code())
+                .isZero();
+    }
+
     private long pendingBytes() {
         world.settle();
         return world.leader().machine.meter().gauge(BrokerMetric.DELAYED_PENDING_BYTES);
@@ -73,6 +82,19 @@ final class ColdTimersTest {
         assertThat(cache.loadCount()).isGreaterThanOrEqualTo(bodies.size());
         world.settle();
         assertThat(delivered()).isEqualTo(bodies);
+    }
+
+    @Test
+    void a_cached_message_does_not_overtake_a_cold_one_with_the_same_due_time() {
+        var due = "TIMER_DELIVER_MS\u0001" + (world.leader().machine.clock().wallMillis() + 10_000) + "\u0002";
+        world.send("T", 0, "cold", due);
+        world.send("T", 0, "x".repeat(10_000), HOUR);
+        world.settle();
+        evict(world.leader(), MILLI);
+        world.send("T", 0, "x".repeat(10_000), HOUR);
+        world.send("T", 0, "cached", due);
+        world.world.runFor(12 * SECOND);
+        assertThat(delivered()).containsExactly("cold", "cached");
     }
 
     @Test
@@ -98,19 +120,25 @@ final class ColdTimersTest {
         world.settle();
         evict(world.leader(), MILLI);
         evict(follower(), 100 * MILLI);
-        for (var each : sent) {
-            var fields = Fields.of(
-                    "producerGroup",
-                    "p",
-                    "topic",
-                    "T",
-                    "recallHandle",
-                    Objects.requireNonNull(each.fields().get("recallHandle")));
-            assertThat(world.ask(world.leader(), world.connect(), RequestCode.RECALL_MESSAGE, fields)
-                            .code())
-                    .isZero();
-        }
+        sent.forEach(this::recall);
         assertThat(pendingBytes()).isEqualTo(bytes);
+        transferTo(follower());
+        assertThat(pendingBytes()).isEqualTo(bytes);
+    }
+
+    @Test
+    void a_recalled_message_that_read_ahead_has_cached_is_subtracted_once() {
+        world.send("T", 0, "stays", HOUR);
+        long bytes = pendingBytes();
+        var first = world.send("T", 0, "x".repeat(5000), SmallLog.delay(200_000));
+        var middle = world.send("T", 0, "middle", SmallLog.delay(100_000));
+        var last = world.send("T", 0, "last", SmallLog.delay(300_000));
+        world.send("T", 0, "x".repeat(10_000));
+        world.settle();
+        evict(follower(), 100 * MILLI);
+
+        // Loading the middle message also caches the last, but not the first.
+        List.of(middle, first, last).forEach(this::recall);
         transferTo(follower());
         assertThat(pendingBytes()).isEqualTo(bytes);
     }

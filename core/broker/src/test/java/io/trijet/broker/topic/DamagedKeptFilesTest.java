@@ -126,6 +126,24 @@ final class DamagedKeptFilesTest {
     }
 
     @Test
+    void a_file_is_repaired_while_all_page_caches_are_evicted() {
+        var cluster = new Cluster(ReplicationMode.SYNC, 2);
+        cluster.rot(1, 0);
+        for (int node = 0; node < 2; node++) {
+            var cache = cluster.world.node(node).machine().disk().pageCache();
+            cache.coldReadTakes(ConsumerWorld.MILLI);
+            cache.evictAll();
+            for (int round = 1; round < 500; round++)
+                cluster.world.world.after(round * 17L * ConsumerWorld.MILLI, cache::evictAll);
+        }
+
+        assertThat(cluster.read(1)).isEmpty();
+        cluster.world.world.runFor(20 * SECOND);
+
+        cluster.assertSound();
+    }
+
+    @Test
     void replicas_of_which_none_has_a_sound_file_repair_each_other() {
         var cluster = new Cluster(ReplicationMode.RAFT, 3);
         cluster.rot(0, 0);

@@ -19,6 +19,7 @@ import io.trijet.protocol.TransactionRequest.Stage;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.body.TransactionPage;
 import io.trijet.protocol.json.Json;
+import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.index.IndexConfig;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,16 @@ final class ColdTransactionsTest {
 
     private void decide(Frame half, int outcome) {
         world.post(node, producer, RequestCode.END_TRANSACTION, TransactionTest.end(half, outcome));
+    }
+
+    private void cacheOnly(Frame half) {
+        cache.evictAll();
+        long position = MessageId.parse(Objects.requireNonNull(half.fields().get("msgId")))
+                .position();
+        var fields = Fields.of("topic", "orders", "offset", Long.toString(position));
+        assertThat(world.ask(node, producer, RequestCode.VIEW_MESSAGE_BY_ID, fields)
+                        .code())
+                .isZero();
     }
 
     private List<String> delivered() {
@@ -110,6 +122,22 @@ final class ColdTransactionsTest {
         var fields = new ListTransactions(Optional.empty(), Stage.UNDECIDED, index).fields();
         return TransactionPage.fromJson(Json.read(
                 world.ask(node, producer, RequestCode.LIST_TRANSACTIONS, fields).body()));
+    }
+
+    @Test
+    void a_cached_half_message_is_listed_checked_and_committed_in_its_turn() {
+        cacheOnly(halves.get(2));
+        assertThat(page(0).entries()).isNotEmpty().doesNotHaveDuplicates();
+
+        cacheOnly(halves.get(2));
+        world.world.runFor(40 * SECOND);
+        assertThat(TransactionTest.checks(producer))
+                .map(check -> ConsumerWorld.bodies(check).getFirst())
+                .isEqualTo(bodies);
+
+        cacheOnly(halves.get(2));
+        for (var half : halves.subList(0, 3)) decide(half, MessageSysFlag.TRANSACTION_COMMIT);
+        assertThat(delivered()).isEqualTo(bodies.subList(0, 3));
     }
 
     @Test
