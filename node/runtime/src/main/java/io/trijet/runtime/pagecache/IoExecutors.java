@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime.pagecache;
 
+import java.lang.foreign.Arena;
+import java.lang.foreign.ValueLayout;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -12,6 +15,10 @@ import org.slf4j.LoggerFactory;
 /// Creates the threads that wait for the disk, and passes their results to lanes.
 final class IoExecutors {
     private static final Logger LOG = LoggerFactory.getLogger(IoExecutors.class);
+    private static final int SCHED_BATCH = 3;
+
+    /// This gives a third of the normal CPU share. With much less, a thread would hold up locks and safepoints.
+    private static final int NICE_INCREMENT = 5;
 
     private IoExecutors() {}
 
@@ -19,8 +26,22 @@ final class IoExecutors {
     /// an interrupt would close the channel that a thread is reading.
     static ThreadPoolExecutor pool(String name, int threadCount) {
         var threads = Thread.ofPlatform().name(name + "-", 0).daemon(true).factory();
+        ThreadFactory yielding = work -> threads.newThread(() -> {
+            lowerOwnPriority();
+            work.run();
+        });
         return new ThreadPoolExecutor(
-                threadCount, threadCount, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+                threadCount, threadCount, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), yielding);
+    }
+
+    /// Keeps the calling thread from preempting event loops, which would otherwise queue for a core behind dozens
+    /// of I/O threads. The JVM ignores `Thread.setPriority` on Linux.
+    private static void lowerOwnPriority() {
+        try (var arena = Arena.ofConfined()) {
+            var parameters = arena.allocate(ValueLayout.JAVA_INT);
+            LinuxCall.SCHED_SETSCHEDULER.callInt(0, SCHED_BATCH, parameters.address());
+        }
+        LinuxCall.NICE.callInt(NICE_INCREMENT);
     }
 
     /// Posts a callback, unless the event loop has shut down.

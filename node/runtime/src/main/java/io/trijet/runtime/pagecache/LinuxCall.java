@@ -22,8 +22,10 @@ enum LinuxCall {
     MINCORE("mincore"),
     MMAP("mmap"),
     MUNMAP("munmap"),
+    NICE("nice"),
     OPEN("open"),
     PREADV2("preadv2"),
+    SCHED_SETSCHEDULER("sched_setscheduler"),
     SYSCALL("syscall");
 
     private static final MemoryLayout WORD = ValueLayout.JAVA_LONG;

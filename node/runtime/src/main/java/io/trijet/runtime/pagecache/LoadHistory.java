@@ -31,12 +31,15 @@ final class LoadHistory {
     private record Exemption(long from, long to, long sinceNanos) {}
 
     /// Records a load, and returns whether a recent one began at the same position.
-    synchronized boolean recordLoad(Path file, long position) {
+    boolean recordLoad(Path file, long position) {
         int hash = Objects.hash(file, position);
         boolean isRepeated = false;
-        for (int known : loads) isRepeated |= known == hash;
-        loads[nextLoad] = hash;
-        nextLoad = (nextLoad + 1) % loads.length;
+        // The scan has a lock of its own, so that no lane waits for it.
+        synchronized (loads) {
+            for (int known : loads) isRepeated |= known == hash;
+            loads[nextLoad] = hash;
+            nextLoad = (nextLoad + 1) % loads.length;
+        }
         return isRepeated;
     }
 
