@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.edit;
 
+import java.util.TreeMap;
 import io.trijet.cluster.config.Limit;
 import io.trijet.controller.catalog.CatalogDeletions;
 import io.trijet.protocol.Attributes;
@@ -75,10 +76,26 @@ record GroupEdits(EditContext context, PlanDraft draft) implements ConfigMerge.R
 
     private void delete(Edit.DeleteGroup edit) {
         var before = draft.catalog().groupOnEach(context.brokers(), edit.name());
-        draft.describe(new Difference.OfGroup(edit.name(), before, edit.applyTo(before, context.brokers())));
+        var after = new TreeMap<>(edit.applyTo(before, context.brokers()));
         var deletion = new StateChange.GroupDeleted(edit.name(), edit.cleanOffsets());
         var scope = context.deletionScope(edit.brokers());
-        draft.append(CatalogDeletions.ofGroup(draft.catalog(), context.config().shards(), deletion, scope), deletion);
+        var shards = context.config().shards();
+        boolean removesLastConfig = !before.isEmpty() && after.isEmpty();
+        if (removesLastConfig && !scope.contains(shards.getFirst()) && isPoppingOnFirstShard(edit.name())) {
+            // A deletion record would drop the first shard's pops, so create the group there, as a heartbeat would.
+            after.put(shards.getFirst(), before.firstEntry().getValue());
+            var moved = PerBroker.join(shards, after).orElseThrow();
+            draft.append(List.of(new StateChange.GroupsPut(List.of(moved))), deletion);
+        } else {
+            draft.append(CatalogDeletions.ofGroup(draft.catalog(), shards, deletion, scope), deletion);
+        }
+        draft.describe(new Difference.OfGroup(edit.name(), before, after));
+    }
+
+    /// Returns whether the group may consume on the first shard without a config, and has unacknowledged pops there.
+    private boolean isPoppingOnFirstShard(String group) {
+        return context.config().settings().creation().groups()
+                && !draft.state().deliveriesOf(group).isEmpty();
     }
 
     @Override
