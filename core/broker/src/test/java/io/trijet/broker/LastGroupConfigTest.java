@@ -4,12 +4,9 @@ package io.trijet.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.cluster.config.AutoCreation;
-import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.Response;
-import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.json.Json;
@@ -68,7 +65,8 @@ final class LastGroupConfigTest {
                 .addAll(Fields.of("consumerGroup", "g", "topic", "T", "queueId", "0", "maxMsgNums", "1"))
                 .add("invisibleTime", 15_000)
                 .add("initMode", 0);
-        return TestClient.text(ask("broker-a", RequestCode.POP_MESSAGE, fields.build(), "").body());
+        return TestClient.text(
+                ask("broker-a", RequestCode.POP_MESSAGE, fields.build(), "").body());
     }
 
     private void delete(String broker) {

@@ -33,7 +33,8 @@ import picocli.CommandLine.Option;
             "Creates and changes topics, consumer groups, users, roles,"
                     + " policies, quotas and settings to match their description in files.",
             "The command is idempotent: what already matches is left unchanged,"
-                    + " and the next run completes an interrupted one. docs/apply.md lists the keys."
+                    + " and the next run completes an interrupted one, except for a deletion that failed midway."
+                    + " docs/apply.md has the keys and rules."
         })
 public final class ApplyCommand implements Callable<Integer> {
     @Mixin

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.edit;
 
-import java.util.TreeMap;
 import io.trijet.cluster.config.Limit;
 import io.trijet.controller.catalog.CatalogDeletions;
 import io.trijet.protocol.Attributes;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Plans the edits of consumer groups. One record creates and alters all of them, on all broker names.
 ///
@@ -92,7 +92,8 @@ record GroupEdits(EditContext context, PlanDraft draft) implements ConfigMerge.R
         draft.describe(new Difference.OfGroup(edit.name(), before, after));
     }
 
-    /// Returns whether the group may consume on the first shard without a config, and has unacknowledged pops there.
+    /// Returns whether the group may consume on the first shard without a config, and has unacknowledged pops
+    /// there.
     private boolean isPoppingOnFirstShard(String group) {
         return context.config().settings().creation().groups()
                 && !draft.state().deliveriesOf(group).isEmpty();
