@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardFixture;
+import io.trijet.shard.state.StateChange;
+import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +58,26 @@ final class ColdTopicRetentionTest {
         shard.runSeconds(3);
 
         assertThat(shard.minOffset("busy")).isBetween(300L, 710L);
+    }
+
+    @Test
+    void a_topic_that_is_recreated_during_the_search_keeps_its_new_messages() {
+        shard.retainHours("short", 1);
+        shard.send("short", 40);
+        shard.skip(Duration.ofMinutes(61));
+        var cache = shard.node.disk().pageCache();
+        cache.coldReadTakes(Duration.ofSeconds(10).toNanos());
+        cache.evictAll();
+        shard.startHousekeeping();
+        shard.runSeconds(23);
+        assertThat(shard.minOffset("short")).isZero();
+        cache.coldReadTakes(1_000_000);
+        shard.propose(new StateChange.TopicsDeleted(List.of("short")));
+        shard.retainHours("short", 1);
+        shard.send("short", 40);
+        shard.runSeconds(30);
+        assertThat(shard.indexes.queues().maxOffset(new QueueKey("short", 0)) - shard.minOffset("short"))
+                .isEqualTo(40);
     }
 
     @Test
