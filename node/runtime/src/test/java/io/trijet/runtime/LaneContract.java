@@ -8,6 +8,7 @@ import io.trijet.environment.Lane;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /// Contract of every kind of lane. The server's and the simulated one pass the same tests,
@@ -144,18 +145,23 @@ abstract class LaneContract {
 
     @Test
     void timers_run_in_the_order_of_their_deadlines_and_not_once_cancelled() {
-        assertThat(heard(over -> {
-                    long now = clock().nanos();
-                    var cancelled = lane().at(now + 5_000_000, () -> events.add("cancelled"));
-                    lane().at(now + 20_000_000, () -> {
-                        events.add("second");
-                        over.run();
-                    });
-                    lane().at(now + 10_000_000, () -> events.add("first"));
-                    lane().at(now - 1, () -> events.add("overdue"));
-                    cancelled.cancel();
-                    cancelled.cancel();
-                }))
-                .containsExactly("overdue", "first", "second");
+        var wereSetInTime = new AtomicBoolean();
+        List<String> order;
+        // Overdue timers run in the order of their creation, so a round in which the thread was paused proves nothing.
+        do {
+            events.clear();
+            order = heard(over -> {
+                long now = clock().nanos();
+                var cancelled = lane().at(now + 5_000_000, () -> events.add("cancelled"));
+                lane().at(now + 20_000_000, () -> events.add("second"));
+                lane().at(now + 10_000_000, () -> events.add("first"));
+                lane().at(now - 1, () -> events.add("overdue"));
+                cancelled.cancel();
+                cancelled.cancel();
+                wereSetInTime.set(clock().nanos() - now < 5_000_000);
+                lane().at(clock().nanos() + 30_000_000, over);
+            });
+        } while (!wereSetInTime.get());
+        assertThat(order).containsExactly("overdue", "first", "second");
     }
 }

@@ -47,21 +47,26 @@ class TcpNetworkTest {
     private static final NodeId N0 = new NodeId("n0");
     private static final NodeId N1 = new NodeId("n1");
     private static final int FRAME_LIMIT = 200_000;
-    private static final MemberLimits LIMITS = new MemberLimits(
-            512,
-            Duration.ofMillis(300),
-            2,
-            FRAME_LIMIT,
-            1 << 20,
-            Duration.ofSeconds(10),
-            Duration.ofMillis(10),
-            Duration.ofMillis(50));
+    /// If a handshake timed out at one end only, the other would report an extra connection.
+    private static final MemberLimits LIMITS = withHandshakeDeadline(Duration.ofSeconds(30));
 
     private final List<AutoCloseable> open = new ArrayList<>();
     private final SortedMap<NodeId, Address> members = new TreeMap<>();
     private MemberLimits limits = LIMITS;
     private PortTls tls = PortTls.OFF;
     private MemoryBudget memory = MemoryBudget.standard();
+
+    private static MemberLimits withHandshakeDeadline(Duration deadline) {
+        return new MemberLimits(
+                512,
+                deadline,
+                2,
+                FRAME_LIMIT,
+                1 << 20,
+                Duration.ofSeconds(10),
+                Duration.ofMillis(10),
+                Duration.ofMillis(50));
+    }
 
     @BeforeEach
     void choosePorts() {
@@ -499,6 +504,7 @@ class TcpNetworkTest {
 
     @Test
     void a_stranger_that_says_nothing_is_closed_at_the_deadline() throws Exception {
+        limits = withHandshakeDeadline(Duration.ofMillis(300));
         newMember(N1);
         assertThat(hearAsStranger(new byte[0])).isEmpty();
     }
