@@ -4,6 +4,7 @@ package io.trijet.runtime;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.handler.ssl.SslHandler;
 import io.trijet.runtime.buffer.BufferPool;
 import io.trijet.runtime.pagecache.MappedWrites;
@@ -140,23 +141,35 @@ public final class SocketWriter {
             whenDone.run();
         } else {
             handOver();
-            long size = body.byteSize();
-            queued.addAndGet(size);
-            borrowed += size;
             count(BufferPool.MIN_WRITE_BYTES);
-            // TLS copies the body at the end of this pass, while its pages are still cached.
-            var written = hasTls()
-                    ? channel.write(Unpooled.wrappedBuffer(body.asByteBuffer()))
-                    : MappedWrites.write(channel, body);
-            written.addListener(_ -> {
-                onSent(size);
-                borrowed -= size;
+            var rest = body;
+            while (!hasTls() && rest.byteSize() > MappedWrites.WINDOW_BYTES) {
+                var _ = writeBorrowed(rest.asSlice(0, MappedWrites.WINDOW_BYTES));
+                rest = rest.asSlice(MappedWrites.WINDOW_BYTES);
+            }
+            writeBorrowed(rest).addListener(_ -> {
                 count(-BufferPool.MIN_WRITE_BYTES);
-                encrypted(Math.max(0, encryptedBytes - size));
                 whenDone.run();
             });
             scheduleWrite();
         }
+    }
+
+    /// Counts each write by itself, as Netty does. If `queuedBytes` were still high when the channel becomes
+    /// writable, nothing would resume the client's requests.
+    private ChannelFuture writeBorrowed(MemorySegment part) {
+        long size = part.byteSize();
+        queued.addAndGet(size);
+        borrowed += size;
+        // TLS copies the body at the end of this pass, while its pages are still cached.
+        var written = hasTls()
+                ? channel.write(Unpooled.wrappedBuffer(part.asByteBuffer()))
+                : MappedWrites.write(channel, part);
+        return written.addListener(_ -> {
+            onSent(size);
+            borrowed -= size;
+            encrypted(Math.max(0, encryptedBytes - size));
+        });
     }
 
     private boolean hasTls() {

@@ -20,7 +20,7 @@ import java.nio.channels.ClosedChannelException;
 /// offers no way to check them once it has them, so it gets at most `WINDOW_BYTES`. Later writes wait here, in order,
 /// and the I/O threads reload those that have become cold.
 public final class MappedWrites extends ChannelDuplexHandler {
-    static final int WINDOW_BYTES = 256 << 10;
+    public static final int WINDOW_BYTES = 256 << 10;
 
     private final PendingWriteQueue waiting;
 
@@ -37,22 +37,15 @@ public final class MappedWrites extends ChannelDuplexHandler {
         waiting = new PendingWriteQueue(channel);
     }
 
-    /// Writes `body` without copying it. It must stay valid until the result completes.
-    public static ChannelFuture write(Channel channel, MemorySegment body) {
+    /// Writes at most `WINDOW_BYTES` without copying them. They must stay valid until the result completes.
+    public static ChannelFuture write(Channel channel, MemorySegment part) {
+        assert part.byteSize() <= WINDOW_BYTES : part.byteSize() + " bytes would never fit the window";
         if (channel.pipeline().get(MappedWrites.class) == null)
             channel.pipeline().addLast(new MappedWrites(channel));
-        var rest = body;
-        for (; rest.byteSize() > WINDOW_BYTES; rest = rest.asSlice(WINDOW_BYTES)) {
-            var _ = channel.write(wrap(rest.asSlice(0, WINDOW_BYTES)));
-        }
-        return channel.write(wrap(rest));
+        return channel.write(Unpooled.wrappedBuffer(part.asReadOnly().asByteBuffer()));
     }
 
-    private static ByteBuf wrap(MemorySegment part) {
-        return Unpooled.wrappedBuffer(part.asReadOnly().asByteBuffer());
-    }
-
-    /// Returns the size of a buffer that `wrap` has created, and 0 for any other.
+    /// Returns the size of a buffer that wraps mapped bytes, and 0 for any other.
     private static int mappedBytes(Object message) {
         return message instanceof ByteBuf bytes && bytes.isReadOnly() ? bytes.readableBytes() : 0;
     }

@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.FileDisk;
 import io.trijet.runtime.OnDisk;
+import io.trijet.runtime.SocketWriter;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.metrics.CountingMeter;
 import io.trijet.runtime.metrics.ServerMetric;
@@ -25,6 +28,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -42,6 +46,7 @@ final class MappedWritesTest {
     private final CountDownLatch returned = new CountDownLatch(1);
     private Channel channel;
     private Socket client;
+    private SocketWriter writer;
 
     @BeforeEach
     void respond(@TempDir(factory = OnDisk.class) Path directory) throws Exception {
@@ -53,7 +58,7 @@ final class MappedWritesTest {
             file.write(0, MemorySegment.ofArray(content));
             file.fsync();
             var mapped = file.map(content.length, Arena.ofAuto());
-            var writer = loops.outbox(channel);
+            writer = loops.outbox(channel);
             channel.eventLoop()
                     .submit(() -> {
                         writer.addBorrowed(List.of(mapped), returned::countDown);
@@ -94,6 +99,23 @@ final class MappedWritesTest {
             assertThat(returned.await(1, TimeUnit.MINUTES)).isTrue();
             assertThat(meter.count(ServerMetric.COLD_READ_CLIENT_NANOS)).isPositive();
             await().until(channel::isWritable);
+        }
+    }
+
+    /// A client's requests are resumed by this event, but only if the writer has room too.
+    @Test
+    void the_channel_becomes_writable_only_when_little_is_queued() throws Exception {
+        var queuedWhenWritable = new CompletableFuture<Long>();
+        channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+                if (channel.isWritable()) queuedWhenWritable.complete(writer.queuedBytes());
+            }
+        });
+        channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(1 << 20, 4 << 20));
+        try (var input = client.getInputStream()) {
+            input.skipNBytes(content.length);
+            assertThat(queuedWhenWritable.get(1, TimeUnit.MINUTES)).isLessThan(4 << 20);
         }
     }
 
