@@ -87,8 +87,8 @@ final class GrpcFlow implements AutoCloseable {
         sending.launch(topic, number -> send(producer, number));
     }
 
-    /// The client itself repeats what a dying node did not answer, but no transactions: the application sends such a
-    /// message again.
+    /// The client itself repeats what a dying node did not answer, but no transactions: the application sends such
+    /// a message again.
     private SentMessage send(Producer producer, int number) {
         var id = new SentMessageId(run, 0, number);
         long began = System.nanoTime();
@@ -142,9 +142,10 @@ final class GrpcFlow implements AutoCloseable {
         return isFault;
     }
 
-    /// The node died with the call.
+    /// Returns whether the connection ended during the call. gRPC reports a write to a closed socket as `UNKNOWN`.
     private static boolean isCutOff(Throwable failure) {
-        return failure.toString().contains("UNAVAILABLE");
+        var text = failure.toString();
+        return text.contains("UNAVAILABLE") || text.contains("UNKNOWN: channel closed");
     }
 
     Progress progress() {
@@ -198,8 +199,8 @@ final class GrpcFlow implements AutoCloseable {
         return kind + " messages for a " + (isPush ? "push" : "simple") + " consumer";
     }
 
-    /// Takes a moment, as a look into a database does. If a checker has answered before the official client waits for
-    /// it, the client blocks one of its few threads; with two streams, as during an upgrade, that can be all of
+    /// Takes a moment, as a look into a database does. If a checker has answered before the official client waits
+    /// for it, the client blocks one of its few threads; with two streams, as during an upgrade, that can be all of
     /// them.
     private static TransactionResolution check(MessageView message) {
         LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
