@@ -16,6 +16,7 @@ import java.util.TreeMap;
 ///
 /// Ranges are split into pieces that are read in parallel, and no byte is in two pieces at once. Each piece either
 /// has a waiting reader, whose own limits bound it, or is read-ahead, which is dropped while the queue is long.
+/// The pieces that `ReadAhead` requests are never dropped; its window limits them.
 final class LoadQueue {
     static final int MAX_RUNNING = 32;
     static final int MAX_BACKGROUND = 8;
