@@ -128,6 +128,9 @@ final class StrandedClientsTest {
         cluster.pass(SETTLED);
 
         assertThat(stranded).hasSize(3).allMatch(client -> client.isClosed);
+        assertThat(sides.majority)
+                .as("none is better than another")
+                .allMatch(node -> node.broker().health().clients().isUp());
     }
 
     @Test

@@ -110,12 +110,14 @@ public final class KnownLeaders {
                         && other.get(shard).term() >= own.get(shard).term());
     }
 
-    /// Returns the leaders that this node reports to other members: only those it is in contact with itself.
+    /// Returns the leaders that this node reports to other members: only those it is in contact with itself, and
+    /// that have not stepped down.
     public List<LeaderClaim> claims() {
         var claims = new ArrayList<LeaderClaim>();
         for (int shard = 0; shard < config.shards().size(); shard++) {
             var lead = leads.of(shard);
-            claims.add(new LeaderClaim(lead.term(), lead.leader().filter(this::isReachable)));
+            boolean stillLeads = !steppedDownNanos.containsKey(shard) || lead.isHere();
+            claims.add(new LeaderClaim(lead.term(), lead.leader().filter(node -> stillLeads && isReachable(node))));
         }
         return claims;
     }
