@@ -19,10 +19,15 @@ final class PartitionFaults {
             BalancedGrpcLoad.FIFO_PRODUCER,
             BalancedGrpcLoad.UNORDERED_PRODUCER);
 
+    /// The shortest time in which a machine boots and starts its node. HAProxy has closed the old connections by
+    /// then.
+    private static final long BOOT_NANOS = 2_500 * RunPlan.MILLI;
+
     private final ScenarioCluster stage;
     private final SimulatedCluster cluster;
     private final List<Runnable> steps = new ArrayList<>();
     private final List<String> done = new ArrayList<>();
+    private long bootedNanos;
 
     /// Creates the faults. Nodes go silent towards clients only if `maySilence`, because it takes a load balancer
     /// that closes connections to free their clients.
@@ -33,7 +38,7 @@ final class PartitionFaults {
         if (stage.has(Fault.KILL)) steps.addAll(List.of(this::kill, this::killTwo, this::restart, this::restart));
         if (!maySilence) return;
         steps.add(this::hideFromClients);
-        if (stage.has(Fault.POWER_CUT)) steps.add(() -> stop("cut the power of", SimulatedNode::cutPower));
+        if (stage.has(Fault.POWER_CUT)) steps.add(this::cutPower);
         if (stage.has(Fault.PAUSE)) steps.add(() -> stop("pause", SimulatedNode::pause));
     }
 
@@ -63,6 +68,11 @@ final class PartitionFaults {
         stop("kill", SimulatedNode::kill);
     }
 
+    private void cutPower() {
+        stop("cut the power of", SimulatedNode::cutPower);
+        bootedNanos = stage.world.nanos() + BOOT_NANOS;
+    }
+
     private void killTwo() {
         kill();
         if (cluster.members().size() >= 5) kill();
@@ -88,6 +98,7 @@ final class PartitionFaults {
 
     /// Restarts a stopped node or, if all are running, any node.
     private void restart() {
+        stage.pass(Math.max(0, bootedNanos - stage.world.nanos()) / RunPlan.MILLI);
         var stopped =
                 cluster.members().stream().filter(member -> !member.isServing()).toList();
         var member = stage.any(stopped.isEmpty() ? cluster.members() : stopped);
