@@ -20,11 +20,14 @@ import java.util.stream.Collectors;
 /// If no node can accept sends, the first that accepts clients gets the new connections. With `option allbackups`
 /// instead, retries could alternate between two nodes that refuse them, since those have the fewest connections.
 ///
+/// If all that accept clients ask to be avoided, the first that is ready gets them. That takes another route, because
+/// HAProxy cannot track backends that differ in `disable-on-404`.
+///
 /// While no node accepts clients, a new connection waits up to 30 s for a running one. If it were closed at once, the
 /// remoting client could miss that and wait for a pull to time out.
 ///
-/// Both kinds of backup are also checked at the HTTP port, except on the nodes in `withoutHttpChecks`. So clients are
-/// served even if a firewall blocks the health port, or the nodes are rolled back to a version without one.
+/// Accepting and running nodes are also checked at the HTTP port, except on the nodes in `withoutHttpChecks`. So
+/// clients are served even if a firewall blocks the health port, or the nodes are rolled back to a version without one.
 ///
 /// HAProxy listens at the IP address `bind`, and connects to the nodes from `source`.
 public record HaproxyConfig(
@@ -56,6 +59,8 @@ public record HaproxyConfig(
         text.append("\nbackend nodes\n    option httpchk GET /health/clients?sends=true\n");
         addChecks(text, "");
         text.append("\nbackend accepting\n    option httpchk GET /health/clients\n");
+        addChecks(text, "");
+        text.append("\nbackend ready\n    option httpchk GET /health/ready;exclude=leaderless\n");
         addChecks(text, "");
         text.append("\nbackend running\n    option httpchk GET /health/live\n");
         addChecks(text, "");
@@ -147,6 +152,7 @@ public record HaproxyConfig(
         // HAProxy uses the first backup that is up.
         addServers(text, nodes, port, ":fallback", "backup track accepting");
         addServers(text, checkedAtBothPorts(), port, ":fallback-http", "backup track accepting-http");
+        addServers(text, nodes, port, ":avoided", "backup track ready");
         addServers(text, nodes, port, ":waited-for", "backup track running");
         addServers(text, checkedAtBothPorts(), port, ":waited-for-http", "backup track running-http");
     }
