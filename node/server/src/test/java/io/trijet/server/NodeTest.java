@@ -602,7 +602,7 @@ class NodeTest {
         assertThat(probe("/health/ready")).isEqualTo("200");
         assertThat(probe("/health/ready;exclude=leaderless")).isEqualTo("200");
         assertThat(get("/health/ready;exclude=leaderless").statusCode()).isEqualTo(200);
-        for (var check : List.of("clients", "clients?sends=true", "leader/broker-a"))
+        for (var check : List.of("clients", "clients?sends=true", "clients?avoided=ok", "leader/broker-a"))
             assertThat(probe("/health/" + check)).as(check).isEqualTo("200");
         for (var page : List.of("/", "/metrics", "/v1/node", "/console", "/health/leader/unknown"))
             assertThat(probe(page)).as(page).isEqualTo("404");

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// HAProxy with the configuration that `trijet balancer` generates. A new connection goes to the leader of its port's
 /// shard, else to the healthy node with the fewest connections, else to a backup: the first that lacks only a zone,
-/// the first that is ready, or the first that runs. The file checks backups at two ports, which give the same
+/// the first that asks to be avoided, or the first that runs. The file checks backups at two ports, which give the same
 /// answer, so one check models both.
 ///
 /// The model is pessimistic in two ways. The check of a dead process times out instead of being refused. And a
@@ -30,7 +30,7 @@ final class SimulatedHaproxy implements SimulatedBalancer {
             SimulatedMember member,
             HaproxyCheck sends,
             HaproxyCheck accepting,
-            HaproxyCheck ready,
+            HaproxyCheck avoided,
             HaproxyCheck live,
             Map<String, HaproxyCheck> leads) {
         boolean isLeaderOf(String port) {
@@ -66,9 +66,9 @@ final class SimulatedHaproxy implements SimulatedBalancer {
                     member, FALL, node -> node.health().sends().status().httpCode());
             var accepting = startCheck(
                     member, FALL, node -> node.health().clients().status().httpCode());
-            var ready = startCheck(
-                    member, FALL, node -> node.health().service().status().httpCode());
-            servers.add(new Server(member, sends, accepting, ready, startCheck(member, FALL, _ -> 200), leads));
+            var avoided = startCheck(
+                    member, FALL, node -> node.health().admission().status().httpCode());
+            servers.add(new Server(member, sends, accepting, avoided, startCheck(member, FALL, _ -> 200), leads));
         }
     }
 
@@ -98,7 +98,7 @@ final class SimulatedHaproxy implements SimulatedBalancer {
         for (var server : servers) if (server.isLeaderOf(port)) return List.of(new Target(server.member, server.sends));
         var healthy = available(Server::sends).toList();
         if (!healthy.isEmpty()) return healthy;
-        return Stream.<Function<Server, HaproxyCheck>>of(Server::accepting, Server::ready, Server::live)
+        return Stream.<Function<Server, HaproxyCheck>>of(Server::accepting, Server::avoided, Server::live)
                 .flatMap(this::available)
                 .limit(1)
                 .toList();

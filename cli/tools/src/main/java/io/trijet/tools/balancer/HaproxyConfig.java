@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /// If no node can accept sends, the first that accepts clients gets the new connections. With `option allbackups`
 /// instead, retries could alternate between two nodes that refuse them, since those have the fewest connections.
 ///
-/// If all that accept clients ask to be avoided, the first that is ready gets them. That takes another route, because
+/// If all that accept clients ask to be avoided, the first of those gets them. That takes `avoided=ok`, because
 /// HAProxy cannot track backends that differ in `disable-on-404`.
 ///
 /// While no node accepts clients, a new connection waits up to 30 s for a running one. If it were closed at once, the
@@ -60,7 +60,7 @@ public record HaproxyConfig(
         addChecks(text, "");
         text.append("\nbackend accepting\n    option httpchk GET /health/clients\n");
         addChecks(text, "");
-        text.append("\nbackend ready\n    option httpchk GET /health/ready;exclude=leaderless\n");
+        text.append("\nbackend avoided\n    option httpchk GET /health/clients?avoided=ok\n");
         addChecks(text, "");
         text.append("\nbackend running\n    option httpchk GET /health/live\n");
         addChecks(text, "");
@@ -152,7 +152,7 @@ public record HaproxyConfig(
         // HAProxy uses the first backup that is up.
         addServers(text, nodes, port, ":fallback", "backup track accepting");
         addServers(text, checkedAtBothPorts(), port, ":fallback-http", "backup track accepting-http");
-        addServers(text, nodes, port, ":avoided", "backup track ready");
+        addServers(text, nodes, port, ":avoided", "backup track avoided");
         addServers(text, nodes, port, ":waited-for", "backup track running");
         addServers(text, checkedAtBothPorts(), port, ":waited-for-http", "backup track running-http");
     }

@@ -121,7 +121,8 @@ public final class HealthChecks {
         return running.stream().filter(voters::contains).count() > voters.size() / 2;
     }
 
-    private Verdict admission() {
+    /// Answers `/health/clients?avoided=ok`: whether the node accepts clients, even if others serve them better.
+    public Verdict admission() {
         var known = view.get();
         if (known.drained()) return Verdict.down("the node was drained: restart it to serve clients again");
         if (known.shutBecause().isPresent())

@@ -21,9 +21,7 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
                 routing,
                 "/health/clients",
                 (request, response) -> answer(
-                        response,
-                        queries.clientsVerdict(
-                                request.query().all("sends", List::of).contains("true"))));
+                        response, queries.clientsVerdict(name -> request.query().all(name, List::of))));
         ControlApi.get(
                 routing,
                 "/health/leader/{name}",

@@ -38,8 +38,7 @@ public record HealthVerdicts(NodeQueries queries, FailedRequests failedRequests)
                 yield isReady ? 200 : 503;
             }
             case "/health/clients" ->
-                queries.clientsVerdict(
-                                parameters.getOrDefault("sends", List.of()).contains("true"))
+                queries.clientsVerdict(name -> parameters.getOrDefault(name, List.of()))
                         .status()
                         .httpCode();
             default -> 404;

@@ -127,8 +127,10 @@ public final class NodeQueries implements MessageLocator {
         return verdict.isUp() ? preparing.get().map(Verdict::down).orElse(verdict) : verdict;
     }
 
-    /// Answers `/health/clients`; `forSends` is its parameter `sends`.
-    Verdict clientsVerdict(boolean forSends) {
+    /// Answers `/health/clients`. `parameter` returns the values of a query parameter.
+    Verdict clientsVerdict(Function<String, List<String>> parameter) {
+        if (parameter.apply("avoided").contains("ok")) return verdict(loops.hangReason(), HealthChecks::admission);
+        boolean forSends = parameter.apply("sends").contains("true");
         return verdict(loops.hangReason(), forSends ? HealthChecks::sends : HealthChecks::clients);
     }
 

@@ -53,6 +53,8 @@ import org.apache.rocketmq.common.message.MessageQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The default cluster behind HAProxy, configured as `trijet balancer` prints it, with the PROXY protocol. The clients
 /// never ask for routes a second time.
@@ -178,20 +180,22 @@ final class LoadBalancerTest {
         }
     }
 
-    /// The nodes are stand-ins: two are cut off and refuse connections, and the third lacks a second zone.
-    @Test
-    void a_node_that_rejects_sends_gets_the_clients_that_no_other_accepts() throws Exception {
+    /// The nodes are stand-ins: two are cut off and refuse connections, and the third lacks a second zone or asks
+    /// to be avoided altogether.
+    @ParameterizedTest
+    @ValueSource(strings = {".*sends=true", ".*(sends=true|clients)"})
+    void an_avoided_node_gets_the_clients_that_no_other_accepts(String routesWith404) throws Exception {
         int first = TestCluster.freeBlock();
         var checkCount = new AtomicInteger();
         var cutOff = standIn(target -> target.equals("/health/live") ? 200 : 503, new AtomicInteger());
-        var avoided = standIn(target -> target.endsWith("sends=true") ? 404 : 200, checkCount);
+        var avoided = standIn(target -> target.matches(routesWith404) ? 404 : 200, checkCount);
         var nodes = List.of(
                 targets("n0", cutOff, first, first + 1),
                 targets("n1", cutOff, first, first + 2),
                 targets("n2", avoided, first, avoided.getAddress().getPort()));
         var text = new HaproxyConfig(nodes, Set.of(), HOST, Optional.empty()).text();
         try (var _ = Haproxy.start(text, directory, new Address(HOST, first))) {
-            TestCluster.await("several rounds of checks").until(() -> checkCount.get() > 12);
+            TestCluster.await("several rounds of checks").until(() -> checkCount.get() > 18);
             try (var client = new Socket(HOST, first)) {
                 client.getOutputStream().write("GET /health/live HTTP/1.0\r\n\r\n".getBytes(UTF_8));
                 assertThat(client.getInputStream()).asString(UTF_8).contains("200 OK");
