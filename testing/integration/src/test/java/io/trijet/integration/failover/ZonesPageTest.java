@@ -2,6 +2,8 @@
 package io.trijet.integration.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.workload.SendingApplication;
@@ -177,6 +179,10 @@ final class ZonesPageTest {
                     .startsWith("0 ");
             TestCluster.await("n1 to lead nothing")
                     .until(() -> cluster.replications("n1").stream().noneMatch(ShardReport::leads));
+            TestCluster.await("n1 to be avoided")
+                    .untilAsserted(() -> assertThatThrownBy(() -> cluster.get("n1", "/health/clients"))
+                            .hasMessageContaining("other nodes serve clients better"));
+            assertThatNoException().isThrownBy(() -> cluster.get("n1", "/health/clients?avoided=ok"));
 
             var file = cluster.node(cluster.add(1).getFirst()).configFile();
             Files.writeString(file, Files.readString(file).replace("zone = east", "zone = west"));
