@@ -72,8 +72,7 @@ final class PeerLink {
 
     /// Returns whether the member's reports keep arriving although nothing reaches it.
     boolean isOneWay() {
-        return isConnected
-                && Math.min(reportsWithoutEcho, Math.min(roundsWithoutEcho, roundsWithoutReply)) >= timeouts.oneWay();
+        return Math.min(reportsWithoutEcho, Math.min(roundsWithoutEcho, roundsWithoutReply)) >= timeouts.oneWay();
     }
 
     /// Returns whether the link is relayed now, or was broken within the hold-down time.
@@ -114,6 +113,7 @@ final class PeerLink {
 
     void lost() {
         isConnected = false;
+        reportsWithoutEcho = 0;
     }
 
     /// Records a report that arrived on the direct link.
