@@ -20,11 +20,12 @@ final class SimulatedKubernetesService implements SimulatedBalancer {
     private final RandomGenerator chance;
     private final List<SimulatedMember> endpoints = new ArrayList<>();
 
-    /// Creates the Service for pods that are all ready, and starts their readiness probes.
+    /// Creates the Service with the pods that are ready, and starts the readiness probes.
     SimulatedKubernetesService(SimulatedCluster cluster) {
         this.cluster = cluster;
         chance = cluster.world().random("kubernetes");
-        endpoints.addAll(cluster.members());
+        // A node's first readiness has further conditions, so each pod must really pass a probe.
+        for (var pod : cluster.members()) if (failuresAfterProbe(pod, 0) == 0) endpoints.add(pod);
         for (var pod : cluster.members()) cluster.world().after(chance.nextLong(PERIOD_NANOS), () -> probe(pod, 0));
     }
 
