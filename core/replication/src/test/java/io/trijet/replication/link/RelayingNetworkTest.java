@@ -305,6 +305,16 @@ final class RelayingNetworkTest {
     }
 
     @Test
+    void a_restarted_node_takes_a_member_for_down_that_it_hears_without_a_connection() throws IOException {
+        start(2, FeatureLevel.RELAYS);
+        network.cutOneWay(id(0), id(1));
+        restart(0, FeatureLevel.RELAYS);
+        settle();
+
+        assertThat(state(0, 1)).isEqualTo(MemberHealth.State.DOWN);
+    }
+
+    @Test
     void a_node_of_an_earlier_version_receives_no_report() throws IOException {
         start(3, FeatureLevel.RELAYS - 1);
         var earlier = machines.get(2);
