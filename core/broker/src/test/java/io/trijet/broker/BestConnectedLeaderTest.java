@@ -62,6 +62,23 @@ final class BestConnectedLeaderTest {
     }
 
     @Test
+    void leadership_moves_to_the_best_connected_node_only_once_that_is_not_suspected() {
+        var detector = cluster.node(1).broker().parts().detector();
+        cluster.network.cut(N0, N2);
+        cluster.pass(Duration.ofSeconds(2));
+        detector.report("test", Optional.of("it cannot keep up"));
+        cluster.pass(Duration.ofSeconds(1));
+        long before = termsOpened();
+
+        cluster.pass(Duration.ofSeconds(10));
+        assertThat(termsOpened()).isEqualTo(before);
+
+        detector.report("test", Optional.empty());
+        cluster.pass(Duration.ofSeconds(10));
+        assertThat(leaders()).containsExactly(1, 1, 1);
+    }
+
+    @Test
     void the_silence_before_a_relay_takes_over_does_not_slow_the_next_failover() {
         cluster.network.cut(N0, N2);
         cluster.pass(Duration.ofSeconds(2));

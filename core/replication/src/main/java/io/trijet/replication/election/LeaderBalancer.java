@@ -2,6 +2,7 @@
 package io.trijet.replication.election;
 
 import io.trijet.environment.NodeId;
+import io.trijet.replication.MemberHealth;
 import io.trijet.replication.Membership;
 import io.trijet.replication.Sites;
 import io.trijet.replication.detector.FailureDetector;
@@ -54,10 +55,15 @@ public final class LeaderBalancer {
         if (!isStable) return Optional.empty();
         int weakLinks = sites.weakLinksOf(self);
         var better = sites.hasBrokenLink()
-                ? chooseTarget(leading, member -> sites.weakLinksOf(member) < weakLinks)
+                ? chooseTarget(leading, member -> isAlive(member) && sites.weakLinksOf(member) < weakLinks)
                 : Optional.<NodeId>empty();
         if (better.isPresent()) return Optional.of(new Transfer(better.get(), self + " has a broken link"));
-        return balance(leading, member -> sites.weakLinksOf(member) <= weakLinks);
+        return balance(leading, member -> isAlive(member) && sites.weakLinksOf(member) <= weakLinks);
+    }
+
+    /// A suspected member may be in sync, but would soon lose the leadership again.
+    private boolean isAlive(NodeId member) {
+        return detector.health(member).state() == MemberHealth.State.ALIVE;
     }
 
     /// Proposes a transfer to the leader zones, or to a node that leads fewer shards.
