@@ -10,8 +10,8 @@ import org.junit.jupiter.api.AfterEach;
 
 final class EventLoopLaneContractTest extends LaneContract {
     private final SystemClock clock = new SystemClock();
-    private final CompletableFuture<@Nullable Void> over = new CompletableFuture<>();
-    private final EventLoops loops = new EventLoops(1, clock, CAPACITY, over::completeExceptionally);
+    private final CompletableFuture<@Nullable Void> failure = new CompletableFuture<>();
+    private final EventLoops loops = new EventLoops(1, clock, CAPACITY, failure::completeExceptionally);
 
     @AfterEach
     void close() {
@@ -41,6 +41,7 @@ final class EventLoopLaneContractTest extends LaneContract {
 
     @Override
     void runUntilLast(LastTask first) {
+        var over = failure.copy();
         lane().post(() -> first.run(() -> over.complete(null)));
         over.orTimeout(10, TimeUnit.SECONDS).join();
     }
