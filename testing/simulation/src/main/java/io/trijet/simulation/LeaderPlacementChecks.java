@@ -13,9 +13,12 @@ final class LeaderPlacementChecks {
     /// The time for which a leader must stay. It exceeds the pause between transfers to a preferred leader.
     private static final long SETTLED_NANOS = 11 * RunPlan.SECOND;
 
-    /// The maximum number of a shard's successive leaders: the first, and one after each reason for a transfer,
-    /// which are links, zones, load and preference.
+    /// The maximum number of a shard's leaders within the hold-down time: the first, and one after each reason for
+    /// a transfer, which are links, zones, load and preference.
     private static final int MAX_LEADERS = 5;
+
+    /// The time after which links that were just repaired count as working, so that leaders are chosen once more.
+    private static final long HOLD_DOWN_NANOS = 30 * RunPlan.SECOND;
 
     private record Tenure(NodeId leader, long term, long sinceNanos) {}
 
@@ -61,7 +64,11 @@ final class LeaderPlacementChecks {
             var seen = tenures.computeIfAbsent(shard, _ -> new ArrayList<>());
             if (seen.isEmpty() || seen.getLast().term < term) {
                 seen.add(new Tenure(leader.id(), term, stage.world.nanos()));
-                stage.require("leadership does not flap", seen.size() <= MAX_LEADERS, shard + " with " + seen);
+                long windowNanos = stage.world.nanos() - HOLD_DOWN_NANOS;
+                long recentCount = seen.stream()
+                        .filter(tenure -> tenure.sinceNanos > windowNanos)
+                        .count();
+                stage.require("leadership does not flap", recentCount <= MAX_LEADERS, shard + " with " + seen);
             }
             return seen.getLast();
         });
