@@ -3,6 +3,7 @@ package io.trijet.harness.bench;
 
 import io.trijet.harness.bench.BenchOptions.Client;
 import io.trijet.harness.cluster.ClusterPlan;
+import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.cluster.ClusterSecurity;
 import io.trijet.harness.cluster.LabPause;
 import io.trijet.harness.peer.KafkaCluster;
@@ -189,7 +190,7 @@ public abstract class BenchCommand implements Callable<Integer> {
     private int measureKafka(LoadPlan plan) throws Failure, InterruptedException {
         var jars = PeerOption.jars(PeerProduct.KAFKA, own.output);
         own.output.report("starting Apache Kafka ...");
-        try (var cluster = KafkaCluster.start(own.below, jars, own.queues);
+        try (var cluster = KafkaCluster.start(own.below, jars, own.queues, Flush.ASYNC);
                 var load = KafkaLoad.start(cluster, jars, topic, own.queues)) {
             return measureAlone(run(BenchTarget.of(cluster), load, plan, Optional.empty()), plan);
         }

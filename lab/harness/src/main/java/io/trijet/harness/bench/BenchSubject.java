@@ -4,6 +4,7 @@ package io.trijet.harness.bench;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.ClusterShape;
+import io.trijet.harness.peer.RocketMqMode;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -11,7 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /// One of the systems that `bench turns` compares, written as `PRODUCT[:KEY=VALUE,...]`. `name` is that text, and
-/// `settings` are configuration keys of Trijet's nodes, or options of the floor. Immutable.
+/// `settings` are configuration keys of Trijet's nodes, RocketMQ's mode, or options of the floor. Of `shape`, only the
+/// flush policy applies to RocketMQ and Kafka. Immutable.
 record BenchSubject(String name, Product product, ClusterShape shape, Map<String, String> settings) {
     private static final String MODE = "mode";
     private static final String FLUSH = "flush";
@@ -35,7 +37,7 @@ record BenchSubject(String name, Product product, ClusterShape shape, Map<String
             return switch (this) {
                 case TRIJET -> true;
                 case ROCKETMQ -> key.equals(MODE) || key.equals(FLUSH);
-                case KAFKA -> false;
+                case KAFKA -> key.equals(FLUSH);
                 case FLOOR -> key.equals(BROKER_NAMES) || key.equals(CLIENT) || key.equals(ROUND_MILLIS);
             };
         }
@@ -48,22 +50,27 @@ record BenchSubject(String name, Product product, ClusterShape shape, Map<String
                 throw new IllegalArgumentException(key + " names no node of " + name);
     }
 
-    /// Parses `PRODUCT[:KEY=VALUE,...]`. Trijet defaults to the settings of `trijet up`, RocketMQ to one broker
-    /// that does not wait for fsync, and `floor` (the minimal baseline server) to one log.
+    /// Parses `PRODUCT[:KEY=VALUE,...]`. Trijet defaults to the settings of `trijet up`, RocketMQ to one broker,
+    /// and `floor` (the minimal baseline server) to one log. RocketMQ and Kafka do not wait for fsync by default.
     static BenchSubject parse(String text) {
         var parts = text.split(":", 2);
         var product = product(parts[0]);
         var keys = new TreeMap<String, String>();
         if (parts.length > 1) for (var pair : parts[1].split(",", -1)) put(keys, product, pair);
-        boolean isRocketMq = product == Product.ROCKETMQ;
-        var mode = ClusterMode.parse(take(keys, MODE, isRocketMq ? "single" : "raft"));
-        var flush = flush(take(keys, FLUSH, isRocketMq ? "async" : "sync"));
+        boolean isPeer = product == Product.ROCKETMQ || product == Product.KAFKA;
+        var mode = isPeer ? ClusterMode.SINGLE : ClusterMode.parse(take(keys, MODE, "raft"));
+        var flush = flush(take(keys, FLUSH, isPeer ? "async" : "sync"));
         int nodes = count(keys, NODES, mode.defaultNodes());
         int names = count(keys, BROKER_NAMES, product == Product.FLOOR ? 1 : mode.defaultShards());
         var subject = new BenchSubject(text, product, new ClusterShape(mode, nodes, names, flush), keys);
         // Report invalid values before any cluster starts.
         if (product == Product.FLOOR) subject.floorOptions();
+        if (product == Product.ROCKETMQ) subject.rocketMqMode();
         return subject;
+    }
+
+    RocketMqMode rocketMqMode() {
+        return RocketMqMode.parse(settings.getOrDefault(MODE, "single"));
     }
 
     FloorOptions floorOptions() {

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 /// `nameServers`: in the official client's format. `endpoints`: the same for version 5 clients; empty if there is no
 /// gRPC listener. `brokers`: the ids, by name, of the processes whose CPU time is measured. `description`: text for the
 /// report. `user`: the user that sends the load. `own`: empty unless the harness started a Trijet cluster.
-/// `directory`: where the brokers store their data, if that is known.
+/// `peer`: the same for another product. `directory`: where the brokers store their data, if that is known.
 public record BenchTarget(
         String nameServers,
         String endpoints,
@@ -32,6 +32,7 @@ public record BenchTarget(
         String description,
         LoadUser user,
         Optional<TemporaryCluster> own,
+        Optional<PeerCluster> peer,
         Optional<Path> directory,
         Runnable closing)
         implements AutoCloseable {
@@ -66,6 +67,7 @@ public record BenchTarget(
                     description,
                     user,
                     Optional.of(cluster),
+                    Optional.empty(),
                     Optional.of(cluster.path()),
                     cluster::close);
         } catch (Failure | RuntimeException e) {
@@ -84,6 +86,7 @@ public record BenchTarget(
                 description,
                 LoadUser.PROCESS_USER,
                 Optional.empty(),
+                Optional.of(cluster),
                 Optional.of(cluster.directory()),
                 cluster::close);
     }
@@ -98,6 +101,7 @@ public record BenchTarget(
                 brokers,
                 "running cluster at " + nameServers,
                 LoadUser.PROCESS_USER,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 () -> {});
@@ -124,6 +128,17 @@ public record BenchTarget(
                         ExitCode.UNREACHABLE,
                         broker.getKey() + " exited during the measurement (" + description + ")",
                         "check that the machine has enough memory and disk space for all clusters");
+    }
+
+    /// Makes the brokers ready for a turn of `bench turns`. This can take seconds, so it must not be timed.
+    void beginTurn() throws Failure, InterruptedException {
+        if (peer.isPresent()) peer.get().beginTurn();
+    }
+
+    /// Ends a warm-up or a turn. Another product's brokers may not respond until `beginTurn`, so that they do not
+    /// disturb the other clusters.
+    void endTurn() throws Failure, InterruptedException {
+        if (peer.isPresent()) peer.get().endTurn();
     }
 
     /// Returns the endpoints and credentials for official version 5 clients.

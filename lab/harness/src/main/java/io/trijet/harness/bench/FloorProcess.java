@@ -102,6 +102,7 @@ record FloorProcess(
                 description,
                 LoadUser.PROCESS_USER,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.of(directory),
                 () -> {});
     }

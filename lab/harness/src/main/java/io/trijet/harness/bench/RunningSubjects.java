@@ -5,6 +5,7 @@ import io.trijet.harness.peer.KafkaCluster;
 import io.trijet.harness.peer.PeerOption;
 import io.trijet.harness.peer.PeerProduct;
 import io.trijet.harness.peer.RocketMqCluster;
+import io.trijet.harness.peer.RocketMqPlan.Variant;
 import io.trijet.tools.cli.Connections;
 import io.trijet.tools.cli.Output;
 import io.trijet.tools.exit.Failure;
@@ -36,10 +37,8 @@ final class RunningSubjects implements AutoCloseable {
         output.report("starting " + subject.name() + " ...");
         return switch (subject.product()) {
             case TRIJET -> withClient(BenchTarget.start(subject.shape(), below, subject.settings()));
-            case ROCKETMQ ->
-                withClient(BenchTarget.of(
-                        RocketMqCluster.start(subject.shape(), below, PeerOption.jars(PeerProduct.ROCKETMQ, output))));
-            case KAFKA -> startKafka();
+            case ROCKETMQ -> startRocketMq(subject);
+            case KAFKA -> startKafka(subject);
             case FLOOR -> startFloor(subject.floorOptions());
         };
     }
@@ -51,9 +50,19 @@ final class RunningSubjects implements AutoCloseable {
         return started(target, isLean ? new LeanLoad(admin) : OfficialLoad.start(target, false));
     }
 
-    private Started startKafka() throws Failure, InterruptedException {
+    private Started startRocketMq(BenchSubject subject) throws Failure, InterruptedException {
+        var jars = PeerOption.jars(PeerProduct.ROCKETMQ, output);
+        var cluster = RocketMqCluster.start(
+                subject.rocketMqMode(), subject.shape().flush(), Variant.TAKING_TURNS, below, jars);
+        var started = withClient(BenchTarget.of(cluster));
+        // The cluster closes before its client, which would wait for each suspended broker to unregister it.
+        closing.push(cluster::close);
+        return started;
+    }
+
+    private Started startKafka(BenchSubject subject) throws Failure, InterruptedException {
         var jars = PeerOption.jars(PeerProduct.KAFKA, output);
-        var cluster = KafkaCluster.start(below, jars, QUEUES);
+        var cluster = KafkaCluster.start(below, jars, QUEUES, subject.shape().flush());
         closing.push(cluster::close);
         return started(BenchTarget.of(cluster), KafkaLoad.start(cluster, jars, plan.topic(), QUEUES));
     }

@@ -53,8 +53,10 @@ public final class TurnsCommand implements Callable<Integer> {
             description = {
                 "trijet: as 'trijet up' starts it; takes mode, nodes, broker-names and any configuration key"
                         + " (KEY@n1 for one node)",
-                "rocketmq: one broker that does not wait for fsync; takes mode (raft is DLedger) and flush",
-                "kafka: three nodes, with Kafka's own producer",
+                "rocketmq: one broker that does not wait for fsync; takes flush (sync or async) and mode (async, sync,"
+                        + " dledger, or controller: three brokers that all acknowledge); suspended between its turns",
+                "kafka: three nodes, with Kafka's own producer; takes flush (sync: fsync before each"
+                        + " acknowledgement; default: async)",
                 "floor: a program that only receives, writes and fsyncs three times; takes broker-names (default: 1),"
                         + " client (official, or the default plain: bodies without a protocol) and round-ms, the least"
                         + " time between two fsyncs of a log (default: 0)"
@@ -117,6 +119,7 @@ public final class TurnsCommand implements Callable<Integer> {
                 var started = running.start(subject);
                 long unmeasured = subject.product() == Product.FLOOR ? Math.min(warmup, FLOOR_WARMUP) : warmup;
                 if (unmeasured > 0) warmUp(started.load(), unmeasured, progress);
+                started.target().endTurn();
                 // The unmeasured start of a turn absorbs the previous cluster's background work.
                 runs.add(new BenchRun(
                         started.target(),
@@ -171,12 +174,14 @@ public final class TurnsCommand implements Callable<Integer> {
 
     private Turn take(List<BenchRun> runs, int index) throws Failure, InterruptedException {
         var target = runs.get(index).target();
+        target.beginTurn();
         var terms = target.terms();
         long othersBefore = othersNanos(runs, index);
         long start = System.nanoTime();
         var report = runs.get(index).measure(output.originalCommand());
         double othersPercent = 100.0 * (othersNanos(runs, index) - othersBefore) / (System.nanoTime() - start);
         for (var run : runs) run.target().requireAlive();
+        target.endTurn();
         if (!terms.equals(target.terms()))
             output.report(words.get(index) + " may have changed a leader in this turn, which still counts");
         return new Turn(report, othersPercent);

@@ -2,7 +2,7 @@
 package io.trijet.harness.compare;
 
 import io.trijet.harness.cluster.ClusterMode;
-import io.trijet.harness.peer.RocketMqPlan;
+import io.trijet.harness.peer.RocketMqMode;
 import java.util.Locale;
 
 /// One participant in the comparison: a product in one mode.
@@ -39,7 +39,7 @@ public record Contender(Product product, ClusterMode mode) {
 
     /// Returns the display label, such as `raft` for Trijet or `dledger, RocketMQ` for another product.
     String label() {
-        return product == Product.TRIJET ? mode.word() : RocketMqPlan.word(mode) + ", " + product.title();
+        return product == Product.TRIJET ? mode.word() : RocketMqMode.of(mode).word() + ", " + product.title();
     }
 
     /// Returns a label that always includes the product, for comparisons of several products.

@@ -10,8 +10,6 @@ import io.trijet.harness.peer.RocketMqCluster;
 import io.trijet.harness.peer.RocketMqPlan;
 import io.trijet.harness.peer.RocketMqPlan.Broker;
 import io.trijet.harness.trial.Trial;
-import io.trijet.protocol.Permission;
-import io.trijet.tools.cli.Connections;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
 import java.util.List;
@@ -102,24 +100,13 @@ public interface CrashScene {
 
         @Override
         public void createTopic(String topic, int queues) throws Failure, InterruptedException {
-            Connections.admin(nameServers()).createTopic(topic, queues, Permission.READ_WRITE);
-            cluster.awaitTopic(topic);
-        }
-
-        private Broker master() throws ClusterException, InterruptedException {
-            cluster.awaitSettled();
-            return cluster.master()
-                    .orElseThrow(() ->
-                            new ClusterException("RocketMQ has no master", "the machine may be overloaded; retry"));
+            cluster.createTopic(topic, queues);
         }
 
         @Override
         public Death killLeader() throws ClusterException, InterruptedException {
-            var master = master();
-            var others = cluster.plan().brokers().stream()
-                    .filter(broker -> !broker.equals(master))
-                    .map(cluster.plan()::address)
-                    .toList();
+            var master = cluster.awaitSettled();
+            var others = cluster.plan().otherAddresses(master);
             var death = new Death(System.nanoTime(), Set.of(RocketMqPlan.BROKER_NAME), others);
             cluster.kill(master);
             return death;
@@ -142,7 +129,7 @@ public interface CrashScene {
         public VerificationResult verifyMessages(String topic, List<Acknowledged> acknowledged)
                 throws ClusterException, IOException, InterruptedException {
             for (var broker : dead()) cluster.restart(broker);
-            var master = master();
+            var master = cluster.awaitSettled();
             return VerificationResult.of(
                     new ReadBack.Replica(
                             master.name(), nameServers(), cluster.plan().address(master)),

@@ -8,6 +8,7 @@ import io.trijet.harness.bench.SpeedPass;
 import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.compare.CrashScene.PeerScene;
 import io.trijet.harness.peer.RocketMqCluster;
+import io.trijet.harness.peer.RocketMqMode;
 import io.trijet.harness.peer.RocketMqPlan;
 import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.SendingApplication;
@@ -56,7 +57,8 @@ public record ModeTrial(
     /// Describes the cluster, for progress output.
     String describe() {
         return rocketMq.isPresent()
-                ? new RocketMqPlan(shape.mode(), shape.flush(), below, 0, false).describe()
+                ? new RocketMqPlan(RocketMqMode.of(shape.mode()), shape.flush(), below, 0, RocketMqPlan.Variant.PLAIN)
+                        .describe()
                 : shape.describe();
     }
 

@@ -10,6 +10,11 @@ import io.trijet.harness.cluster.SecurityOptions;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.cluster.TemporaryPlace;
 import io.trijet.harness.machine.Prerequisite;
+import io.trijet.harness.peer.PeerOption;
+import io.trijet.harness.peer.PeerProduct;
+import io.trijet.harness.peer.RocketMqCluster;
+import io.trijet.harness.peer.RocketMqMode;
+import io.trijet.harness.peer.RocketMqPlan.Variant;
 import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.tools.cli.Output;
@@ -26,7 +31,9 @@ import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /// `trijet failover`: measures the cost of a leader change over repeated trials.
 @Command(
@@ -46,6 +53,11 @@ import picocli.CommandLine.Option;
 public final class FailoverCommand implements Callable<Integer> {
     private static final int MAX_TRIALS = 1_000;
     private static final String HINT = "see ./trijet failover --help";
+    private static final List<String> TRIJET_ONLY =
+            List.of("--nodes", "--broker-names", "--watchdog", "--one-address", "--all-clients", "--users", "--tls");
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
 
     @Mixin
     private Output output = new Output();
@@ -63,6 +75,14 @@ public final class FailoverCommand implements Callable<Integer> {
                         + " or larger-of-two-zones (zone outage, followed by trijet recover)"
             })
     private FailoverFault fault = FailoverFault.KILL;
+
+    @Option(
+            names = "--peer",
+            paramLabel = "PRODUCT",
+            description = "rocketmq, with kill or pause: measure Apache RocketMQ in controller mode instead, with one"
+                    + " broker name, three brokers that all acknowledge, SYNC_FLUSH and its default timeouts"
+                    + " (downloaded once through Maven into ~/.cache/trijet)")
+    private Optional<String> peer = Optional.empty();
 
     @Option(names = "--trials", paramLabel = "N", description = "default: ${DEFAULT-VALUE}")
     private int trials = 20;
@@ -138,10 +158,32 @@ public final class FailoverCommand implements Callable<Integer> {
 
     private boolean isFinished = true;
 
+    /// A series of trials on one cluster of either product.
+    private interface Series {
+        TrialResult run(int number) throws Failure, IOException, InterruptedException;
+    }
+
     @Override
     public Integer call() throws Failure, InterruptedException, IOException {
-        var shape = Failure.checked(this::shape, HINT);
         var settings = Failure.checked(this::settings, HINT);
+        var report = peer.isPresent() ? measureRocketMq(settings) : measureTrijet(settings);
+        output.print(report, report::toText);
+        boolean isSound = report.summary().sound() && report.summary().counted() > 0;
+        return isSound && isFinished ? ExitCode.DONE : ExitCode.NO;
+    }
+
+    private Report measureRocketMq(FailoverTrial.Settings settings) throws Failure, InterruptedException, IOException {
+        var jars = PeerOption.jars(PeerProduct.ROCKETMQ, output);
+        output.report("starting Apache RocketMQ in controller mode ...");
+        try (var cluster = RocketMqCluster.start(
+                RocketMqMode.CONTROLLER, ClusterPlan.Flush.SYNC, Variant.PLAIN, place.path(), jars)) {
+            var results = trials(new ControllerTrial(cluster, settings)::run);
+            return Report.of(output.originalCommand(), cluster.describe(), client(), results);
+        }
+    }
+
+    private Report measureTrijet(FailoverTrial.Settings settings) throws Failure, InterruptedException, IOException {
+        var shape = Failure.checked(this::shape, HINT);
         output.report("starting a cluster of " + shape.describe() + " ...");
         var below = place.path();
         List<TrialResult> results;
@@ -156,18 +198,15 @@ public final class FailoverCommand implements Callable<Integer> {
                     setup,
                     output::report,
                     trial -> trials(new FailoverTrial(
-                            trial, settings, entrance.open(trial.cluster(), fault == FailoverFault.CUT_LINK))));
+                            trial, settings, entrance.open(trial.cluster(), fault == FailoverFault.CUT_LINK))::run));
         }
-        var report = Report.of(output.originalCommand(), shape.describe(), client(), results);
-        output.print(report, report::toText);
-        boolean isSound = report.summary().sound() && report.summary().counted() > 0;
-        return isSound && isFinished ? ExitCode.DONE : ExitCode.NO;
+        return Report.of(output.originalCommand(), shape.describe(), client(), results);
     }
 
-    private List<TrialResult> trials(FailoverTrial trial) throws Failure, IOException, InterruptedException {
+    private List<TrialResult> trials(Series series) throws Failure, IOException, InterruptedException {
         var results = new ArrayList<TrialResult>();
         for (int number = 1; isFinished && number <= trials; number++) {
-            results.add(trial(trial, number));
+            results.add(trial(series, number));
             output.report(line(results.getLast()));
         }
         return results;
@@ -175,9 +214,9 @@ public final class FailoverCommand implements Callable<Integer> {
 
     /// Runs one trial. A trial that cannot be completed ends the run, because it leaves the cluster unfit for the
     /// next one.
-    private TrialResult trial(FailoverTrial trial, int number) throws Failure, IOException, InterruptedException {
+    private TrialResult trial(Series series, int number) throws Failure, IOException, InterruptedException {
         try {
-            return trial.run(number);
+            return series.run(number);
         } catch (ClusterException e) {
             isFinished = false;
             return TrialResult.voided(number, "it could not be completed: " + e.getMessage());
@@ -189,7 +228,18 @@ public final class FailoverCommand implements Callable<Integer> {
         return new ClusterShape(mode, nodes, shardCount.orElse(mode.defaultShards()), ClusterPlan.Flush.SYNC);
     }
 
+    private void checkPeer(String product) {
+        if (!product.equals(PeerProduct.ROCKETMQ.word()))
+            throw new IllegalArgumentException("--peer must be rocketmq, was '" + product + "'");
+        if (fault != FailoverFault.KILL && fault != FailoverFault.PAUSE)
+            throw new IllegalArgumentException("--peer requires --fault kill or pause, was " + fault);
+        for (var option : TRIJET_ONLY)
+            if (command.commandLine().getParseResult().hasMatchedOption(option))
+                throw new IllegalArgumentException(option + " does not apply to --peer rocketmq");
+    }
+
     private FailoverTrial.Settings settings() {
+        peer.ifPresent(this::checkPeer);
         if (trials < 1 || trials > MAX_TRIALS)
             throw new IllegalArgumentException("--trials must be 1 to " + MAX_TRIALS + ", was " + trials);
         if (threads < 1 || threads > 128)

@@ -32,21 +32,21 @@ import org.apache.rocketmq.client.consumer.MessageSelector;
 /// One failover trial: settles the cluster, starts a sending application, injects the fault, measures its cost,
 /// restores all nodes, and reads all messages back. Single-threaded.
 final class FailoverTrial {
-    private static final String PROBE_TOPIC = "failover-probe";
-    private static final int QUEUES = 4;
+    static final String PROBE_TOPIC = "failover-probe";
+    static final int QUEUES = 4;
     /// How long clients send before the fault is injected. This also gives the watchdog, which kills hung nodes,
     /// time to become active.
-    private static final Duration WARM_UP = Duration.ofSeconds(4);
-    private static final Duration AFTER_THE_PAUSE = Duration.ofSeconds(5);
-    private static final Duration POLL = Duration.ofMillis(100);
+    static final Duration WARM_UP = Duration.ofSeconds(4);
+    static final Duration AFTER_THE_PAUSE = Duration.ofSeconds(5);
+    static final Duration POLL = Duration.ofMillis(100);
     /// The time within which a client notices a broken connection.
-    private static final Duration DETECTION_TIME = Duration.ofMillis(100);
+    static final Duration DETECTION_TIME = Duration.ofMillis(100);
     /// The longest wait for an unresponsive shard, as a multiple of the planned observation time.
     private static final int TIMEOUT_FACTOR = 3;
     /// How long to wait for the consumer to resume. The client polls its routes every 30 s, and retries a failed
     /// pull after a few seconds.
-    private static final Duration CONSUMER_IS_BACK_WITHIN = Duration.ofSeconds(45);
-    private static final Duration CONSUMER_CATCH_UP_TIMEOUT = Duration.ofSeconds(60);
+    static final Duration CONSUMER_IS_BACK_WITHIN = Duration.ofSeconds(45);
+    static final Duration CONSUMER_CATCH_UP_TIMEOUT = Duration.ofSeconds(60);
 
     private final Trial trial;
     private final TemporaryCluster cluster;
@@ -67,7 +67,13 @@ final class FailoverTrial {
             Duration pause,
             boolean restart,
             boolean watchdog,
-            Optional<Duration> clientsPause) {}
+            Optional<Duration> clientsPause) {
+        /// Returns the subscription of the measured consumer.
+        Subscription subscription(String topic, String run) {
+            return new Subscription(
+                    topic, "trijet-failover-" + run, MessageSelector.byTag("*"), false, traffic.pollNameServerMillis());
+        }
+    }
 
     FailoverTrial(Trial trial, Settings settings, EveryKindOfClient.Cluster entrance) {
         this.entrance = entrance;
@@ -88,14 +94,7 @@ final class FailoverTrial {
         var run = SentMessageId.newRun();
         var pace = settings.traffic();
         try (var _ = ClusterWatchdog.start(cluster, settings.watchdog());
-                var consumption = ConsumingApplication.start(
-                        nameServers,
-                        new Subscription(
-                                topic,
-                                "trijet-failover-" + run,
-                                MessageSelector.byTag("*"),
-                                false,
-                                pace.pollNameServerMillis()));
+                var consumption = ConsumingApplication.start(nameServers, settings.subscription(topic, run));
                 var others = OtherClients.start(trial, entrance, topic + "-clients", settings.clientsPause());
                 var traffic = trial.useLoad(SendingApplication.start(nameServers, topic, run, pace))) {
             trial.hold(WARM_UP);

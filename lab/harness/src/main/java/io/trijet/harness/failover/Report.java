@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// All trials of one run. Its JSON is the output of `trijet failover -o json`.
 record Report(String command, String cluster, String client, List<TrialResult> trials, Summary summary) {
@@ -159,10 +160,15 @@ record Report(String command, String cluster, String client, List<TrialResult> t
                     trial.proof().lost(),
                     trial.proof().duplicated(),
                     trial.proof().outOfOrder(),
-                    Boolean.TRUE.equals(trial.proof().replicasIdentical()) ? "yes" : "no",
-                    trial.oneLeaderPerTerm() ? "yes" : "no");
+                    cell(trial.proof().replicasIdentical()),
+                    cell(trial.oneLeaderPerTerm()));
         }
         return table;
+    }
+
+    private static String cell(@Nullable Boolean held) {
+        if (held == null) return "not checked";
+        return held ? "yes" : "no";
     }
 
     /// Returns the table of consumer results. If the consumer had not resumed when a trial ended, its outage is

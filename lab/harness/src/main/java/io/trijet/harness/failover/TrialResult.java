@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// `voided` says why the trial is invalid, and is empty for one that counts. `longestGapMillis`: the longest time after
 /// the fault without any acknowledged send. `shards`: the shards that the affected node led. `failedUnderWay`: the
 /// failed sends that began before the client could notice the fault. `latencies`: those of the sends to these shards if
-/// the node was slowed down, otherwise null.
+/// the node was slowed down, otherwise null. `oneLeaderPerTerm` is null for RocketMQ, where it is not checked.
 record TrialResult(
         int trial,
         String voided,
@@ -34,7 +34,7 @@ record TrialResult(
         @JsonProperty("groups") List<ShardResult> shards,
         Map<String, Long> phases,
         @JsonUnwrapped VerificationResult proof,
-        boolean oneLeaderPerTerm,
+        @Nullable Boolean oneLeaderPerTerm,
         ConsumerResult consumer,
         OtherClients.Result allClients,
         @Nullable Latencies latencies) {
@@ -48,12 +48,12 @@ record TrialResult(
         return voided.isEmpty();
     }
 
-    /// Returns whether all guarantees held in this trial.
+    /// Returns whether all checked guarantees held in this trial.
     boolean isSound() {
         return proof.lost() == 0
                 && proof.outOfOrder() == 0
-                && Boolean.TRUE.equals(proof.replicasIdentical())
-                && oneLeaderPerTerm
+                && !Boolean.FALSE.equals(proof.replicasIdentical())
+                && !Boolean.FALSE.equals(oneLeaderPerTerm)
                 && consumer.skipped() == 0;
     }
 

@@ -2,6 +2,7 @@
 package io.trijet.harness.peer;
 
 import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.peer.PeerProcess.Program;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -26,17 +27,17 @@ public final class KafkaCluster extends PeerCluster {
     private final KafkaPlan plan;
     private final Path jars;
 
-    private KafkaCluster(Path below, Path jars, int partitions) throws ClusterException {
+    private KafkaCluster(Path below, Path jars, int partitions, Flush flush) throws ClusterException {
         super(PeerProduct.KAFKA, below);
-        this.plan = new KafkaPlan(directory(), firstPort(), partitions);
+        this.plan = new KafkaPlan(directory(), firstPort(), partitions, flush);
         this.jars = jars;
     }
 
     /// Formats and starts a cluster in a new directory under `below`. Does not wait for the nodes to form a quorum;
     /// a connecting client does.
-    public static KafkaCluster start(Path below, Path jars, int partitions)
+    public static KafkaCluster start(Path below, Path jars, int partitions, Flush flush)
             throws ClusterException, InterruptedException {
-        return startOrClose(new KafkaCluster(below, jars, partitions));
+        return startOrClose(new KafkaCluster(below, jars, partitions, flush));
     }
 
     @Override
@@ -74,6 +75,17 @@ public final class KafkaCluster extends PeerCluster {
         var options = new ArrayList<>(List.of("-Xms" + heap, "-Xmx" + heap));
         options.addAll(OPTIONS);
         return new Program(jars, options, NODE, List.of(plan.configFile(node).toString()));
+    }
+
+    @Override
+    public void beginTurn() throws ClusterException {
+        requireAlive();
+    }
+
+    /// Leaves the nodes running with their default timeouts, because idle ones use little CPU time.
+    @Override
+    public void endTurn() throws ClusterException, InterruptedException {
+        flushPageCache();
     }
 
     @Override

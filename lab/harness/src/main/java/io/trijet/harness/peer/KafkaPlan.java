@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.peer;
 
+import io.trijet.harness.cluster.ClusterPlan.Flush;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -8,8 +9,8 @@ import java.util.stream.IntStream;
 
 /// The configuration of an Apache Kafka cluster comparable to mode `raft`: three nodes, each both broker and
 /// controller, with acknowledgement by two replicas. A topic is created automatically on first use, with `partitions`.
-/// All other settings are Kafka's defaults, so it does not fsync. Pure.
-record KafkaPlan(Path directory, int firstPort, int partitions) {
+/// With `Flush.SYNC`, leaders and followers fsync every append. All other settings are Kafka's defaults. Pure.
+record KafkaPlan(Path directory, int firstPort, int partitions, Flush flush) {
     static final int NODES = 3;
 
     /// The heap size of each node.
@@ -17,6 +18,7 @@ record KafkaPlan(Path directory, int firstPort, int partitions) {
 
     private static final String HOST = "127.0.0.1";
     private static final int PORTS_PER_NODE = 2;
+    private static final String FLUSH_EVERY_APPEND = "log.flush.interval.messages=1";
 
     List<Integer> nodes() {
         return IntStream.range(0, NODES).boxed().toList();
@@ -62,12 +64,15 @@ record KafkaPlan(Path directory, int firstPort, int partitions) {
                 "default.replication.factor=" + NODES,
                 "min.insync.replicas=2",
                 "offsets.topic.replication.factor=" + NODES,
-                "");
+                flush == Flush.SYNC ? FLUSH_EVERY_APPEND + "\n" : "");
     }
 
     /// Describes the cluster, including the settings that matter for a comparison.
     String describe() {
         return PeerProduct.KAFKA.title() + ", " + NODES + " KRaft nodes, replication factor " + NODES
-                + ", min.insync.replicas=2, acks=all (in the memory of two nodes: Kafka does not fsync)";
+                + ", min.insync.replicas=2, acks=all"
+                + (flush == Flush.SYNC
+                        ? ", " + FLUSH_EVERY_APPEND + " (every in-sync replica has fsynced)"
+                        : " (in the memory of two nodes: Kafka does not fsync)");
     }
 }

@@ -5,17 +5,22 @@ import io.trijet.harness.cluster.CleanUp;
 import io.trijet.harness.cluster.ClusterDirectory;
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.PortBlock;
+import io.trijet.harness.cluster.ShortProcess;
 import io.trijet.harness.cluster.TemporaryCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// A cluster of another product, to be measured: its processes by name, with their own loopback ports and directory.
 /// Closing it kills them and deletes the directory. One thread modifies it.
@@ -28,6 +33,7 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
     private final Path directory;
     private final Map<String, PeerProcess> processes = new ConcurrentSkipListMap<>();
     private final CleanUp cleanUp = CleanUp.of("remove-peer", this::remove);
+    private volatile Optional<Suspension> suspension = Optional.empty();
 
     /// Chooses the cluster's directory under `below`, without creating it or starting any process.
     PeerCluster(PeerProduct product, Path below) throws ClusterException {
@@ -51,6 +57,12 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
 
     /// Describes the cluster, including the settings that matter for a comparison.
     public abstract String describe();
+
+    /// Makes the cluster ready for a turn of `bench turns`, after `endTurn`.
+    public abstract void beginTurn() throws ClusterException, InterruptedException;
+
+    /// Keeps the cluster from disturbing other clusters until `beginTurn`. Throws if the turn was not valid.
+    public abstract void endTurn() throws ClusterException, InterruptedException;
 
     /// Starts a cluster and returns it. If the start fails, kills its processes and deletes its files.
     static <C extends PeerCluster> C startOrClose(C cluster) throws ClusterException, InterruptedException {
@@ -109,6 +121,35 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
         processes.remove(name);
     }
 
+    /// Stops the named processes with SIGSTOP until `resume`.
+    final void suspend(Collection<String> names) throws ClusterException, InterruptedException {
+        if (suspension.isPresent()) throw new IllegalStateException("processes are already suspended");
+        var pids = names.stream().map(name -> named(name).process().pid()).toList();
+        suspension = Optional.of(Suspension.begin(pids));
+    }
+
+    final void suspendAll() throws ClusterException, InterruptedException {
+        suspend(processes.keySet());
+    }
+
+    /// Lets any suspended processes continue, and returns for how long they were stopped.
+    public final Duration resume() throws ClusterException, InterruptedException {
+        var ending = suspension;
+        suspension = Optional.empty();
+        return ending.isPresent() ? ending.get().end() : Duration.ZERO;
+    }
+
+    /// Flushes the page cache to disk. The kernel would otherwise write this cluster's data later, while another
+    /// cluster waits for its fsyncs.
+    static void flushPageCache() throws ClusterException, InterruptedException {
+        try {
+            ShortProcess.require("sync");
+        } catch (IOException e) {
+            throw new ClusterException(
+                    "the page cache could not be flushed: " + e.getMessage(), "the disk may be overloaded; retry", e);
+        }
+    }
+
     /// Throws if any process has exited, quoting the end of its output.
     public final void requireAlive() throws ClusterException {
         for (var process : processes.values()) process.requireAlive();
@@ -117,12 +158,22 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
     /// Waits until `condition` holds. Throws if a process exits meanwhile, or with the message `otherwise` on a
     /// timeout.
     final void await(String otherwise, BooleanSupplier condition) throws ClusterException, InterruptedException {
+        await(condition::getAsBoolean, holds -> holds ? Optional.empty() : Optional.of(otherwise));
+    }
+
+    /// Repeats `query` until its result has no defect, and returns that result. Throws if a process exits
+    /// meanwhile, or with the last defect on a timeout.
+    final <T> T await(Supplier<T> query, Function<T, Optional<String>> defectOf)
+            throws ClusterException, InterruptedException {
         long deadline = System.nanoTime() + READY_WITHIN.toNanos();
-        while (!condition.getAsBoolean()) {
+        while (true) {
+            var result = query.get();
+            var defect = defectOf.apply(result);
+            if (defect.isEmpty()) return result;
             requireAlive();
             if (System.nanoTime() - deadline > 0)
                 throw new ClusterException(
-                        product.title() + ": after " + READY_WITHIN.toSeconds() + " s " + otherwise,
+                        product.title() + ": after " + READY_WITHIN.toSeconds() + " s " + defect.get(),
                         "the machine may be overloaded; retry");
             Thread.sleep(POLL);
         }
@@ -136,11 +187,12 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
     private synchronized void remove() {
         try {
             for (var process : processes.values()) process.kill();
+            resume();
             ClusterDirectory.deleteTree(directory);
         } catch (InterruptedException e) {
             // The remaining processes exit by themselves when this process does.
             Thread.currentThread().interrupt();
-        } catch (IOException e) {
+        } catch (IOException | ClusterException e) {
             System.err.println("trijet: cleanup is incomplete: " + e.getMessage());
         } finally {
             ports.close();

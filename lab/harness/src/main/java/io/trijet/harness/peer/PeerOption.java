@@ -16,7 +16,7 @@ public final class PeerOption {
             description = {
                 "rocketmq: measure Apache RocketMQ in the equivalent mode instead;"
                         + " with --compare, alternate its runs with Trijet's and report the ratios."
-                        + " kafka: measure three Apache Kafka nodes, which have only one mode.",
+                        + " kafka: measure three Apache Kafka nodes at their defaults.",
                 "(downloaded once through Maven into ~/.cache/trijet, about 102 and 40 MB)"
             })
     private Optional<String> word = Optional.empty();

@@ -3,13 +3,17 @@ package io.trijet.harness.peer;
 
 import io.trijet.environment.Address;
 import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.cluster.FreePorts;
 import io.trijet.harness.peer.RocketMqPlan.Broker;
+import io.trijet.harness.peer.RocketMqPlan.Variant;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.Permission;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
+import io.trijet.tools.cli.Connections;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
 import io.trijet.tools.wire.OwnCredentials;
@@ -25,28 +29,42 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 public final class RocketMqCluster extends PeerCluster {
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(3);
     private static final Duration PORTS_FREE_WITHIN = Duration.ofSeconds(10);
+    /// The time within which the official client has refreshed its routes.
+    private static final Duration ROUTE_POLL = Duration.ofSeconds(31);
+    /// A resumed broker repeats each periodic task once for every period that it missed. It gets `CATCH_UP` for
+    /// that, plus the time of the suspension divided by `CATCH_UP_SPEED`.
+    private static final Duration CATCH_UP = Duration.ofSeconds(1);
+
+    private static final int CATCH_UP_SPEED = 20;
 
     private final RocketMqPlan plan;
     private final Path jars;
+    private Optional<Broker> lastTurnsMaster = Optional.empty();
 
-    private RocketMqCluster(ClusterShape shape, boolean isProxied, Path below, Path jars) throws ClusterException {
+    private RocketMqCluster(RocketMqMode mode, Flush flush, Variant variant, Path below, Path jars)
+            throws ClusterException {
         super(PeerProduct.ROCKETMQ, below);
-        this.plan = new RocketMqPlan(shape.mode(), shape.flush(), directory(), firstPort(), isProxied);
+        this.plan = new RocketMqPlan(mode, flush, directory(), firstPort(), variant);
         this.jars = jars;
     }
 
-    /// Starts the cluster equivalent to a Trijet mode, and waits until there is a master and every replica follows
-    /// it.
+    /// Starts a cluster, and waits until there is a master and every replica follows it.
+    public static RocketMqCluster start(RocketMqMode mode, Flush flush, Variant variant, Path below, Path jars)
+            throws ClusterException, InterruptedException {
+        return startOrClose(new RocketMqCluster(mode, flush, variant, below, jars));
+    }
+
+    /// Starts the cluster equivalent to a Trijet mode.
     public static RocketMqCluster start(ClusterShape shape, Path below, Path jars)
             throws ClusterException, InterruptedException {
-        return startOrClose(new RocketMqCluster(shape, false, below, jars));
+        return start(RocketMqMode.of(shape.mode()), shape.flush(), Variant.PLAIN, below, jars);
     }
 
     /// Starts a broker inside a proxy, for version 5 clients, and waits until it is ready. The mode must be
     /// `single`.
     public static RocketMqCluster startWithProxy(ClusterShape shape, Path below, Path jars)
             throws ClusterException, InterruptedException {
-        return startOrClose(new RocketMqCluster(shape, true, below, jars));
+        return start(RocketMqMode.of(shape.mode()), shape.flush(), Variant.PROXIED, below, jars);
     }
 
     @Override
@@ -87,6 +105,32 @@ public final class RocketMqCluster extends PeerCluster {
         return plan.describe();
     }
 
+    @Override
+    public void beginTurn() throws ClusterException, InterruptedException {
+        var suspended = resume();
+        Thread.sleep(CATCH_UP.plus(suspended.dividedBy(CATCH_UP_SPEED)));
+        // A broker has no setting for DLedger's timeouts, so a suspension can cause an election.
+        if (!lastTurnsMaster.equals(Optional.of(awaitSettled()))) Thread.sleep(ROUTE_POLL);
+    }
+
+    /// Checks the replicas and suspends all processes, because their threads poll even when there are no messages.
+    @Override
+    public void endTurn() throws ClusterException, InterruptedException {
+        requireAlive();
+        // Only controller mode waits for every slave. In the other modes, one may lag after a turn.
+        if (plan.mode() == RocketMqMode.CONTROLLER) requireSettled();
+        lastTurnsMaster = Optional.of(awaitSettled());
+        suspendAll();
+        flushPageCache();
+    }
+
+    private void requireSettled() throws ClusterException {
+        var defect = status().defect(plan.mode());
+        if (defect.isPresent())
+            throw new ClusterException(
+                    defect.get() + " after a turn of " + describe(), "the machine may be overloaded; retry");
+    }
+
     /// Returns the current master according to the name server, or empty if none is known.
     public Optional<Broker> master() {
         try {
@@ -105,6 +149,11 @@ public final class RocketMqCluster extends PeerCluster {
         named(broker.name()).kill();
     }
 
+    /// Stops a broker with SIGSTOP until `resume`: its sockets stay open, but it does not respond.
+    public void pause(Broker broker) throws ClusterException, InterruptedException {
+        suspend(List.of(broker.name()));
+    }
+
     public boolean isAlive(Broker broker) {
         return named(broker.name()).process().isAlive();
     }
@@ -116,20 +165,22 @@ public final class RocketMqCluster extends PeerCluster {
         launch(broker);
     }
 
-    /// Waits until there is a master and every other broker follows it.
-    public void awaitSettled() throws ClusterException, InterruptedException {
-        await("there is no master yet", () -> master().isPresent());
-        await(
-                "not every broker is registered",
-                () -> registered() == plan.brokers().size());
-        if (!plan.mode().electsLeaders())
-            await(
-                    "not every slave follows its master",
-                    () -> inSync() == plan.brokers().size() - 1);
+    /// Waits until there is a master and every other broker follows it, and returns that master.
+    public Broker awaitSettled() throws ClusterException, InterruptedException {
+        return await(this::status, status -> status.defect(plan.mode()))
+                .master()
+                .orElseThrow();
     }
 
-    /// Waits until every broker knows the topic; a slave fetches the topics from its master only periodically.
-    public void awaitTopic(String topic) throws ClusterException, InterruptedException {
+    private RocketMqStatus status() {
+        var master = master();
+        boolean hasSlaves = master.isPresent() && plan.mode() != RocketMqMode.DLEDGER;
+        return new RocketMqStatus(master, registered(), hasSlaves ? inSync(master.get()) : 0);
+    }
+
+    /// Creates a topic, and waits until every broker knows it; a slave fetches the topics only periodically.
+    public void createTopic(String topic, int queues) throws Failure, InterruptedException {
+        Connections.admin(addresses()).createTopic(topic, queues, Permission.READ_WRITE);
         for (var broker : plan.brokers())
             await(
                     broker.name() + " does not know topic " + topic,
@@ -151,8 +202,8 @@ public final class RocketMqCluster extends PeerCluster {
     }
 
     /// Returns the number of slaves that the master reports as in sync.
-    private long inSync() {
-        return master().flatMap(broker -> query(plan.address(broker), RequestCode.GET_BROKER_HA_STATUS, Fields.NONE))
+    private long inSync(Broker master) {
+        return query(plan.address(master), RequestCode.GET_BROKER_HA_STATUS, Fields.NONE)
                 .map(status -> status.number("inSyncSlaveNums", 0))
                 .orElse(0L);
     }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.peer;
 
-import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.peer.PeerProcess.Program;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,18 +12,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The configuration of an Apache RocketMQ cluster equivalent to one of Trijet's modes: one name server, and as many
-/// brokers as that mode has nodes. All other settings are RocketMQ's defaults. Pure.
-///
-/// | Trijet | RocketMQ |
-/// |---|---|
-/// | `single` | one `ASYNC_MASTER` |
-/// | `async` | `ASYNC_MASTER` and two `SLAVE`s |
-/// | `sync` | `SYNC_MASTER` and two `SLAVE`s, `inSyncReplicas=2`: without that it waits for no slave |
-/// | `raft` | DLedger, three brokers in one group |
-///
-/// Version 5 clients need a proxy. If they are used, the broker of `single` runs inside one (its local mode).
-public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int firstPort, boolean isProxied) {
+/// The configuration of an Apache RocketMQ cluster: one name server, and the brokers of one broker name. All other
+/// settings are RocketMQ's defaults. Pure.
+public record RocketMqPlan(RocketMqMode mode, Flush flush, Path directory, int firstPort, Variant variant) {
     /// The broker name that all brokers share.
     public static final String BROKER_NAME = "rocketmq-a";
 
@@ -31,6 +22,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
     static final int HEAP_MEBIBYTES = 1_024;
 
     static final String HOST = "127.0.0.1";
+    private static final int CONTROLLER = 2;
     private static final int PROXY_GRPC = 4;
     private static final int PROXY_REMOTING = 6;
     private static final int FIRST_BROKER = 12;
@@ -50,8 +42,22 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
             "-XX:SoftRefLRUPolicyMSPerMB=0",
             "-XX:-OmitStackTraceInFastThrow");
 
+    /// A timeout that outlasts any suspension.
+    private static final Duration NEVER = Duration.ofDays(1);
+    /// The official producer's default timeout.
+    private static final Duration SEND_TIMEOUT = Duration.ofSeconds(3);
+
+    /// The adaptations of a cluster to a kind of measurement.
+    public enum Variant {
+        PLAIN,
+        /// The single broker runs inside a proxy (its local mode), which version 5 clients need.
+        PROXIED,
+        /// The cluster is suspended between its turns of `bench turns`, so its failure detection is off.
+        TAKING_TURNS
+    }
+
     public RocketMqPlan {
-        if (isProxied && mode != ClusterMode.SINGLE)
+        if (variant == Variant.PROXIED && mode != RocketMqMode.SINGLE)
             throw new IllegalArgumentException(
                     "RocketMQ's proxy embeds a single broker, which corresponds to mode single");
     }
@@ -64,7 +70,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
     }
 
     public List<Broker> brokers() {
-        return IntStream.range(0, mode.defaultNodes()).mapToObj(Broker::new).toList();
+        return IntStream.range(0, mode.brokerCount()).mapToObj(Broker::new).toList();
     }
 
     public String nameServer() {
@@ -75,9 +81,25 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
         return HOST + ":" + port(broker);
     }
 
+    /// Returns the addresses of all brokers but the given one.
+    public List<String> otherAddresses(Broker broker) {
+        return brokers().stream()
+                .filter(other -> !other.equals(broker))
+                .map(this::address)
+                .toList();
+    }
+
+    private String controller() {
+        return HOST + ":" + (firstPort + CONTROLLER);
+    }
+
+    private boolean isProxied() {
+        return variant == Variant.PROXIED;
+    }
+
     /// Returns the endpoint for version 5 clients, or an empty string without a proxy.
     public String endpoints() {
-        return isProxied ? HOST + ":" + (firstPort + PROXY_GRPC) : "";
+        return isProxied() ? HOST + ":" + (firstPort + PROXY_GRPC) : "";
     }
 
     int port(Broker broker) {
@@ -108,7 +130,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
         var heap = HEAP_MEBIBYTES + "m";
         var memory = List.of("-Xms" + heap, "-Xmx" + heap, "-XX:MaxDirectMemorySize=2g");
         var config = configFile(broker.name());
-        if (!isProxied) return program(broker.name(), memory, BROKER, List.of("-c", config), jars);
+        if (!isProxied()) return program(broker.name(), memory, BROKER, List.of("-c", config), jars);
         var arguments = List.of("-pm", "local", "-n", nameServer(), "-pc", configFile(PROXY_FILE), "-bc", config);
         return program(broker.name(), memory, PROXY, arguments, jars);
     }
@@ -126,7 +148,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
         var files = new LinkedHashMap<Path, String>();
         files.put(configFile(NAME_SERVER_FILE), nameServerConfig());
         for (var broker : brokers()) files.put(configFile(broker.name()), brokerConfig(broker));
-        if (isProxied) files.put(configFile(PROXY_FILE), proxyConfig());
+        if (isProxied()) files.put(configFile(PROXY_FILE), proxyConfig());
         return files;
     }
 
@@ -139,7 +161,21 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
     }
 
     String nameServerConfig() {
-        return "listenPort=" + firstPort + "\nbindAddress=" + HOST + "\n";
+        var settings = new LinkedHashMap<String, Object>();
+        settings.put("listenPort", firstPort);
+        settings.put("bindAddress", HOST);
+        if (mode == RocketMqMode.CONTROLLER) {
+            settings.put("enableControllerInNamesrv", true);
+            settings.put("controllerDLegerGroup", "controller");
+            settings.put("controllerDLegerPeers", "n0-" + controller());
+            settings.put("controllerDLegerSelfId", "n0");
+            settings.put("controllerStorePath", home(NAME_SERVER_FILE).resolve("controller"));
+        }
+        if (variant == Variant.TAKING_TURNS) {
+            keepConnections(settings);
+            settings.put("scanNotActiveBrokerInterval", NEVER.toMillis());
+        }
+        return properties(settings);
     }
 
     String brokerConfig(Broker broker) {
@@ -155,8 +191,16 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
         settings.put("haListenPort", replicationPort(broker));
         settings.put("storePathRootDir", store);
         settings.put("storePathCommitLog", store.resolve("commitlog"));
-        if (mode.electsLeaders()) addRaft(settings, broker);
-        else addRole(settings, broker);
+        switch (mode) {
+            case SINGLE, ASYNC, SYNC -> addRole(settings, broker);
+            case DLEDGER -> addRaft(settings, broker);
+            case CONTROLLER -> addController(settings);
+        }
+        if (variant == Variant.TAKING_TURNS) addTurns(settings);
+        return properties(settings);
+    }
+
+    private static String properties(Map<String, Object> settings) {
         return settings.entrySet().stream()
                 .map(setting -> setting.getKey() + "=" + setting.getValue() + "\n")
                 .collect(Collectors.joining());
@@ -164,11 +208,11 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
 
     private void addRole(Map<String, Object> settings, Broker broker) {
         boolean isMaster = broker.number() == 0;
-        var master = mode == ClusterMode.SYNC ? "SYNC_MASTER" : "ASYNC_MASTER";
+        var master = mode == RocketMqMode.SYNC ? "SYNC_MASTER" : "ASYNC_MASTER";
         settings.put("brokerId", broker.number());
         settings.put("brokerRole", isMaster ? master : "SLAVE");
         settings.put("flushDiskType", flushDiskType());
-        if (mode == ClusterMode.SYNC) settings.put("inSyncReplicas", 2);
+        if (mode == RocketMqMode.SYNC) settings.put("inSyncReplicas", 2);
     }
 
     /// Adds the DLedger settings, following RocketMQ's sample configuration (`conf/dledger`).
@@ -184,13 +228,40 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
         settings.put("sendMessageThreadPoolNums", 16);
     }
 
-    private String flushDiskType() {
-        return flush == Flush.SYNC ? "SYNC_FLUSH" : "ASYNC_FLUSH";
+    /// Adds the settings of controller mode, following RocketMQ's sample configuration (`conf/controller`).
+    private void addController(Map<String, Object> settings) {
+        settings.put("enableControllerMode", true);
+        settings.put("controllerAddr", controller());
+        settings.put("brokerId", -1);
+        settings.put("brokerRole", "SLAVE");
+        settings.put("allAckInSyncStateSet", true);
+        settings.put("flushDiskType", flushDiskType());
     }
 
-    /// Returns RocketMQ's name for a mode.
-    public static String word(ClusterMode mode) {
-        return mode.electsLeaders() ? "dledger" : mode.word();
+    private void addTurns(Map<String, Object> settings) {
+        keepConnections(settings);
+        settings.put("channelExpiredTimeout", NEVER.toMillis());
+        settings.put("haHousekeepingInterval", NEVER.toMillis());
+        // By default a broker rejects a send that has waited for 200 ms, which a saturating load can cause.
+        settings.put("waitTimeMillsInSendQueue", SEND_TIMEOUT.toMillis());
+        settings.put("osPageCacheBusyTimeOutMills", SEND_TIMEOUT.toMillis());
+        if (mode != RocketMqMode.CONTROLLER) return;
+        settings.put("controllerHeartBeatTimeoutMills", NEVER.toMillis());
+        settings.put("haMaxTimeSlaveNotCatchup", NEVER.toMillis());
+        // If the sync-state set shrinks within a turn, sends fail instead of becoming cheaper.
+        settings.put("minInSyncReplicas", mode.brokerCount());
+    }
+
+    /// Keeps connections open through a suspension. The name server and the controller take a closed connection for
+    /// the death of its broker.
+    private static void keepConnections(Map<String, Object> settings) {
+        settings.put("serverChannelMaxIdleTimeSeconds", NEVER.toSeconds());
+        settings.put("clientChannelMaxIdleTimeSeconds", NEVER.toSeconds());
+        settings.put("clientCloseSocketIfTimeout", false);
+    }
+
+    private String flushDiskType() {
+        return flush == Flush.SYNC ? "SYNC_FLUSH" : "ASYNC_FLUSH";
     }
 
     /// Describes RocketMQ's version and JVM settings, for the report.
@@ -204,12 +275,15 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
         var text = PeerProduct.ROCKETMQ.title() + ", ";
         return text
                 + switch (mode) {
-                    case SINGLE -> "one ASYNC_MASTER" + (isProxied ? " inside a proxy" : "") + ", " + flushDiskType();
+                    case SINGLE -> "one ASYNC_MASTER" + (isProxied() ? " inside a proxy" : "") + ", " + flushDiskType();
                     case ASYNC -> "ASYNC_MASTER and 2 SLAVEs, " + flushDiskType();
                     case SYNC ->
                         "SYNC_MASTER and 2 SLAVEs, inSyncReplicas=2 (one slave has it, not necessarily on its disk), "
                                 + flushDiskType();
-                    case RAFT ->
+                    case CONTROLLER ->
+                        "controller mode with 3 brokers, allAckInSyncStateSet=true"
+                                + " (slaves acknowledge before they flush), " + flushDiskType();
+                    case DLEDGER ->
                         "DLedger with 3 brokers in one group, flushing every 10 ms after the response"
                                 + (flush == Flush.SYNC ? " (DLedger has no synchronous flush)" : "");
                 };

@@ -8,6 +8,7 @@ import io.trijet.harness.bench.TurnsReport.Turn;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.cluster.ClusterShape;
+import io.trijet.harness.peer.RocketMqMode;
 import io.trijet.harness.rounds.MedianRange;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,27 @@ final class TurnsTest {
         assertThat(BenchSubject.parse("rocketmq").shape())
                 .isEqualTo(new ClusterShape(ClusterMode.SINGLE, 1, 1, Flush.ASYNC));
         assertThat(BenchSubject.parse("floor").shape().shardCount()).isEqualTo(1);
+    }
+
+    @Test
+    void other_products_wait_for_fsync_only_on_request() {
+        assertThat(BenchSubject.parse("kafka").shape().flush()).isEqualTo(Flush.ASYNC);
+        assertThat(BenchSubject.parse("kafka:flush=sync").shape().flush()).isEqualTo(Flush.SYNC);
+        assertThat(BenchSubject.parse("rocketmq:mode=controller,flush=sync")
+                        .shape()
+                        .flush())
+                .isEqualTo(Flush.SYNC);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rocketmq, SINGLE",
+        "rocketmq:mode=raft, DLEDGER",
+        "rocketmq:mode=dledger, DLEDGER",
+        "rocketmq:mode=controller, CONTROLLER"
+    })
+    void rocketmq_has_its_own_modes(String text, RocketMqMode mode) {
+        assertThat(BenchSubject.parse(text).rocketMqMode()).isEqualTo(mode);
     }
 
     @Test
@@ -48,7 +70,9 @@ final class TurnsTest {
                 "trijet:flush=never | flush must be sync or async",
                 "rocketmq:broker-names=3 | broker-names does not apply to rocketmq",
                 "trijet:loops@n3=2 | loops@n3 names no node",
-                "kafka:flush=sync | flush does not apply to kafka",
+                "kafka:mode=raft | mode does not apply to kafka",
+                "trijet:mode=controller | unknown mode 'controller'",
+                "rocketmq:mode=control | expected one of single, async, sync, dledger, controller",
                 "floor:client=lean | client must be plain or official",
                 "floor:round-ms=-1 | round-ms must be a number",
                 "floor:loops=2 | loops does not apply to floor"

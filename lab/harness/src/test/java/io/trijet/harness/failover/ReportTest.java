@@ -14,6 +14,11 @@ import tools.jackson.databind.json.JsonMapper;
 
 final class ReportTest {
     private static TrialResult trial(int number, long gapMillis, @Nullable Long firstAck, long lost) {
+        return trial(number, gapMillis, firstAck, lost, true);
+    }
+
+    private static TrialResult trial(
+            int number, long gapMillis, @Nullable Long firstAck, long lost, @Nullable Boolean replicasAgree) {
         return new TrialResult(
                 number,
                 "",
@@ -25,8 +30,8 @@ final class ReportTest {
                 gapMillis,
                 List.of(new ShardResult("broker-a", firstAck)),
                 Map.of("detectMillis", 20L),
-                new VerificationResult(lost, 0, 0, true),
-                true,
+                new VerificationResult(lost, 0, 0, replicasAgree),
+                replicasAgree,
                 new ConsumerResult(gapMillis * 10, gapMillis, true, 1_000, 2, 0),
                 new OtherClients.Result(Map.of("ordered producer", gapMillis * 3), 0),
                 null);
@@ -90,6 +95,15 @@ final class ReportTest {
         var skipping = report(withConsumer(trial, new ConsumerResult(100, 30, true, 10, 0, 1)));
         assertThat(skipping.summary().skipped()).isEqualTo(1);
         assertThat(skipping.summary().sound()).isFalse();
+    }
+
+    @Test
+    void unchecked_replicas_are_reported_as_such_and_hide_no_loss() {
+        var unchecked = report(trial(1, 200, 150L, 0, null));
+        assertThat(unchecked.summary().sound()).isTrue();
+        assertThat(unchecked.toText()).containsPattern("not checked +not checked");
+        assertThat(report(trial(1, 200, 150L, 2, null)).toText()).contains("lost 2", "NOT SOUND");
+        assertThat(report(trial(1, 200, 150L, 0, false)).summary().sound()).isFalse();
     }
 
     @Test

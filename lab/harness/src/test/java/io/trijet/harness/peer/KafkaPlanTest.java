@@ -3,12 +3,13 @@ package io.trijet.harness.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.harness.cluster.ClusterPlan.Flush;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 final class KafkaPlanTest {
-    private final KafkaPlan plan = new KafkaPlan(Path.of("/place"), 20_000, 8);
+    private final KafkaPlan plan = new KafkaPlan(Path.of("/place"), 20_000, 8, Flush.ASYNC);
 
     @Test
     void three_nodes_copy_each_message_and_two_must_have_it() {
@@ -43,5 +44,14 @@ final class KafkaPlanTest {
     @Test
     void the_report_says_that_nothing_is_fsynced() {
         assertThat(plan.describe()).contains("Apache Kafka 4.0.0", "acks=all", "does not fsync");
+        assertThat(plan.config(0)).doesNotContain("flush");
+    }
+
+    @Test
+    void with_synchronous_flush_every_node_fsyncs_every_append() {
+        var flushing = new KafkaPlan(Path.of("/place"), 20_000, 8, Flush.SYNC);
+        for (int node : flushing.nodes())
+            assertThat(flushing.config(node)).isEqualTo(plan.config(node) + "log.flush.interval.messages=1\n");
+        assertThat(flushing.describe()).contains("has fsynced").doesNotContain("does not fsync");
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.cluster.PortBlock;
+import io.trijet.harness.peer.RocketMqPlan.Variant;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 final class RocketMqPlanTest {
     private static RocketMqPlan plan(ClusterMode mode, Flush flush) {
-        return new RocketMqPlan(mode, flush, Path.of("/place"), 20_000, false);
+        return new RocketMqPlan(RocketMqMode.of(mode), flush, Path.of("/place"), 20_000, Variant.PLAIN);
+    }
+
+    private static RocketMqPlan controller(Flush flush, Variant variant) {
+        return new RocketMqPlan(RocketMqMode.CONTROLLER, flush, Path.of("/place"), 20_000, variant);
     }
 
     private static String config(RocketMqPlan plan, int broker) {
@@ -73,7 +78,7 @@ final class RocketMqPlanTest {
 
     @Test
     void clients_of_version_5_find_a_proxy_with_the_broker_inside_it() {
-        var plan = new RocketMqPlan(ClusterMode.SINGLE, Flush.ASYNC, Path.of("/place"), 20_000, true);
+        var plan = new RocketMqPlan(RocketMqMode.SINGLE, Flush.ASYNC, Path.of("/place"), 20_000, Variant.PROXIED);
         assertThat(plan.endpoints()).isEqualTo("127.0.0.1:20004");
         assertThat(plan.files().get(Path.of("/place/proxy.conf")))
                 .contains("\"grpcServerPort\": 20004", "\"localServeAddr\": \"127.0.0.1\"");
@@ -82,8 +87,43 @@ final class RocketMqPlanTest {
                 .containsExactly(
                         "-pm", "local", "-n", "127.0.0.1:20000", "-pc", "/place/proxy.conf", "-bc", "/place/n0.conf");
         assertThat(plan(ClusterMode.SINGLE, Flush.ASYNC).endpoints()).isEmpty();
-        assertThatThrownBy(() -> new RocketMqPlan(ClusterMode.SYNC, Flush.ASYNC, Path.of("/place"), 20_000, true))
+        assertThatThrownBy(() ->
+                        new RocketMqPlan(RocketMqMode.SYNC, Flush.ASYNC, Path.of("/place"), 20_000, Variant.PROXIED))
                 .hasMessageContaining("corresponds to mode single");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void in_controller_mode_three_brokers_acknowledge_with_the_default_timeouts(Flush flush) {
+        var plan = controller(flush, Variant.PLAIN);
+        assertThat(plan.nameServerConfig().lines())
+                .contains(
+                        "enableControllerInNamesrv=true",
+                        "controllerDLegerPeers=n0-127.0.0.1:20002",
+                        "controllerStorePath=/place/namesrv/controller");
+        assertThat(plan.brokers()).hasSize(3);
+        for (var broker : plan.brokers())
+            assertThat(plan.brokerConfig(broker).lines())
+                    .contains(
+                            "enableControllerMode=true",
+                            "controllerAddr=127.0.0.1:20002",
+                            "allAckInSyncStateSet=true",
+                            "flushDiskType=" + flush.name() + "_FLUSH");
+        for (var file : plan.files().values()) assertThat(file).doesNotContain("Time", "Interval", "minInSyncReplicas");
+    }
+
+    @Test
+    void a_cluster_that_takes_turns_tolerates_suspension_and_never_acknowledges_with_fewer_brokers() {
+        var plan = controller(Flush.SYNC, Variant.TAKING_TURNS);
+        assertThat(plan.nameServerConfig()).contains("scanNotActiveBrokerInterval=86400000\n");
+        assertThat(config(plan, 2).lines())
+                .contains(
+                        "minInSyncReplicas=3",
+                        "controllerHeartBeatTimeoutMills=86400000",
+                        "haMaxTimeSlaveNotCatchup=86400000",
+                        "haHousekeepingInterval=86400000");
+        for (var file : plan.files().values())
+            assertThat(file).contains("serverChannelMaxIdleTimeSeconds=86400\n", "clientCloseSocketIfTimeout=false\n");
     }
 
     @Test
@@ -97,6 +137,6 @@ final class RocketMqPlanTest {
                 .doesNotContain("brokerRole", "flushDiskType");
         assertThat(plan.describe()).contains("after the response (DLedger has no synchronous flush)");
         assertThat(plan(ClusterMode.RAFT, Flush.ASYNC).describe()).doesNotContain("no synchronous flush");
-        assertThat(RocketMqPlan.word(ClusterMode.RAFT)).isEqualTo("dledger");
+        assertThat(plan.mode().word()).isEqualTo("dledger");
     }
 }
