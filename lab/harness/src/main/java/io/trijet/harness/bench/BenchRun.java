@@ -85,7 +85,7 @@ record BenchRun(
                 plan.batch(),
                 plan.bodyBytes(),
                 plan.topics(),
-                plan.messages(),
+                plan.timeLimit().isPresent() ? tally.total() : plan.messages(),
                 warmupMessages,
                 BenchReport.Outcomes.of(tally),
                 BenchReport.rounded(seconds),

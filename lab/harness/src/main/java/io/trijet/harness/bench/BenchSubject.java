@@ -8,17 +8,21 @@ import io.trijet.harness.peer.RocketMqMode;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /// One of the systems that `bench turns` compares, written as `PRODUCT[:KEY=VALUE,...]`. `name` is that text, and
 /// `settings` are configuration keys of Trijet's nodes, RocketMQ's mode, or options of the floor. Of `shape`, only the
-/// flush policy applies to RocketMQ and Kafka. Immutable.
-record BenchSubject(String name, Product product, ClusterShape shape, Map<String, String> settings) {
+/// flush policy applies to RocketMQ and Kafka. `commit` is the revision whose nodes run instead of this build's.
+/// Immutable.
+record BenchSubject(
+        String name, Product product, ClusterShape shape, Map<String, String> settings, Optional<String> commit) {
     private static final String MODE = "mode";
     private static final String FLUSH = "flush";
     private static final String NODES = "nodes";
     private static final String BROKER_NAMES = "broker-names";
+    private static final String COMMIT = "commit";
     private static final String CLIENT = "client";
     private static final String ROUND_MILLIS = "round-ms";
 
@@ -62,7 +66,8 @@ record BenchSubject(String name, Product product, ClusterShape shape, Map<String
         var flush = flush(take(keys, FLUSH, isPeer ? "async" : "sync"));
         int nodes = count(keys, NODES, mode.defaultNodes());
         int names = count(keys, BROKER_NAMES, product == Product.FLOOR ? 1 : mode.defaultShards());
-        var subject = new BenchSubject(text, product, new ClusterShape(mode, nodes, names, flush), keys);
+        var commit = Optional.ofNullable(keys.remove(COMMIT));
+        var subject = new BenchSubject(text, product, new ClusterShape(mode, nodes, names, flush), keys, commit);
         // Report invalid values before any cluster starts.
         if (product == Product.FLOOR) subject.floorOptions();
         if (product == Product.ROCKETMQ) subject.rocketMqMode();

@@ -3,6 +3,8 @@ package io.trijet.harness.bench;
 
 import io.trijet.harness.cluster.ClusterSecurity;
 import io.trijet.harness.cluster.ClusterShape;
+import io.trijet.harness.cluster.NodeCommand;
+import io.trijet.harness.cluster.PeerAddresses;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.grpc.GrpcAccess;
 import io.trijet.harness.peer.PeerCluster;
@@ -39,19 +41,27 @@ public record BenchTarget(
     /// Starts a temporary cluster of node processes for one benchmark.
     static BenchTarget start(ClusterShape shape, Path below, ClusterSecurity security)
             throws Failure, InterruptedException {
-        return start(shape, below, security, security.settings());
+        return start(shape, below, security, security.settings(), NodeCommand.ofThisProcess());
     }
 
     /// Starts a temporary cluster with the given configuration keys, without users or TLS.
     public static BenchTarget start(ClusterShape shape, Path below, Map<String, String> settings)
             throws Failure, InterruptedException {
-        return start(shape, below, ClusterSecurity.NONE, settings);
+        return start(shape, below, settings, NodeCommand.ofThisProcess());
+    }
+
+    /// Starts a temporary cluster whose nodes run the given command, without users or TLS.
+    static BenchTarget start(ClusterShape shape, Path below, Map<String, String> settings, NodeCommand nodes)
+            throws Failure, InterruptedException {
+        return start(shape, below, ClusterSecurity.NONE, settings, nodes);
     }
 
     private static BenchTarget start(
-            ClusterShape shape, Path below, ClusterSecurity security, Map<String, String> settings)
+            ClusterShape shape, Path below, ClusterSecurity security, Map<String, String> settings, NodeCommand nodes)
             throws Failure, InterruptedException {
-        var cluster = TemporaryCluster.start(shape, below, "trijet-bench-", settings);
+        var place = TemporaryCluster.place(below, "trijet-bench-");
+        var cluster = TemporaryCluster.start(
+                new TemporaryCluster.Options(shape, place, PeerAddresses.direct(), settings), nodes);
         var brokers = new TreeMap<String, Long>();
         for (var node : cluster.plan().nodes())
             brokers.put(node.name(), cluster.process(node).pid());
@@ -135,10 +145,11 @@ public record BenchTarget(
         if (peer.isPresent()) peer.get().beginTurn();
     }
 
-    /// Ends a warm-up or a turn. Another product's brokers may not respond until `beginTurn`, so that they do not
-    /// disturb the other clusters.
+    /// Ends a warm-up or a turn, and flushes its data to disk. Another product's brokers may not respond until
+    /// `beginTurn`, so that they do not disturb the other clusters.
     void endTurn() throws Failure, InterruptedException {
         if (peer.isPresent()) peer.get().endTurn();
+        else PeerCluster.flushPageCache();
     }
 
     /// Returns the endpoints and credentials for official version 5 clients.

@@ -12,22 +12,25 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/// Measures the latency from a message's acknowledgement to its delivery, with one consumer waiting at the end of each
-/// queue.
+/// Measures the latency from a message's acknowledgement to its delivery. `begin` starts one consumer at the end of
+/// each queue; any other consumer reports its messages to `delivered`.
 ///
 /// Acknowledgements and deliveries are matched by queue and offset, in whichever order they arrive. Thread-safe.
 final class DeliveryTimes implements AutoCloseable {
     /// How long to wait for the delivery of the last acknowledged messages.
     private static final Duration ARRIVES_WITHIN = Duration.ofSeconds(5);
-    private static final Duration POLL = Duration.ofMillis(10);
+    private static final Duration POLL = Duration.ofMillis(2);
     private static final int SIGNIFICANT_DIGITS = 3;
     private static final long NANOS_PER_MICRO = 1_000;
 
     private final Map<Place, Map<Long, Moment>> unmatched = new ConcurrentHashMap<>();
     private final Recorder micros = new Recorder(SIGNIFICANT_DIGITS);
+    private final AtomicLong undelivered = new AtomicLong();
+    private final AtomicLong lost = new AtomicLong();
     private final PullConsumers consumers = new PullConsumers();
 
     private record Place(String brokerName, int queue) {}
@@ -78,13 +81,33 @@ final class DeliveryTimes implements AutoCloseable {
         for (int i = 0; i < messages; i++) match(place, firstOffset + i, now);
     }
 
+    /// Records that a consumer has received a message.
+    void delivered(String brokerName, int queue, long offset) {
+        match(new Place(brokerName, queue), offset, new Moment(true, System.nanoTime()));
+    }
+
     private void match(Place place, long offset, Moment moment) {
+        if (!moment.isDelivery()) undelivered.incrementAndGet();
         var waiting = unmatched.computeIfAbsent(place, _ -> new ConcurrentHashMap<>());
         var other = waiting.putIfAbsent(offset, moment);
-        if (other == null) return;
-        waiting.remove(offset);
+        // A redelivery neither matches the first delivery nor counts a second time.
+        if (other == null || other.isDelivery() == moment.isDelivery() || !waiting.remove(offset, other)) return;
         long later = moment.isDelivery() ? moment.nanos() - other.nanos() : other.nanos() - moment.nanos();
         micros.recordValue(Math.max(0, later) / NANOS_PER_MICRO);
+        undelivered.decrementAndGet();
+    }
+
+    /// Waits until every acknowledged message has been delivered, or until none arrives for `idleTimeout`. Those
+    /// still missing then count as lost, and no later call waits for them. No send may be in flight.
+    void awaitAll(Duration idleTimeout) throws InterruptedException {
+        Polling.whileProgressing(idleTimeout, POLL, undelivered::get, () -> undelivered.get() <= 0);
+        unmatched.clear();
+        lost.addAndGet(undelivered.getAndSet(0));
+    }
+
+    /// Returns the number of acknowledged messages that `awaitAll` has given up on.
+    long lostCount() {
+        return lost.get();
     }
 
     /// Waits briefly for outstanding deliveries, and returns the latencies recorded since the last call, in
@@ -99,10 +122,7 @@ final class DeliveryTimes implements AutoCloseable {
 
     /// Returns the number of messages that are acknowledged but not yet delivered.
     long undeliveredCount() {
-        return unmatched.values().stream()
-                .flatMap(waiting -> waiting.values().stream())
-                .filter(moment -> !moment.isDelivery())
-                .count();
+        return undelivered.get();
     }
 
     @Override

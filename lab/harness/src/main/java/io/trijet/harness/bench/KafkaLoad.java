@@ -13,9 +13,12 @@ import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
-/// Kafka's official producer, shared by threads that each wait for the responses to one message or to a whole batch.
-/// The producer does its own batching.
-record KafkaLoad(KafkaClient producer) implements Load {
+/// Kafka's official producer: either shared by threads that each wait for the responses to one message or to a whole
+/// batch, or with a window of asynchronous sends of single messages. The producer does its own batching.
+record KafkaLoad(KafkaClient producer, boolean isAsync) implements Load {
+    /// A partition's number identifies it within its topic, so partitions need no broker name.
+    static final String NO_BROKER_NAME = "";
+
     /// Opens a producer, and waits until the brokers have created the topic.
     static KafkaLoad start(KafkaCluster cluster, Path jars, String topic, int partitions) throws Failure {
         var client = KafkaClient.open(jars, cluster.addresses());
@@ -23,7 +26,7 @@ record KafkaLoad(KafkaClient producer) implements Load {
             int made = client.partitions(topic);
             if (made != partitions)
                 throw new Failure(ExitCode.INTERNAL, "topic " + topic + " has " + made + " partitions", "");
-            return new KafkaLoad(client);
+            return new KafkaLoad(client, false);
         } catch (Failure e) {
             client.close();
             cluster.requireAlive();
@@ -31,10 +34,32 @@ record KafkaLoad(KafkaClient producer) implements Load {
         }
     }
 
+    /// Returns a load that sends asynchronously through the same producer.
+    Load asynchronous() {
+        return new KafkaLoad(producer, true);
+    }
+
     @Override
     public void run(LoadPlan plan, Tally tally) throws InterruptedException {
         var body = new byte[plan.bodyBytes()];
         new Random().nextBytes(body);
+        if (isAsync) sendAsync(plan, tally, body);
+        else send(plan, tally, body);
+    }
+
+    private void sendAsync(LoadPlan plan, Tally tally, byte[] body) throws InterruptedException {
+        assert plan.batch() == 1 : plan;
+        LoadThreads.sendAllAsync(
+                plan,
+                (topic, _, start, done) -> producer.send(topic, body, error -> {
+                    error.ifPresent(cause -> tally.error(cause.toString()));
+                    tally.add(
+                            error.isEmpty() ? AckStatus.ACKNOWLEDGED : AckStatus.UNKNOWN, 1, System.nanoTime() - start);
+                    done.run();
+                }));
+    }
+
+    private void send(LoadPlan plan, Tally tally, byte[] body) throws InterruptedException {
         LoadThreads.sendAll(plan, (topic, count, start) -> {
             var answers = new ArrayList<Future<?>>(count);
             for (int i = 0; i < count; i++) answers.add(producer.send(topic, body));
@@ -46,12 +71,15 @@ record KafkaLoad(KafkaClient producer) implements Load {
         });
     }
 
-    private static int acknowledged(List<Future<?>> answers, Tally tally) throws InterruptedException {
+    private int acknowledged(List<Future<?>> answers, Tally tally) throws InterruptedException {
         int acknowledged = 0;
         for (var answer : answers) {
             try {
-                answer.get();
+                var metadata = answer.get();
                 acknowledged++;
+                if (tally.tracksDeliveries())
+                    producer.locate(
+                            metadata, (partition, offset) -> tally.recordOffsets(NO_BROKER_NAME, partition, offset, 1));
             } catch (ExecutionException e) {
                 tally.error(String.valueOf(e.getCause()));
             }

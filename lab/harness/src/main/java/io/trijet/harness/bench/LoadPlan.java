@@ -1,14 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.bench;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /// The parameters of a load: `messages` of `bodyBytes` each to `topic`, or round-robin to `topics` topics, in batches
 /// of `batch`, with `inFlight` concurrent sends, and at most `perSecond` messages per second (0: unlimited).
-record LoadPlan(String topic, int topics, long messages, int bodyBytes, int batch, int inFlight, long perSecond) {
+/// No send starts after `timeLimit`, even if messages remain.
+record LoadPlan(
+        String topic,
+        int topics,
+        long messages,
+        int bodyBytes,
+        int batch,
+        int inFlight,
+        long perSecond,
+        Optional<Duration> timeLimit) {
+    /// More messages than any run can send, and few enough that counting beyond them cannot overflow.
+    private static final long ENDLESS = Long.MAX_VALUE / 2;
+
     LoadPlan {
         if (topics < 1 || topics > 20_000)
             throw new IllegalArgumentException("--topics must be 1 to 20000, was " + topics);
@@ -24,6 +38,11 @@ record LoadPlan(String topic, int topics, long messages, int bodyBytes, int batc
         if (perSecond < 0) throw new IllegalArgumentException("--rate must not be negative, was " + perSecond);
     }
 
+    /// Creates a plan without a time limit.
+    LoadPlan(String topic, int topics, long messages, int bodyBytes, int batch, int inFlight, long perSecond) {
+        this(topic, topics, messages, bodyBytes, batch, inFlight, perSecond, Optional.empty());
+    }
+
     /// Creates a plan for a single topic.
     LoadPlan(String topic, long messages, int bodyBytes, int batch, int inFlight, long perSecond) {
         this(topic, 1, messages, bodyBytes, batch, inFlight, perSecond);
@@ -32,6 +51,19 @@ record LoadPlan(String topic, int topics, long messages, int bodyBytes, int batc
     /// Returns a copy of this plan with a different number of messages.
     LoadPlan withMessages(long count) {
         return new LoadPlan(topic, topics, count, bodyBytes, batch, inFlight, perSecond);
+    }
+
+    /// Returns a copy of this plan that sends for the given time.
+    LoadPlan lasting(Duration time) {
+        long count = perSecond == 0 ? ENDLESS : Math.clamp((long) (time.toMillis() / 1e3 * perSecond), 1, ENDLESS);
+        return new LoadPlan(topic, topics, count, bodyBytes, batch, inFlight, perSecond, Optional.of(time));
+    }
+
+    /// Returns one of `parts` equal parts of this plan, by time if it has a time limit.
+    LoadPlan dividedBy(int parts) {
+        return timeLimit
+                .map(time -> lasting(time.dividedBy(parts)))
+                .orElseGet(() -> withMessages(Math.ceilDiv(messages, parts)));
     }
 
     /// Returns the names of all topics that receive the load.
@@ -63,10 +95,16 @@ record LoadPlan(String topic, int topics, long messages, int bodyBytes, int batc
             this.plan = plan;
         }
 
-        /// Claims the next batch, and returns the number of its first message, or -1 if none remain.
+        /// Claims the next batch, and returns the number of its first message, or -1 if none remain or the time
+        /// is over. The first batch is always handed out.
         long take() {
             long first = taken.getAndAdd(plan.batch());
-            return first < plan.messages() ? first : -1;
+            return first < plan.messages() && (first == 0 || !isOver()) ? first : -1;
+        }
+
+        private boolean isOver() {
+            return plan.timeLimit().isPresent()
+                    && System.nanoTime() - startNanos >= plan.timeLimit().get().toNanos();
         }
 
         /// Returns the size of the batch that starts with message number `first`.
@@ -74,8 +112,8 @@ record LoadPlan(String topic, int topics, long messages, int bodyBytes, int batc
             return (int) Math.min(plan.batch(), plan.messages() - first);
         }
 
-        /// Returns the scheduled time of the batch that starts with message number `first`, or the current time if
-        /// there is no rate limit.
+        /// Returns the scheduled time of the batch that starts with message number `first`, or the current time
+        /// if there is no rate limit.
         long dueNanos(long first) {
             if (plan.perSecond() == 0) return System.nanoTime();
             return startNanos + (long) ((double) first / plan.perSecond() * NANOS_PER_SECOND);

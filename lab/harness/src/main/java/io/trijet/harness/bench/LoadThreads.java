@@ -3,6 +3,7 @@ package io.trijet.harness.bench;
 
 import io.trijet.harness.bench.LoadPlan.Quota;
 import java.util.ArrayList;
+import java.util.concurrent.Semaphore;
 
 /// The threads of a load.
 final class LoadThreads {
@@ -16,6 +17,11 @@ final class LoadThreads {
     /// Sends `count` messages and blocks until the send completes. Latency is measured from `startNanos`.
     interface Send {
         void send(String topic, int count, long startNanos) throws InterruptedException;
+    }
+
+    /// Starts a send of `count` messages, and runs `done` once when it completes.
+    interface AsyncSend {
+        void start(String topic, int count, long startNanos, Runnable done) throws InterruptedException;
     }
 
     /// Runs `work` on `count` threads, and waits for all of them to finish.
@@ -32,6 +38,20 @@ final class LoadThreads {
             }));
         }
         for (var thread : threads) thread.join();
+    }
+
+    /// Sends asynchronously from the calling thread, with at most the plan's number of sends in flight. Returns
+    /// when every message has an outcome.
+    static void sendAllAsync(LoadPlan plan, AsyncSend send) throws InterruptedException {
+        var quota = new Quota(plan);
+        var window = new Semaphore(plan.inFlight());
+        Runnable done = window::release;
+        for (long first = quota.take(); first >= 0; first = quota.take()) {
+            quota.awaitDue(first);
+            window.acquire();
+            send.start(plan.topicOf(first), quota.sizeOf(first), quota.dueNanos(first), done);
+        }
+        window.acquire(plan.inFlight());
     }
 
     /// Runs the standard load for any client: one thread per send in flight, each sending synchronously. Returns

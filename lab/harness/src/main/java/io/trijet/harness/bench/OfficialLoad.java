@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.bench;
 
-import io.trijet.harness.bench.LoadPlan.Quota;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.AckStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Semaphore;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendCallback;
@@ -41,14 +39,24 @@ record OfficialLoad(DefaultMQProducer producer, boolean isAsync) implements Load
         }
     }
 
+    /// Returns a load that sends asynchronously through the same producer.
+    Load asynchronous() {
+        return new OfficialLoad(producer, true);
+    }
+
     @Override
     public void run(LoadPlan plan, Tally tally) throws InterruptedException {
         var body = new byte[plan.bodyBytes()];
         new Random().nextBytes(body);
-        if (isAsync) sendAsync(plan, new Quota(plan), tally, body);
+        boolean isBatched = plan.batch() > 1;
+        if (isAsync)
+            LoadThreads.sendAllAsync(
+                    plan,
+                    (topic, count, start, done) -> sendAsync(
+                            isBatched, messages(topic, count, body), new Callback(tally, done, count, start)));
         else
             LoadThreads.sendAll(
-                    plan, (topic, count, start) -> send(plan.batch() > 1, messages(topic, count, body), start, tally));
+                    plan, (topic, count, start) -> send(isBatched, messages(topic, count, body), start, tally));
     }
 
     private void send(boolean isBatched, List<Message> messages, long start, Tally tally) throws InterruptedException {
@@ -63,23 +71,15 @@ record OfficialLoad(DefaultMQProducer producer, boolean isAsync) implements Load
         }
     }
 
-    private void sendAsync(LoadPlan plan, Quota quota, Tally tally, byte[] body) throws InterruptedException {
-        var window = new Semaphore(plan.inFlight());
-        for (long first = quota.take(); first >= 0; first = quota.take()) {
-            quota.awaitDue(first);
-            window.acquire();
-            int count = quota.sizeOf(first);
-            var callback = new Callback(tally, window, count, quota.dueNanos(first));
-            try {
-                if (plan.batch() == 1) producer.send(new Message(plan.topicOf(first), body), callback);
-                else producer.send(messages(plan.topicOf(first), count, body), callback);
-            } catch (InterruptedException e) {
-                throw e;
-            } catch (Exception e) { // The client may throw any exception.
-                callback.onException(e);
-            }
+    private void sendAsync(boolean isBatched, List<Message> messages, Callback callback) throws InterruptedException {
+        try {
+            if (isBatched) producer.send(messages, callback);
+            else producer.send(messages.getFirst(), callback);
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) { // The client may throw any exception.
+            callback.onException(e);
         }
-        window.acquire(plan.inFlight());
     }
 
     private static void answered(Tally tally, SendResult result, int count, long start) {
@@ -102,17 +102,17 @@ record OfficialLoad(DefaultMQProducer producer, boolean isAsync) implements Load
     }
 
     /// The callback of one asynchronous send.
-    private record Callback(Tally tally, Semaphore window, int count, long start) implements SendCallback {
+    private record Callback(Tally tally, Runnable done, int count, long start) implements SendCallback {
         @Override
         public void onSuccess(SendResult result) {
             answered(tally, result, count, start);
-            window.release();
+            done.run();
         }
 
         @Override
         public void onException(Throwable thrown) {
             failed(tally, thrown, count, start);
-            window.release();
+            done.run();
         }
     }
 

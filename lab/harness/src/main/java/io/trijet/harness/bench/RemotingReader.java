@@ -44,6 +44,11 @@ final class RemotingReader implements GroupReader {
 
     @Override
     public void start(BenchTarget target) throws Failure {
+        start(consumer, target, topic);
+    }
+
+    /// Subscribes a consumer to all messages of the topic, and starts it.
+    static void start(DefaultMQPushConsumer consumer, BenchTarget target, String topic) throws Failure {
         consumer.setNamesrvAddr(target.nameServers());
         try {
             consumer.subscribe(topic, "*");

@@ -12,10 +12,13 @@ import java.util.regex.Pattern;
 /// The counters of a target's brokers at one moment, summed over all of them. A counter that cannot be read for every
 /// broker is absent, never 0.
 record WorkCounters(Map<WorkCount, Long> totals) {
+    /// The names of a JVM's JIT compiler threads.
+    static final Pattern COMPILERS = Pattern.compile("C[12] Compiler");
+
     private static final Map<WorkCount, Pattern> THREADS = Map.of(
             WorkCount.LOOP_MICROS, Pattern.compile("lane-"),
             WorkCount.FSYNC_MICROS, Pattern.compile("flush-"),
-            WorkCount.COMPILER_MICROS, Pattern.compile("C[12] Compiler"));
+            WorkCount.COMPILER_MICROS, COMPILERS);
 
     /// Returns the increase of each counter since `before`, per 1,000 messages, keyed by `WorkCount.key`. A counter
     /// that decreased, because a thread or a process ended, is omitted.
@@ -24,9 +27,7 @@ record WorkCounters(Map<WorkCount, Long> totals) {
         totals.forEach((count, total) -> {
             var first = before.totals.get(count);
             if (first == null || total < first || messages == 0) return;
-            // Allocation is counted at garbage collections, and a short run may have none.
-            if (count != WorkCount.ALLOCATED_BYTES || total > first)
-                work.put(count.key, BenchReport.rounded((total - first) * 1000.0 / messages));
+            work.put(count.key, BenchReport.rounded((total - first) * 1000.0 / messages));
         });
         return work;
     }
@@ -65,13 +66,14 @@ record WorkCounters(Map<WorkCount, Long> totals) {
         return totals;
     }
 
-    /// Returns the kind of work that a metrics line counts, if any. Allocation is read from the counter for Eden,
-    /// where new objects start; the JVM updates it at each garbage collection.
+    /// Returns the kind of work that a metrics line counts, if any. New objects start in Eden, whose allocation
+    /// counter advances only at garbage collections, so the bytes now in Eden are added to it.
     private static Optional<WorkCount> countOf(String line) {
         if (line.startsWith("trijet_storage_fsync_seconds_count")) return Optional.of(WorkCount.FSYNCS);
         if (line.startsWith("trijet_server_member_messages_sent_total")) return Optional.of(WorkCount.MEMBER_MESSAGES);
-        boolean isEden = line.startsWith("jvm_memory_pool_allocated_bytes_total") && line.contains("Eden");
-        return isEden ? Optional.of(WorkCount.ALLOCATED_BYTES) : Optional.empty();
+        boolean isHeap = line.startsWith("jvm_memory_pool_allocated_bytes_total")
+                || line.startsWith("jvm_memory_pool_used_bytes");
+        return isHeap && line.contains("Eden") ? Optional.of(WorkCount.ALLOCATED_BYTES) : Optional.empty();
     }
 
     private static long value(String line) {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /// without it this JVM's own class path is used, as in tests. Space-separated options in the environment variable
 /// `TRIJET_NODE_OPTIONS` come last and take precedence; the launcher sets a node's heap size there.
 public record NodeCommand(Path java, List<String> jvmArguments) {
+    private static final Path OWN_JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
     private static final String MAIN = "io.trijet.server.Main";
     private static final String ARGUMENTS = "trijet.node.arguments";
     private static final String OPTIONS = "TRIJET_NODE_OPTIONS";
@@ -35,8 +36,16 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
     }
 
     public static NodeCommand ofThisProcess() {
-        return of(ARGUMENTS, DEFAULT_OPTIONS)
-                .with(Optional.ofNullable(System.getenv(OPTIONS)).orElse(""));
+        return of(ARGUMENTS, DEFAULT_OPTIONS).withNodeOptions();
+    }
+
+    /// Returns the command for the nodes of another build, whose launcher wrote the given argument file.
+    public static NodeCommand ofBuild(Path argumentFile) {
+        return new NodeCommand(OWN_JAVA, List.of("@" + argumentFile)).withNodeOptions();
+    }
+
+    private NodeCommand withNodeOptions() {
+        return with(Optional.ofNullable(System.getenv(OPTIONS)).orElse(""));
     }
 
     /// Returns the JVM command for harness programs. The property `trijet.harness.arguments` names the launcher's
@@ -53,14 +62,13 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
     /// Returns a JVM command that uses the argument file named by the given system property. If the property is
     /// unset, the command uses this JVM's class path and the default options in `usual`.
     private static NodeCommand of(String property, List<String> usual) {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java");
         var file = System.getProperty(property);
-        if (file != null) return new NodeCommand(java, List.of("@" + file));
+        if (file != null) return new NodeCommand(OWN_JAVA, List.of("@" + file));
         var arguments = new ArrayList<>(List.of("-ea"));
         arguments.addAll(usual);
         arguments.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
         arguments.addAll(List.of("-cp", System.getProperty("java.class.path")));
-        return new NodeCommand(java, arguments);
+        return new NodeCommand(OWN_JAVA, arguments);
     }
 
     /// Returns this command with additional space-separated options, which override the earlier ones.

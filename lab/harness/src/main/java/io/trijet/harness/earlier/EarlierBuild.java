@@ -2,6 +2,7 @@
 package io.trijet.harness.earlier;
 
 import io.trijet.harness.cluster.ClusterDirectory;
+import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.machine.UserCache;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -15,6 +16,17 @@ import java.util.List;
 
 /// The sources of a commit in a separate directory, where its launcher builds them. Cached for later runs.
 public record EarlierBuild(Path directory, String commit) {
+    private static final String CHECKOUT = "trijet.checkout";
+
+    /// Returns the checkout whose launcher started this process. `option` names what needs it, for the error.
+    public static Path checkout(String option) throws Failure {
+        var place = System.getProperty(CHECKOUT);
+        if (place == null)
+            throw new Failure(
+                    ExitCode.USAGE, option + " needs the project's sources", "run ./trijet from a git checkout");
+        return Path.of(place);
+    }
+
     /// Returns the sources of a commit in the checkout's repository, extracting them to the user's cache if needed.
     /// `name` is any git revision.
     public static EarlierBuild of(Path checkout, String name) throws Failure, InterruptedException {
@@ -26,6 +38,38 @@ public record EarlierBuild(Path directory, String commit) {
         var directory = cache.resolve(commit);
         if (!Files.exists(directory)) extract(checkout, commit, cache, directory);
         return new EarlierBuild(directory, commit);
+    }
+
+    /// Builds the commit and trains its AOT caches, unless an earlier run did. Returns the command that starts its
+    /// nodes with its own JVM options.
+    public NodeCommand trainedNodes() throws Failure, InterruptedException {
+        build();
+        var home = directory.resolve(build("--where"));
+        if (!Files.exists(home.resolve("server.aot")))
+            throw new Failure(
+                    ExitCode.CONFIGURATION,
+                    "found no trained build of " + commit,
+                    "choose a commit that has './trijet build --where', or delete " + directory + " and retry");
+        return NodeCommand.ofBuild(home.resolve("server.args"));
+    }
+
+    /// Runs the commit's `trijet build`, and returns its standard output.
+    private String build(String... options) throws Failure, InterruptedException {
+        var launcher = new ProcessBuilder(directory.resolve("trijet").toString(), "build")
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        launcher.command().addAll(List.of(options));
+        // An AOT cache works only with the JDK that created it.
+        launcher.environment().put("TRIJET_JDK", System.getProperty("java.home"));
+        try {
+            var process = launcher.start();
+            process.getOutputStream().close();
+            var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            if (process.waitFor() != 0) throw new IOException("its launcher exited with code " + process.exitValue());
+            return output;
+        } catch (IOException e) {
+            throw new Failure(
+                    ExitCode.CONFIGURATION, commit + " cannot be built: " + e.getMessage(), "choose a later commit", e);
+        }
     }
 
     private static String commit(Path checkout, String name) throws Failure, InterruptedException {

@@ -4,7 +4,6 @@ package io.trijet.harness.earlier;
 import io.trijet.tools.cli.Output;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +12,6 @@ import picocli.CommandLine.Option;
 /// Option `--against COMMIT` of a benchmark: runs the same command with that commit's build, alternating with the
 /// current one.
 public final class EarlierBuildOption {
-    private static final String CHECKOUT = "trijet.checkout";
     private static final String AGAINST = "--against";
     private static final String ROUNDS = "--rounds";
     private static final List<String> OWN = List.of(AGAINST, ROUNDS, "-o", "--output");
@@ -47,7 +45,7 @@ public final class EarlierBuildOption {
                         ExitCode.USAGE,
                         AGAINST + " starts a cluster of each build, and cannot measure any other cluster",
                         "leave " + option + " away");
-        var present = checkout();
+        var present = EarlierBuild.checkout(AGAINST);
         var earlier = EarlierBuild.of(present, commit.orElseThrow());
         var comparison = new BuildRounds(present, earlier, load, output::report).run(rounds);
         output.print(comparison, comparison::toText);
@@ -63,13 +61,5 @@ public final class EarlierBuildOption {
             else if (OWN.stream().noneMatch(option -> word.startsWith(option + "="))) load.add(word);
         }
         return List.copyOf(load);
-    }
-
-    private static Path checkout() throws Failure {
-        var place = System.getProperty(CHECKOUT);
-        if (place == null)
-            throw new Failure(
-                    ExitCode.USAGE, AGAINST + " needs the project's sources", "run ./trijet from a git checkout");
-        return Path.of(place);
     }
 }

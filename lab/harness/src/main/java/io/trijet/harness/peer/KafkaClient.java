@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -14,8 +15,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 
 /// The official Kafka producer, loaded from the downloaded jars. Kafka is not on the class path, so the few methods
 /// that a load needs are called by reflection. Any thread may send.
@@ -26,13 +29,24 @@ public final class KafkaClient implements AutoCloseable {
     private static final String SERIALIZER = "org.apache.kafka.common.serialization.ByteArraySerializer";
 
     private final URLClassLoader loader;
+    private final String addresses;
     private final AutoCloseable producer;
     private final Constructor<?> newRecord;
     private final Method send;
+    private final Method sendWithCallback;
+    private final Class<?>[] callbackType;
     private final Method partitionsFor;
+    private final Method partition;
+    private final Method offset;
+
+    /// Receives the partition and offset of a message.
+    public interface OffsetListener {
+        void at(int partition, long offset);
+    }
 
     private KafkaClient(URLClassLoader loader, String addresses) throws ReflectiveOperationException {
         this.loader = loader;
+        this.addresses = addresses;
         var producerType = loader.loadClass(CLIENTS + "KafkaProducer");
         var recordType = loader.loadClass(CLIENTS + "ProducerRecord");
         var serializer = loader.loadClass(SERIALIZER);
@@ -40,6 +54,11 @@ public final class KafkaClient implements AutoCloseable {
                 Map.of("bootstrap.servers", addresses, "key.serializer", serializer, "value.serializer", serializer);
         newRecord = recordType.getConstructor(String.class, Object.class);
         send = producerType.getMethod("send", recordType);
+        callbackType = new Class<?>[] {loader.loadClass(CLIENTS + "Callback")};
+        sendWithCallback = producerType.getMethod("send", recordType, callbackType[0]);
+        var metadataType = loader.loadClass(CLIENTS + "RecordMetadata");
+        partition = metadataType.getMethod("partition");
+        offset = metadataType.getMethod("offset");
         partitionsFor = producerType.getMethod("partitionsFor", String.class);
         producer = (AutoCloseable) producerType.getConstructor(Map.class).newInstance(settings);
     }
@@ -71,7 +90,7 @@ public final class KafkaClient implements AutoCloseable {
         return urls.toArray(URL[]::new);
     }
 
-    private static Throwable reason(Throwable thrown) {
+    static Throwable reason(Throwable thrown) {
         return thrown instanceof InvocationTargetException wrapped && wrapped.getCause() != null
                 ? wrapped.getCause()
                 : thrown;
@@ -97,6 +116,34 @@ public final class KafkaClient implements AutoCloseable {
         } catch (ReflectiveOperationException e) {
             return CompletableFuture.failedFuture(reason(e));
         }
+    }
+
+    /// Sends a message without waiting. `done` receives the error, or nothing if the message was acknowledged.
+    public void send(String topic, byte[] body, Consumer<Optional<Throwable>> done) {
+        // Kafka calls only `onCompletion(metadata, exception)`.
+        var callback = Proxy.newProxyInstance(loader, callbackType, (_, _, arguments) -> {
+            done.accept(Optional.ofNullable((Throwable) arguments[1]));
+            return null;
+        });
+        try {
+            sendWithCallback.invoke(producer, newRecord.newInstance(topic, body), callback);
+        } catch (ReflectiveOperationException e) {
+            done.accept(Optional.of(reason(e)));
+        }
+    }
+
+    /// Reports where a message was stored. `metadata` is the result of its send's future.
+    public void locate(Object metadata, OffsetListener listener) {
+        try {
+            listener.at((int) partition.invoke(metadata), (long) offset.invoke(metadata));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /// Starts a consumer of the topic, which the brokers create if necessary. Close it before this client.
+    public KafkaReader read(String topic, OffsetListener listener) throws Failure {
+        return new KafkaReader(loader, addresses, topic, partitions(topic), listener).start();
     }
 
     @Override

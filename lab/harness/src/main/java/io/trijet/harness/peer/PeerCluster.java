@@ -141,7 +141,7 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
 
     /// Flushes the page cache to disk. The kernel would otherwise write this cluster's data later, while another
     /// cluster waits for its fsyncs.
-    static void flushPageCache() throws ClusterException, InterruptedException {
+    public static void flushPageCache() throws ClusterException, InterruptedException {
         try {
             ShortProcess.require("sync");
         } catch (IOException e) {

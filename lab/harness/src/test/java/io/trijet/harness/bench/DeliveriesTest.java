@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.environment.Address;
 import io.trijet.tools.wire.AckStatus;
 import io.trijet.tools.wire.ClusterAdmin;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,23 @@ final class DeliveriesTest {
             assertThat(deliveries.takeMicros().getTotalCount())
                     .as("since the last call")
                     .isEqualTo(tally.count(AckStatus.ACKNOWLEDGED) - 900);
+        }
+    }
+
+    @Test
+    void redeliveries_neither_hide_a_missing_message_nor_invent_one() throws Exception {
+        try (var deliveries = new DeliveryTimes()) {
+            deliveries.delivered("broker-a", 0, 7);
+            deliveries.delivered("broker-a", 0, 7);
+            deliveries.acknowledged("broker-a", 0, 7, 3);
+            deliveries.delivered("broker-a", 0, 8);
+            deliveries.delivered("broker-a", 0, 8);
+            deliveries.delivered("broker-b", 0, 9);
+
+            deliveries.awaitAll(Duration.ZERO);
+            deliveries.awaitAll(Duration.ofDays(1));
+
+            assertThat(deliveries.lostCount()).isEqualTo(1);
         }
     }
 

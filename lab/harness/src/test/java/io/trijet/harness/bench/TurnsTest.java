@@ -4,7 +4,8 @@ package io.trijet.harness.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trijet.harness.bench.TurnsReport.Turn;
+import io.trijet.harness.bench.TurnsTable.Series;
+import io.trijet.harness.bench.TurnsTable.Turn;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.cluster.ClusterShape;
@@ -18,8 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class TurnsTest {
-    private static final List<String> NAMES = List.of("a", "b");
-
     @Test
     void each_product_has_its_own_defaults() {
         assertThat(BenchSubject.parse("trijet").shape())
@@ -86,7 +85,7 @@ final class TurnsTest {
         var first = List.of(turn(100, 10), turn(100, 40), turn(100, 30));
         var second = List.of(turn(100, 5), turn(100, 10), turn(100, 30));
 
-        var report = TurnsReport.of("bench turns", NAMES, List.of(first, second));
+        var report = table(first, second);
 
         assertThat(report.clusters().getFirst().figures()).containsEntry("brokerCpu", new MedianRange(30, 10, 40));
         assertThat(report.clusters().getLast().ratios()).containsEntry("brokerCpu", new MedianRange(2, 1, 4));
@@ -95,7 +94,7 @@ final class TurnsTest {
 
     @Test
     void a_turn_that_acknowledged_nothing_has_no_figures_instead_of_zeros() {
-        var report = TurnsReport.of("bench turns", NAMES, List.of(List.of(turn(100, 10)), List.of(turn(0, 0))));
+        var report = table(List.of(turn(100, 10)), List.of(turn(0, 0)));
 
         assertThat(report.clusters().getFirst().figures()).containsKeys("brokerCpu", "p99Millis");
         assertThat(report.clusters().getLast().figures()).doesNotContainKeys("brokerCpu", "p99Millis");
@@ -106,7 +105,7 @@ final class TurnsTest {
         var first = List.of(turn(100, 10, Map.of("fsyncs", 7.0)), turn(100, 10));
         var second = List.of(turn(100, 5), turn(100, 0));
 
-        var report = TurnsReport.of("bench turns", NAMES, List.of(first, second));
+        var report = table(first, second);
 
         assertThat(report.clusters().getFirst().figures()).doesNotContainKey("fsyncs");
         assertThat(report.clusters().getLast().ratios())
@@ -116,7 +115,7 @@ final class TurnsTest {
 
     @Test
     void a_turn_with_unacknowledged_messages_is_an_error_and_gives_no_ratios() {
-        var report = TurnsReport.of("bench turns", NAMES, List.of(List.of(turn(100, 10)), List.of(turn(99, 10))));
+        var report = table(List.of(turn(100, 10)), List.of(turn(99, 10)));
 
         assertThat(report.errors()).containsExactly("b acknowledged only 99 of 100 messages in a turn: busy");
         assertThat(report.clusters().getLast().ratios()).isEmpty();
@@ -126,6 +125,46 @@ final class TurnsTest {
     @Test
     void the_median_of_an_even_number_of_rounds_lies_between_the_middle_ones() {
         assertThat(MedianRange.of(List.of(4.0, 1.0, 9.0, 2.0))).isEqualTo(new MedianRange(3, 1, 9));
+    }
+
+    @Test
+    void a_commit_is_no_configuration_key() {
+        var subject = BenchSubject.parse("trijet:commit=HEAD~1,loops=2");
+
+        assertThat(subject.commit()).contains("HEAD~1");
+        assertThat(subject.settings()).containsOnlyKeys("loops");
+    }
+
+    @Test
+    void a_message_that_never_arrived_is_an_error_that_leaves_the_other_ratios() {
+        var good = turn(100, 10);
+        var lossy = new Series("b", List.of(new Turn(good.report(), good.usage(), 2)));
+        var consumed = TurnsTable.of(
+                TurnLoad.CONSUMERS, List.of(new Series("a", List.of(good)), lossy, new Series("c", List.of(good))));
+        var first = table(List.of(good), List.of(good));
+
+        var report = TurnsReport.of(
+                "bench turns", List.of(first, consumed), good.report().machine());
+
+        assertThat(report.errors()).containsExactly("b did not deliver 2 acknowledged messages");
+        assertThat(consumed.clusters())
+                .extracting(column -> column.ratios().isEmpty())
+                .containsExactly(true, true, false);
+        assertThat(report.clusters()).isEqualTo(first.clusters());
+        assertThat(report.toText()).containsSubsequence("LOAD threads", "LOAD consumers", "did not deliver");
+    }
+
+    @Test
+    void heap_is_shown_per_message_and_compilation_as_a_share() {
+        var turns = List.of(turn(100, 40, Map.of("allocatedBytes", 2e6, "compilerMicros", 10_000.0)));
+
+        assertThat(table(turns, turns).clusters().getFirst().figures())
+                .containsEntry("heapBytesPerMessage", new MedianRange(2_000, 2_000, 2_000))
+                .containsEntry("compilerPercent", new MedianRange(25, 25, 25));
+    }
+
+    private static TurnsTable table(List<Turn> first, List<Turn> second) {
+        return TurnsTable.of(TurnLoad.THREADS, List.of(new Series("a", first), new Series("b", second)));
     }
 
     private static Turn turn(long acknowledged, double cpu) {
@@ -154,6 +193,6 @@ final class TurnsTest {
                 new BenchReport.Cpu(List.of(), cpu, new BenchReport.ProcessCpu("client", 1, 1, 1, 1)),
                 work,
                 new BenchReport.Machine(2, "25", "Linux 6", 0.1));
-        return new Turn(report, 3);
+        return new Turn(report, new TurnMeter.Usage(3, 1, Optional.empty()), 0);
     }
 }

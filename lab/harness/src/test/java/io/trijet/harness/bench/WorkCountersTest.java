@@ -26,10 +26,12 @@ final class WorkCountersTest {
                 trijet_storage_fsync_seconds_sum{node="n0"} 0.5
                 jvm_memory_pool_allocated_bytes_total{pool="Eden Space"} 1.5E9
                 jvm_memory_pool_allocated_bytes_total{pool="Tenured Gen"} 7.0
+                jvm_memory_pool_used_bytes{pool="Eden Space"} 300.0
+                jvm_memory_pool_used_bytes{pool="Tenured Gen"} 9.0
                 trijet_storage_fsync_seconds_count{node="n1"} 2
                 """);
 
-        assertThat(totals).isEqualTo(Map.of(WorkCount.FSYNCS, 42L, WorkCount.ALLOCATED_BYTES, 1_500_000_000L));
+        assertThat(totals).isEqualTo(Map.of(WorkCount.FSYNCS, 42L, WorkCount.ALLOCATED_BYTES, 1_500_000_300L));
     }
 
     @Test
@@ -40,7 +42,7 @@ final class WorkCountersTest {
 
         assertThat(after.perThousand(before, 2_000)).isEqualTo(Map.of("fsyncs", 125.0));
         assertThat(after.perThousand(before, 0)).isEmpty();
-        var idle = new WorkCounters(Map.of(WorkCount.FSYNCS, 3L, WorkCount.ALLOCATED_BYTES, 8L));
+        var idle = new WorkCounters(Map.of(WorkCount.FSYNCS, 3L));
         assertThat(idle.perThousand(idle, 10)).isEqualTo(Map.of("fsyncs", 0.0));
         assertThat(KernelCounters.readWriteCalls(List.of(-1L))).isEmpty();
         assertThat(KernelCounters.contextSwitches(List.of())).isEmpty();

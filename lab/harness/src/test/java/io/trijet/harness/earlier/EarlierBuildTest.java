@@ -93,6 +93,20 @@ final class EarlierBuildTest {
     }
 
     @Test
+    void the_nodes_of_a_commit_run_only_once_it_is_trained() throws Exception {
+        var earlier = earlier("HEAD");
+        var launcher = earlier.directory().resolve("trijet");
+        var script = "#!/bin/sh\ncd '" + home + "'; if [ \"$*\" = build ]; then %s; else pwd; fi\n";
+
+        Files.writeString(launcher, script.formatted("exit 70"));
+        assertThatThrownBy(earlier::trainedNodes).hasMessageContaining("exited with code 70");
+        Files.writeString(launcher, script.formatted("true"));
+        assertThatThrownBy(earlier::trainedNodes).hasMessageContaining("no trained build");
+        Files.writeString(launcher, script.formatted("touch server.aot"));
+        assertThat(earlier.trainedNodes().jvmArguments()).startsWith("@" + home.resolve("server.args"));
+    }
+
+    @Test
     void an_unknown_commit_is_rejected() {
         assertThatThrownBy(() -> earlier("nowhere"))
                 .isInstanceOf(Failure.class)

@@ -32,12 +32,26 @@ final class TurnsBenchTest {
     private final StringWriter err = new StringWriter();
 
     @Test
-    void every_cluster_is_measured_and_removed() throws Exception {
-        assertThat(run("trijet", "trijet:mode=single,flush=async", "floor:broker-names=2"))
+    void every_cluster_is_measured_under_every_load_and_removed() throws Exception {
+        var loads = "--loads=threads,async,batches,one-thread,consumers";
+        assertThat(run(
+                        "trijet",
+                        "trijet:mode=single,flush=async",
+                        "floor:broker-names=2",
+                        loads,
+                        "--warmup-seconds=0.1"))
                 .as("%s%s", out, err)
                 .isEqualTo(ExitCode.DONE);
 
-        var clusters = JsonMapper.builder().build().readTree(out.toString()).path("clusters");
+        var report = JsonMapper.builder().build().readTree(out.toString());
+        var clusters = report.path("clusters");
+        assertThat(report.path("loads").values())
+                .extracting(load -> load.path("clusters").size())
+                .containsExactly(3, 2, 3, 3, 2);
+        assertThat(report.at("/loads/4/clusters/0/figures").propertyNames())
+                .contains("deliveryP99Millis", "clientCompilerPercent");
+        assertThat(clusters.at("/0/figures/heapBytesPerMessage/min").asDouble(0))
+                .isPositive();
         assertThat(clusters.at("/0/figures/memberMessages/min").asDouble(0)).isPositive();
         assertThat(clusters.at("/2/figures/othersPercent/max").asDouble(0)).isPositive();
         assertThat(clusters.at("/1/target").asString("")).contains("single", "flush async");
@@ -57,7 +71,9 @@ final class TurnsBenchTest {
     @ParameterizedTest
     @MethodSource("commandsOfThePage")
     void the_published_commands_run_with_fewer_messages(String arguments) throws Exception {
-        var words = arguments.replaceAll(" --(turns|messages|warmup) \\d+", "").split(" ", -1);
+        var words = arguments
+                .replaceAll(" --(turns|messages|seconds|warmup|warmup-seconds) [\\d.]+", "")
+                .split(" ", -1);
 
         assertThat(run(words)).as("%s%s", out, err).isEqualTo(ExitCode.DONE);
         assertThat(directory).isEmptyDirectory();
@@ -73,9 +89,11 @@ final class TurnsBenchTest {
 
     private int run(String... subjects) throws Exception {
         Programs.useBuild();
-        var words = new ArrayList<>(List.of("--turns=2", "--messages=2048", "--warmup=0", "-o", "json"));
+        var words = new ArrayList<>(List.of("--turns=2", "-o", "json"));
         words.add("--data=" + directory);
         words.addAll(List.of(subjects));
+        words.add(words.stream().anyMatch(word -> word.startsWith("--loads")) ? "--seconds=0.3" : "--messages=2048");
+        if (words.stream().noneMatch(word -> word.startsWith("--warmup"))) words.add("--warmup=0");
         return CommandLineProgram.parserOf(new TurnsCommand())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))

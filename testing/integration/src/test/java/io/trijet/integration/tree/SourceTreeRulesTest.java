@@ -63,8 +63,9 @@ final class SourceTreeRulesTest {
     private static final Pattern PROCESS = Pattern.compile("ProcessBuilder|\\.exec\\(");
 
     /// For measurements beside other products: the `main` of one in a process that we started, and Kafka's
-    /// producer.
-    private static final Set<String> CALLS_OTHER_PRODUCTS = Set.of("ChildMain.java", "KafkaClient.java");
+    /// producer and consumer.
+    private static final Set<String> CALLS_OTHER_PRODUCTS =
+            Set.of("ChildMain.java", "KafkaClient.java", "KafkaReader.java");
 
     private static final Set<String> STARTS_PROCESSES = Set.of(
             "ParentProcess.java",
