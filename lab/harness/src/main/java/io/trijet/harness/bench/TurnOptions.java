@@ -41,9 +41,9 @@ final class TurnOptions {
     @Option(
             names = "--seconds",
             paramLabel = "S",
-            description =
-                    "instead of --messages: measured seconds per turn, after a quarter as many unmeasured ones (default with --loads: "
-                            + SECONDS + ")")
+            description = "instead of --messages: measured seconds per turn, after a quarter as many unmeasured ones"
+                    + " (default with --loads: "
+                    + SECONDS + ")")
     private Optional<Double> seconds = Optional.empty();
 
     @Option(
@@ -63,8 +63,8 @@ final class TurnOptions {
     @Option(
             names = {"--threads", "--window"},
             paramLabel = "N",
-            description =
-                    "sends in flight, each from its own thread except with --lean or the load async (default: see --loads)")
+            description = "sends in flight, each from its own thread except with --lean or the load async"
+                    + " (default: see --loads)")
     private Optional<Integer> inFlight = Optional.empty();
 
     @Option(names = "--lean", description = "use the low-overhead built-in client for trijet and rocketmq")

@@ -26,7 +26,8 @@ import picocli.CommandLine.Spec;
             "Exit code 0 if every measured send was acknowledged and the consumers missed nothing, otherwise 1."
         },
         footer = {
-            "Timed loads take about CLUSTERS x LOADS x (WARMUP-SECONDS + 1.25 x TURNS x SECONDS) seconds. All messages stay on disk until the end.",
+            "Timed loads take about CLUSTERS x LOADS x (WARMUP-SECONDS + 1.25 x TURNS x SECONDS) seconds."
+                    + " All messages stay on disk until the end.",
             "Example: trijet bench turns trijet trijet:broker-names=1 rocketmq floor",
             "Example: trijet bench turns trijet trijet:commit=HEAD~1 --loads async,batches"
         })
@@ -48,14 +49,16 @@ public final class TurnsCommand implements Callable<Integer> {
             arity = "2..*",
             description = {
                 "trijet: as 'trijet up' starts it; takes mode, nodes, broker-names and any configuration key"
-                        + " (KEY@n1 for one node); commit=REV runs the nodes of that commit, which is built and trained once in ~/.cache/trijet",
+                        + " (KEY@n1 for one node); commit=REV runs the nodes of that commit, which is built and"
+                        + " trained once in ~/.cache/trijet",
                 "rocketmq: one broker that does not wait for fsync; takes flush (sync or async) and mode (async, sync,"
                         + " dledger, or controller: three brokers that all acknowledge); suspended between its turns",
                 "kafka: three nodes, with Kafka's own producer; takes flush (sync: fsync before each"
                         + " acknowledgement; default: async)",
                 "floor: a program that only receives, writes and fsyncs three times; takes broker-names (default: 1),"
                         + " client (official, or the default plain: bodies without a protocol) and round-ms, the least"
-                        + " time between two fsyncs of a log (default: 0); left out of the load consumers, and with the plain client of async"
+                        + " time between two fsyncs of a log (default: 0); it skips the load consumers,"
+                        + " and also async if its client is plain"
             })
     private List<String> words = List.of();
 
