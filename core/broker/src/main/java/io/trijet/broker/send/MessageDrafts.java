@@ -80,8 +80,9 @@ final class MessageDrafts {
     private List<MessageDraft> batch(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId) {
         var parts = BatchBody.split(send.body(), limits.batchMessages());
         var drafts = new ArrayList<MessageDraft>(parts.size());
+        long nowMillis = clock.wallMillis();
         for (var part : parts) {
-            var illegal = SendRules.illegalPart(part.properties(), accept, limits, clock.wallMillis());
+            var illegal = SendRules.illegalPart(part.properties(), accept, limits, nowMillis);
             if (illegal != null) throw new IllegalMessageException(illegal);
             var stamped = new BatchBody.Part(part.flag(), part.body(), brokerProperties.on(part.properties()));
             drafts.add(draft(send, bornHost, accept.topic().name(), queueId, stamped));

@@ -125,9 +125,11 @@ public final class RequestRouter {
 
     private void admit(Frame frame, Connection connection, int address) {
         if (moves.sendsAway(frame, connection, address)) return;
-        access.admit(frame, connection)
-                .ifPresent(request -> ReservedKeyValues.rejection(request.content())
-                        .ifPresentOrElse(request::answer, () -> route(request, address)));
+        var request = access.admit(frame, connection).orElse(null);
+        if (request == null) return;
+        var rejection = ReservedKeyValues.rejection(request.content());
+        if (rejection.isPresent()) request.answer(rejection.get());
+        else route(request, address);
     }
 
     private void route(ArrivedRequest request, int address) {

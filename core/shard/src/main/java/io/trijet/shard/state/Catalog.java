@@ -35,7 +35,12 @@ public record Catalog(
     }
 
     public @Nullable TopicConfig topic(String name) {
-        return broker.isEmpty() ? topicTable.anywhere(name) : topicTable.on(broker, name);
+        return topicOn(broker, name);
+    }
+
+    /// Returns the same as `of(brokerName).topic(name)`, without creating that view.
+    public @Nullable TopicConfig topicOn(String brokerName, String name) {
+        return brokerName.isEmpty() ? topicTable.anywhere(name) : topicTable.on(brokerName, name);
     }
 
     /// Returns the topics in this view, sorted by name.

@@ -39,6 +39,21 @@ public final class TrafficStatistics {
         public Producer {
             if (sender.length() > MAX_CHARS) sender = sender.substring(0, MAX_CHARS);
         }
+
+        /// Compares all components. This and `hashCode` are explicit for the same reason as those of
+        /// `QueueKey`.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Producer key
+                    && topic.equals(key.topic)
+                    && sender.equals(key.sender)
+                    && host.equals(key.host);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (31 * topic.hashCode() + sender.hashCode()) + host.hashCode();
+        }
     }
 
     /// The key for the messages that a consumer group received from a queue.

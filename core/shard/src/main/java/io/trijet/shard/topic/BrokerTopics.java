@@ -40,7 +40,7 @@ public final class BrokerTopics {
 
     /// Returns the topics of the shard named `broker`.
     public static BrokerTopics of(NodeConfig config, String broker, Supplier<? extends Catalog> catalog) {
-        return new BrokerTopics(config, broker, () -> catalog.get().of(broker));
+        return new BrokerTopics(config, broker, catalog);
     }
 
     private SortedMap<String, TopicConfig> system(AutoCreation offered) {
@@ -67,7 +67,7 @@ public final class BrokerTopics {
 
     /// Returns the topic as exposed to routes and tools, or null if the shard does not have it.
     public @Nullable TopicConfig own(String name) {
-        var created = known().topic(name);
+        var created = known().topicOn(broker, name);
         return created == null ? system().get(name) : created;
     }
 
@@ -89,7 +89,7 @@ public final class BrokerTopics {
     /// Returns all topics of the shard, sorted by name.
     public Collection<TopicConfig> all() {
         var all = new TreeMap<>(system());
-        for (var topic : known().topics()) all.put(topic.name(), topic);
+        for (var topic : known().of(broker).topics()) all.put(topic.name(), topic);
         return all.values();
     }
 

@@ -151,7 +151,9 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         } else if (fitsWindow() && in.readableBytes() - LENGTH_BYTES >= length && isItsTurn()) {
             isInWindow = false;
             receivedAny = true;
-            dispatch(in.readSlice(LENGTH_BYTES + length));
+            var frame = firstOf(in, LENGTH_BYTES + length);
+            in.skipBytes(LENGTH_BYTES + length);
+            dispatch(frame);
         }
     }
 
@@ -225,9 +227,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         return queued;
     }
 
-    private void dispatch(ByteBuf frame) {
+    private void dispatch(MemorySegment bytes) {
         meter.add(ServerMetric.CLIENT_FRAMES, 1);
-        var bytes = MemorySegment.ofBuffer(frame.nioBuffer());
         try {
             handler.received(bytes, connection);
         } catch (MalformedFrameException e) {
@@ -254,8 +255,9 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         }
     }
 
+    /// Returns a view of the next unread bytes. It keeps its bounds when Netty moves those of its internal buffer.
     private static MemorySegment firstOf(ByteBuf in, int bytes) {
-        return MemorySegment.ofBuffer(in.nioBuffer(in.readerIndex(), bytes));
+        return MemorySegment.ofBuffer(in.internalNioBuffer(in.readerIndex(), bytes));
     }
 
     private void skipRejected(ByteBuf in) {

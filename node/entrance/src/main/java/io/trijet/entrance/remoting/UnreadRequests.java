@@ -18,7 +18,7 @@ final class UnreadRequests implements FairScheduler.Client {
     private final BufferGauge retained;
     private final NettyConnection connection;
     private final ClientChannels clients;
-    private final Consumer<ByteBuf> handler;
+    private final Consumer<MemorySegment> handler;
     private final Executor loop;
 
     /// Takes over the remaining input of a closed connection, which must start at a frame boundary.
@@ -26,7 +26,7 @@ final class UnreadRequests implements FairScheduler.Client {
             ByteBuf unread,
             NettyConnection connection,
             ClientChannels clients,
-            Consumer<ByteBuf> handler,
+            Consumer<MemorySegment> handler,
             Executor loop) {
         bytes = unread.readRetainedSlice(unread.readableBytes());
         this.connection = connection;
@@ -46,10 +46,9 @@ final class UnreadRequests implements FairScheduler.Client {
                 return;
             }
             if (!clients.turns().mayContinue(this)) return;
-            var frame = bytes.readSlice(Integer.BYTES + bytes.getInt(bytes.readerIndex()));
-            if (FrameHead.read(MemorySegment.ofBuffer(frame.nioBuffer()))
-                    .filter(Frame::isOneWay)
-                    .isPresent()) handler.accept(frame);
+            int size = Integer.BYTES + bytes.getInt(bytes.readerIndex());
+            var frame = MemorySegment.ofBuffer(bytes.readSlice(size).nioBuffer());
+            if (FrameHead.read(frame).filter(Frame::isOneWay).isPresent()) handler.accept(frame);
         }
         clients.unfinished(-bytes.capacity());
         retained.set(0);
