@@ -1,17 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol;
 
+import io.trijet.protocol.message.MessageId;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// A growable byte array for writing headers. Not thread-safe.
 final class ByteSink {
+    /// The size of the largest array that is retained for reuse.
+    private static final int MAX_RETAINED_BYTES = 64 << 10;
+    /// The length up to which text is copied character by character, which needs no temporary array.
+    private static final int SHORT_TEXT_CHARS = 64;
+    private static final byte[] EMPTY = {};
+
     private byte[] bytes;
     private int size;
+    /// A view of all of `bytes`; null until it is needed.
+    private @Nullable MemorySegment view;
 
     ByteSink(int capacity) {
-        bytes = new byte[capacity];
+        bytes = capacity == 0 ? EMPTY : new byte[capacity];
     }
 
     byte[] bytes() {
@@ -34,10 +45,20 @@ final class ByteSink {
     }
 
     void put(MemorySegment source) {
-        int length = Math.toIntExact(source.byteSize());
+        put(source, 0, Math.toIntExact(source.byteSize()));
+    }
+
+    void put(MemorySegment source, long from, int length) {
         reserve(length);
-        MemorySegment.copy(source, 0, MemorySegment.ofArray(bytes), size, length);
+        MemorySegment.copy(source, ValueLayout.JAVA_BYTE, from, bytes, size, length);
         size += length;
+    }
+
+    /// Writes the text of a message id without creating a string.
+    void put(MessageId id) {
+        reserve(id.textBytes());
+        id.writeText(bytes, size);
+        size += id.textBytes();
     }
 
     void put(Fields fields) {
@@ -86,8 +107,20 @@ final class ByteSink {
     }
 
     void putUtf8(String text) {
+        if (text.length() <= SHORT_TEXT_CHARS && putIfAscii(text)) return;
         var utf8 = text.getBytes(StandardCharsets.UTF_8);
         put(utf8, 0, utf8.length);
+    }
+
+    private boolean putIfAscii(String text) {
+        reserve(text.length());
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c >= 0x80) return false;
+            bytes[size + i] = (byte) c;
+        }
+        size += text.length();
+        return true;
     }
 
     /// Writes one code point as UTF-8.
@@ -113,8 +146,10 @@ final class ByteSink {
         put((byte) (0x80 | (bits & 0x3F)));
     }
 
+    /// Empties the sink, and releases a large array. Views keep their content until the next write.
     void clear() {
         size = 0;
+        if (bytes.length > MAX_RETAINED_BYTES) use(EMPTY);
     }
 
     /// Removes what was written after `newSize`.
@@ -124,11 +159,24 @@ final class ByteSink {
     }
 
     MemorySegment toSegment() {
-        return MemorySegment.ofArray(bytes).asSlice(0, size);
+        if (view == null) view = MemorySegment.ofArray(bytes);
+        return view.asSlice(0, size);
     }
 
-    private void reserve(int more) {
-        if (bytes.length - size >= more) return;
-        bytes = Arrays.copyOf(bytes, Math.max(size + more, 2 * bytes.length));
+    byte[] toArray() {
+        return Arrays.copyOf(bytes, size);
+    }
+
+    void reserve(int more) {
+        if (bytes.length - size < more) grow(more);
+    }
+
+    private void grow(int more) {
+        use(Arrays.copyOf(bytes, Math.max(size + more, 2 * bytes.length)));
+    }
+
+    private void use(byte[] array) {
+        bytes = array;
+        view = null;
     }
 }

@@ -111,7 +111,7 @@ final class FieldCursor {
 
     /// Parses the value like `Boolean.parseBoolean`.
     boolean booleanValue() {
-        return valueLength == 4 && Boolean.parseBoolean(value());
+        return valueIs("true") || (valueLength == 4 && Boolean.parseBoolean(value()));
     }
 
     int intValue() throws InvalidRequestException {

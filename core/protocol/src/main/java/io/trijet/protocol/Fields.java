@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol;
 
+import io.trijet.protocol.message.MessageId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -35,13 +36,13 @@ public final class Fields {
     }
 
     public static Builder builder() {
-        return new Builder();
+        return new Builder(new ByteSink(Builder.INITIAL_BYTES));
     }
 
     /// Creates fields from alternating names and values.
     public static Fields of(String... namesAndValues) {
         if (namesAndValues.length % 2 != 0) throw new IllegalArgumentException("a name without a value");
-        var builder = new Builder();
+        var builder = builder();
         for (int i = 0; i < namesAndValues.length; i += 2) builder.add(namesAndValues[i], namesAndValues[i + 1]);
         return builder.build();
     }
@@ -165,24 +166,32 @@ public final class Fields {
         /// The initial capacity, which is enough for the response to a send.
         private static final int INITIAL_BYTES = 224;
 
-        private final ByteSink block = new ByteSink(INITIAL_BYTES);
+        private final ByteSink block;
+
+        Builder(ByteSink block) {
+            this.block = block;
+        }
 
         public Builder add(String name, String value) {
-            addName(name);
-            int lengthAt = block.size();
-            block.putInt(0);
+            int valueAt = beginField(name);
             block.putUtf8(value);
-            block.setInt(lengthAt, block.size() - lengthAt - 4);
-            return this;
+            return endField(valueAt);
         }
 
         public Builder add(String name, long value) {
-            addName(name);
-            int lengthAt = block.size();
-            block.putInt(0);
+            int valueAt = beginField(name);
             block.putDecimal(value);
-            block.setInt(lengthAt, block.size() - lengthAt - 4);
-            return this;
+            return endField(valueAt);
+        }
+
+        /// Adds a field with message ids, separated by commas.
+        Builder add(String name, List<MessageId> ids) {
+            int valueAt = beginField(name);
+            for (int i = 0; i < ids.size(); i++) {
+                if (i > 0) block.put((byte) ',');
+                block.put(ids.get(i));
+            }
+            return endField(valueAt);
         }
 
         public Builder add(String name, boolean value) {
@@ -196,10 +205,16 @@ public final class Fields {
         }
 
         public Fields build() {
-            return ofChecked(Arrays.copyOf(block.bytes(), block.size()), 0, block.size());
+            return ofChecked(block.toArray(), 0, block.size());
         }
 
-        private void addName(String name) {
+        /// Returns the fields without copying them. They are valid until the builder's buffer is reused.
+        Fields view() {
+            return ofChecked(block.bytes(), 0, block.size());
+        }
+
+        /// Writes a name and room for its value's length, and returns the index at which the value starts.
+        private int beginField(String name) {
             int lengthAt = block.size();
             block.putShort(0);
             block.putUtf8(name);
@@ -207,6 +222,13 @@ public final class Fields {
             if (length > Short.MAX_VALUE)
                 throw new IllegalArgumentException("a field name of " + length + " bytes is too long");
             block.setShort(lengthAt, length);
+            block.putInt(0);
+            return block.size();
+        }
+
+        private Builder endField(int valueAt) {
+            block.setInt(valueAt - 4, block.size() - valueAt);
+            return this;
         }
     }
 }

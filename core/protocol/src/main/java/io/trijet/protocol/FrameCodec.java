@@ -40,28 +40,29 @@ public final class FrameCodec {
 
     /// Decodes one whole frame. Its body is a view of `bytes`; everything else is copied.
     public static Frame decode(MemorySegment bytes, Limits limits) throws MalformedFrameException {
+        return new FrameReader().read(bytes, limits);
+    }
+
+    /// Validates the two lengths in a whole frame's prefix, and returns that of its header.
+    static int headerBytes(MemorySegment bytes, Limits limits) throws MalformedFrameException {
         if (bytes.byteSize() < PREFIX_BYTES)
             throw new MalformedFrameException("a frame of " + bytes.byteSize() + " bytes is too short");
         if (frameBytes(bytes.get(INT, 0), limits) != bytes.byteSize())
             throw new MalformedFrameException("the declared frame length is " + bytes.get(INT, 0)
                     + " bytes, but the actual length is " + (bytes.byteSize() - 4));
-        int word = bytes.get(INT, 4);
-        int headerBytes = word & HEADER_LENGTH_MASK;
+        int headerBytes = bytes.get(INT, 4) & HEADER_LENGTH_MASK;
         if (headerBytes > limits.headerBytes())
             throw new MalformedFrameException("the header length is " + headerBytes + " bytes; at most "
                     + limits.headerBytes() + " are accepted");
         if (headerBytes > bytes.byteSize() - PREFIX_BYTES)
             throw new MalformedFrameException(
                     "a header of " + headerBytes + " bytes does not fit in a frame of length " + bytes.byteSize());
-        var header = new byte[headerBytes];
-        MemorySegment.copy(bytes, ValueLayout.JAVA_BYTE, PREFIX_BYTES, header, 0, headerBytes);
-        var body = bytes.asSlice(PREFIX_BYTES + headerBytes);
-        return switch (word >>> 24) {
-            case 0 -> JsonHeader.decode(header, body, limits);
-            case 1 -> BinaryHeader.decode(header, body, limits);
-            default ->
-                throw new MalformedFrameException("unknown header encoding " + (word >>> 24) + "; expected 0 or 1");
-        };
+        return headerBytes;
+    }
+
+    /// Returns the wire code of a frame's header encoding, without validating it.
+    static int encodingCode(MemorySegment bytes) {
+        return bytes.get(INT, 4) >>> 24;
     }
 
     /// Encodes the response to a request. The header is binary for Java clients from version 4.1.0 on, which read

@@ -9,10 +9,19 @@ import java.lang.foreign.MemorySegment;
 /// Owned by one lane or thread. A result is valid until the next call.
 public final class FrameWriter {
     private static final int INITIAL_BYTES = 256;
-    /// The size of the largest buffer that is retained for reuse.
-    private static final int MAX_RETAINED_BYTES = 64 << 10;
 
-    private ByteSink sink = new ByteSink(INITIAL_BYTES);
+    private final ByteSink sink = new ByteSink(INITIAL_BYTES);
+    private final ByteSink sentFields = new ByteSink(0);
+
+    /// Encodes a result as a response. For a send, the most frequent request, even the fields' buffer is reused.
+    public MemorySegment result(ReplyFormat format, Result result) {
+        if (!(result instanceof Result.Sent sent)) return response(format, ResultCodec.write(result));
+        try {
+            return response(format, ResultCodec.write(sent, new Fields.Builder(sentFields)));
+        } finally {
+            sentFields.clear();
+        }
+    }
 
     /// Encodes a response in the format that the request's sender expects.
     public MemorySegment response(ReplyFormat format, Response response) {
@@ -36,7 +45,7 @@ public final class FrameWriter {
 
     private MemorySegment finish() {
         var frame = sink.toSegment();
-        if (sink.bytes().length > MAX_RETAINED_BYTES) sink = new ByteSink(INITIAL_BYTES);
+        sink.clear();
         return frame;
     }
 

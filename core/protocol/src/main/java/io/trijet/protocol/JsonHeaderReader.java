@@ -2,8 +2,10 @@
 package io.trijet.protocol;
 
 import io.trijet.protocol.name.Language;
+import io.trijet.protocol.text.ByteSearch;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /// Parses one JSON header in a single pass.
@@ -11,6 +13,8 @@ final class JsonHeaderReader {
     private static final int MAX_DEPTH = 8;
 
     private final byte[] header;
+    private final int end;
+    private final ByteSink block;
     private final Limits limits;
     private int at;
     private int depth;
@@ -26,7 +30,14 @@ final class JsonHeaderReader {
     private Fields fields = Fields.NONE;
 
     JsonHeaderReader(byte[] header, Limits limits) {
+        this(header, header.length, new ByteSink(0), limits);
+    }
+
+    /// Creates a reader of the bytes before `end`. It collects the fields in `block`, and copies them from there.
+    JsonHeaderReader(byte[] header, int end, ByteSink block, Limits limits) {
         this.header = header;
+        this.end = end;
+        this.block = block;
         this.limits = limits;
     }
 
@@ -39,7 +50,7 @@ final class JsonHeaderReader {
             expect('}');
         }
         skipWhitespace();
-        if (at < header.length) throw syntaxError("the end of the header");
+        if (at < end) throw syntaxError("the end of the header");
         if (!hasCode) throw new MalformedFrameException("the header has no code");
         return new Frame(HeaderEncoding.JSON, code, language, version, opaque, flag, remark, fields, body);
     }
@@ -81,7 +92,7 @@ final class JsonHeaderReader {
         boolean negative = skipIfHere('-');
         int start = at;
         long value = 0;
-        while (at < header.length && header[at] >= '0' && header[at] <= '9' && at - start <= 10)
+        while (at < end && header[at] >= '0' && header[at] <= '9' && at - start <= 10)
             value = value * 10 + header[at++] - '0';
         value = negative ? -value : value;
         if (at == start || value != (int) value) throw syntaxError("a 32-bit number");
@@ -116,20 +127,21 @@ final class JsonHeaderReader {
             return Fields.NONE;
         }
         at++;
+        block.clear();
         // The binary form rarely needs more space: its length prefixes replace the quotes, colon and comma.
-        var block = new ByteSink(header.length - at + 16);
+        block.reserve(end - at + 16);
         int count = 0;
         if (skipIf('}')) return Fields.NONE;
         do {
             if (count++ == limits.headerFields())
                 throw new MalformedFrameException("more than " + limits.headerFields() + " header fields");
-            readField(block);
+            readField();
         } while (skipIf(','));
         expect('}');
-        return Fields.ofChecked(block.bytes(), 0, block.size());
+        return Fields.ofChecked(block.toArray(), 0, block.size());
     }
 
-    private void readField(ByteSink block) throws MalformedFrameException {
+    private void readField() throws MalformedFrameException {
         int start = block.size();
         block.putShort(0);
         skipWhitespace();
@@ -142,12 +154,12 @@ final class JsonHeaderReader {
         skipWhitespace();
         int valueAt = block.size();
         block.putInt(0);
-        if (readFieldValue(block)) block.setInt(valueAt, block.size() - valueAt - 4);
+        if (readFieldValue()) block.setInt(valueAt, block.size() - valueAt - 4);
         else block.truncate(start);
     }
 
     /// Appends a field's value to `block`. Returns false for JSON null, which counts as an absent field.
-    private boolean readFieldValue(ByteSink block) throws MalformedFrameException {
+    private boolean readFieldValue() throws MalformedFrameException {
         switch (peek()) {
             case '"' -> readText(block);
             case '{', '[' -> throw syntaxError("text as the value of a field");
@@ -174,11 +186,8 @@ final class JsonHeaderReader {
 
     /// Skips to the next quote or backslash. Most bytes of a header are skipped here.
     private void skipPlain() throws MalformedFrameException {
-        var bytes = header;
-        int i = at;
-        while (i < bytes.length && bytes[i] != '"' && bytes[i] != '\\') i++;
-        at = i;
-        if (i == bytes.length) throw unexpectedEnd();
+        at = ByteSearch.indexOfEither(header, at, end, (byte) '"', (byte) '\\');
+        if (at == end) throw unexpectedEnd();
     }
 
     private void readEscape(ByteSink text) throws MalformedFrameException {
@@ -199,10 +208,8 @@ final class JsonHeaderReader {
 
     private void readUnicode(ByteSink text) throws MalformedFrameException {
         char first = (char) readHex(4);
-        boolean pairFollows = Character.isHighSurrogate(first)
-                && at + 1 < header.length
-                && header[at] == '\\'
-                && header[at + 1] == 'u';
+        boolean pairFollows =
+                Character.isHighSurrogate(first) && at + 1 < end && header[at] == '\\' && header[at + 1] == 'u';
         if (!pairFollows) {
             text.putCodePoint(Character.isSurrogate(first) ? '?' : first);
             return;
@@ -215,9 +222,9 @@ final class JsonHeaderReader {
     private int readHex(int digits) throws MalformedFrameException {
         int value = 0;
         for (int i = 0; i < digits; i++, at++) {
-            int digit = Character.digit(peek(), 16);
-            if (digit < 0) throw syntaxError("a hexadecimal digit");
-            value = value << 4 | digit;
+            int digit = peek();
+            if (!HexFormat.isHexDigit(digit)) throw syntaxError("a hexadecimal digit");
+            value = value << 4 | HexFormat.fromHexDigit(digit);
         }
         return value;
     }
@@ -254,14 +261,14 @@ final class JsonHeaderReader {
 
     private void skipText() throws MalformedFrameException {
         expectHere('"');
-        for (skipPlain(); header[at] == '\\'; skipPlain()) at = Math.min(at + 2, header.length);
+        for (skipPlain(); header[at] == '\\'; skipPlain()) at = Math.min(at + 2, end);
         at++;
     }
 
     /// Skips a number, true, false or null without checking it.
     private void skipWord() throws MalformedFrameException {
         int start = at;
-        while (at < header.length && isWordByte(header[at])) at++;
+        while (at < end && isWordByte(header[at])) at++;
         if (at == start) throw syntaxError("a value");
     }
 
@@ -295,11 +302,11 @@ final class JsonHeaderReader {
     }
 
     private void skipWhitespace() {
-        while (at < header.length && header[at] <= ' ' && header[at] > 0) at++;
+        while (at < end && header[at] <= ' ' && header[at] > 0) at++;
     }
 
     private int peek() throws MalformedFrameException {
-        if (at >= header.length) throw unexpectedEnd();
+        if (at >= end) throw unexpectedEnd();
         return header[at] & 0xff;
     }
 
@@ -308,7 +315,7 @@ final class JsonHeaderReader {
     }
 
     private MalformedFrameException syntaxError(String expected) {
-        var found = at < header.length ? "'" + (char) (header[at] & 0xff) + "'" : "the end";
+        var found = at < end ? "'" + (char) (header[at] & 0xff) + "'" : "the end";
         return new MalformedFrameException(
                 "expected " + expected + " at byte " + at + " of the header, found " + found);
     }

@@ -15,7 +15,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Converts between results and the responses of the remoting protocol (RocketMQ: `SendMessageResponseHeader`,
@@ -34,7 +33,7 @@ public final class ResultCodec {
     public static Response write(Result result) {
         return switch (result) {
             case Response response -> response;
-            case Result.Sent sent -> write(sent);
+            case Result.Sent sent -> write(sent, Fields.builder());
             case Result.Popped popped -> write(popped);
             case Result.Available(var hasMessages, var isFull) ->
                 Response.ok(Fields.builder()
@@ -58,19 +57,15 @@ public final class ResultCodec {
         };
     }
 
-    private static Response write(Result.Sent sent) {
-        var ids = sent.ids();
-        var text = ids.size() == 1
-                ? ids.getFirst().toString()
-                : ids.stream().map(MessageId::toString).collect(Collectors.joining(","));
-        var fields = Fields.builder()
-                .add("msgId", text)
+    /// Encodes a send response. Its fields are a view of the builder's buffer.
+    static Response write(Result.Sent sent, Fields.Builder fields) {
+        fields.add("msgId", sent.ids())
                 .add("queueId", sent.queueId())
                 .add("queueOffset", sent.queueOffset())
                 .addAll(COMMON_SEND_FIELDS);
         if (sent.transactionId() != null) fields.add("transactionId", sent.transactionId());
         if (sent.recallHandle() != null) fields.add("recallHandle", sent.recallHandle());
-        return new Response(sent.code(), sent.remark(), fields.build(), Response.NO_BODY);
+        return new Response(sent.code(), sent.remark(), fields.view(), Response.NO_BODY);
     }
 
     /// Encodes a pop response, with the fields from which clients build receipt handles.

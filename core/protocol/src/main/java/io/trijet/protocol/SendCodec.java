@@ -9,46 +9,83 @@ import java.util.OptionalInt;
 /// Decodes and encodes send requests. The short form (310, 320, 325) is the frequent one and takes a single pass over
 /// its one-letter fields.
 ///
-/// Cost: three short strings, the properties' bytes and the record.
+/// Cost: two short strings and the record. The properties share the bytes of the fields.
 final class SendCodec {
     private static final String[] NAMES = {
         "producerGroup", "topic", "defaultTopic", "defaultTopicQueueNums", "queueId", "sysFlag", "bornTimestamp", "flag"
     };
     private static final int ALL_REQUIRED = (1 << NAMES.length) - 1;
 
-    private int seen;
-    private String producerGroup = "";
-    private String topic = "";
-    private String defaultTopic = "";
-    private int defaultTopicQueues;
-    private int queueId;
-    private int sysFlag;
-    private long bornTimestamp;
-    private int flag;
-    private MessageProperties properties = MessageProperties.NONE;
-    private int reconsumeTimes;
-    private OptionalInt maxReconsumeTimes = OptionalInt.empty();
-    private boolean isBatch;
-
     private SendCodec() {}
 
     /// Decodes the short form (codes 310, 320 and 325), with fields `a` to `m` (RocketMQ:
     /// `SendMessageRequestHeaderV2`).
     static Request.Send decodeShort(Fields fields, MemorySegment body) throws InvalidRequestException {
-        return new SendCodec().read(fields, body);
+        return read(fields, body, false);
     }
 
     static Request.Send decodeBatch(Fields fields, MemorySegment body) throws InvalidRequestException {
-        var decoder = new SendCodec();
-        decoder.isBatch = true;
-        return decoder.read(fields, body);
+        return read(fields, body, true);
     }
 
-    private Request.Send read(Fields fields, MemorySegment body) throws InvalidRequestException {
-        for (var cursor = fields.cursor(); cursor.next(); ) {
-            if (cursor.nameLength() == 1) readShort(cursor);
+    private static Request.Send read(Fields fields, MemorySegment body, boolean hasBatchCode)
+            throws InvalidRequestException {
+        var producerGroup = "";
+        var topic = "";
+        var defaultTopic = "";
+        int defaultTopicQueues = 0;
+        int queueId = 0;
+        int sysFlag = 0;
+        long bornTimestamp = 0;
+        int flag = 0;
+        var properties = MessageProperties.NONE;
+        int reconsumeTimes = 0;
+        var maxReconsumeTimes = OptionalInt.empty();
+        boolean isBatch = hasBatchCode;
+        int seen = 0;
+        for (var field = fields.cursor(); field.next(); ) {
+            if (field.nameLength() != 1) continue;
+            char name = field.nameStart();
+            if (name >= 'a' && name <= 'h') seen |= 1 << (name - 'a');
+            switch (name) {
+                case 'a' -> producerGroup = field.value();
+                case 'b' -> topic = field.value();
+                case 'c' -> defaultTopic = field.valueIs(Names.TEMPLATE_TOPIC) ? Names.TEMPLATE_TOPIC : field.value();
+                case 'd' -> defaultTopicQueues = field.intValue();
+                case 'e' -> queueId = field.intValue();
+                case 'f' -> sysFlag = field.intValue();
+                case 'g' -> bornTimestamp = field.longValue();
+                case 'h' -> flag = field.intValue();
+                case 'i' ->
+                    properties = MessageProperties.ofEncoded(field.block(), field.valueAt(), field.valueLength());
+                case 'j' -> reconsumeTimes = field.intValue();
+                case 'l' -> maxReconsumeTimes = OptionalInt.of(field.intValue());
+                case 'm' -> isBatch |= field.booleanValue();
+                default -> {}
+            }
         }
-        return finish(body);
+        checkRequired(seen);
+        return new Request.Send(
+                producerGroup,
+                topic,
+                defaultTopic,
+                defaultTopicQueues,
+                queueId,
+                sysFlag,
+                bornTimestamp,
+                flag,
+                properties,
+                reconsumeTimes,
+                maxReconsumeTimes,
+                isBatch,
+                body);
+    }
+
+    /// Rejects a request that lacks a required field. `seen` has a bit for each of `NAMES` that is present.
+    private static void checkRequired(int seen) throws InvalidRequestException {
+        if (seen == ALL_REQUIRED) return;
+        int missing = Integer.numberOfTrailingZeros(~seen);
+        throw Fields.missing((char) ('a' + missing) + " (" + NAMES[missing] + ")");
     }
 
     /// Decodes the long form (codes 10 and 324), with full field names (RocketMQ: `SendMessageRequestHeader`).
@@ -83,55 +120,5 @@ final class SendCodec {
                 .add("j", send.reconsumeTimes())
                 .add("m", send.isBatch());
         send.maxReconsumeTimes().ifPresent(times -> fields.add("l", times));
-    }
-
-    private void readShort(FieldCursor field) throws InvalidRequestException {
-        char name = field.nameStart();
-        if (name >= 'a' && name <= 'h') {
-            seen |= 1 << (name - 'a');
-            readRequired(name, field);
-            return;
-        }
-        switch (name) {
-            case 'i' -> properties = MessageProperties.ofEncoded(field.valueBytes());
-            case 'j' -> reconsumeTimes = field.intValue();
-            case 'l' -> maxReconsumeTimes = OptionalInt.of(field.intValue());
-            case 'm' -> isBatch |= field.booleanValue();
-            default -> {}
-        }
-    }
-
-    private void readRequired(char name, FieldCursor field) throws InvalidRequestException {
-        switch (name) {
-            case 'a' -> producerGroup = field.value();
-            case 'b' -> topic = field.value();
-            case 'c' -> defaultTopic = field.valueIs(Names.TEMPLATE_TOPIC) ? Names.TEMPLATE_TOPIC : field.value();
-            case 'd' -> defaultTopicQueues = field.intValue();
-            case 'e' -> queueId = field.intValue();
-            case 'f' -> sysFlag = field.intValue();
-            case 'g' -> bornTimestamp = field.longValue();
-            default -> flag = field.intValue();
-        }
-    }
-
-    private Request.Send finish(MemorySegment body) throws InvalidRequestException {
-        if (seen != ALL_REQUIRED) {
-            int missing = Integer.numberOfTrailingZeros(~seen);
-            throw Fields.missing((char) ('a' + missing) + " (" + NAMES[missing] + ")");
-        }
-        return new Request.Send(
-                producerGroup,
-                topic,
-                defaultTopic,
-                defaultTopicQueues,
-                queueId,
-                sysFlag,
-                bornTimestamp,
-                flag,
-                properties,
-                reconsumeTimes,
-                maxReconsumeTimes,
-                isBatch,
-                body);
     }
 }

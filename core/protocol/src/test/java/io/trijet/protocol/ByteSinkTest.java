@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ByteSinkTest {
@@ -29,11 +30,19 @@ final class ByteSinkTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"65536, 65536", "65537, 0"})
+    void only_an_array_of_limited_size_is_retained(int capacity, int retained) {
+        var sink = new ByteSink(capacity);
+        sink.clear();
+        assertThat(sink.bytes()).hasSize(retained);
+    }
+
     private static void change(ByteSink sink, ByteBuffer model, Random random) {
         long number = random.nextInt(20) == 0 ? Long.MIN_VALUE : random.nextLong() >> random.nextInt(64);
         var bytes = new byte[1 + random.nextInt(100)];
         random.nextBytes(bytes);
-        switch (random.nextInt(7)) {
+        switch (random.nextInt(8)) {
             case 0 -> {
                 sink.putShort((int) number);
                 model.putShort((short) number);
@@ -58,6 +67,13 @@ final class ByteSinkTest {
             case 5 -> {
                 sink.put(bytes, 1, bytes.length - 1);
                 model.put(bytes, 1, bytes.length - 1);
+            }
+            case 6 -> {
+                var last = List.of("", "\177", "\u0080", "\u4e2d", "\ud83d\ude00", "\ud83d")
+                        .get(random.nextInt(6));
+                var text = "a".repeat(bytes.length - 1) + last;
+                sink.putUtf8(text);
+                model.put(text.getBytes(StandardCharsets.UTF_8));
             }
             default -> {
                 model.position(random.nextInt(model.position() + 1));

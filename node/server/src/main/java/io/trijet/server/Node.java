@@ -23,7 +23,7 @@ import io.trijet.environment.Environment;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Tuning;
-import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.FrameReader;
 import io.trijet.protocol.MalformedFrameException;
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.runtime.BlockedLoopDetector;
@@ -73,6 +73,8 @@ public final class Node implements AutoCloseable {
     private static final Duration STOP_NOTICE = Duration.ofMillis(100);
 
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+    /// The frame reader of the current event loop.
+    private static final ThreadLocal<FrameReader> FRAME_READER = ThreadLocal.withInitial(FrameReader::new);
 
     private final ServerConfig config;
     private final EventLoops loops;
@@ -359,7 +361,7 @@ public final class Node implements AutoCloseable {
     /// of the shard whose port received it. If this loop hosts a shard, the call runs as a task of that shard's
     /// executor, so that an uncaught exception stops the node.
     private void handle(MemorySegment bytes, Connection connection, int shard) throws MalformedFrameException {
-        var frame = FrameCodec.decode(bytes, config.node().settings().protocol());
+        var frame = FRAME_READER.get().read(bytes, config.node().settings().protocol());
         var node = recovered();
         for (var lane : lanes) {
             if (!lane.isCurrent()) continue;

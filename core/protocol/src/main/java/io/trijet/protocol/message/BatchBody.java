@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.message;
 
-import static io.trijet.protocol.message.WireLayouts.INT;
-import static io.trijet.protocol.message.WireLayouts.SHORT;
-
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -64,21 +61,19 @@ public final class BatchBody {
     }
 
     public static MemorySegment encode(List<Part> parts) {
-        var batch = MemorySegment.ofArray(new byte[Math.toIntExact(size(parts))]);
-        long at = 0;
+        var batch = ByteBuffer.allocate(Math.toIntExact(size(parts)));
         for (var part : parts) {
-            long bodyBytes = part.body().byteSize();
-            var properties = part.properties().encoded();
-            batch.set(INT, at, (int) (FIXED_BYTES + bodyBytes + properties.length));
-            batch.set(INT, at + 12, part.flag());
-            batch.set(INT, at + 16, (int) bodyBytes);
-            MemorySegment.copy(part.body(), 0, batch, at + 20, bodyBytes);
-            at += 20 + bodyBytes;
-            batch.set(SHORT, at, (short) properties.length);
-            MemorySegment.copy(MemorySegment.ofArray(properties), 0, batch, at + 2, properties.length);
-            at += 2 + properties.length;
+            int bodyBytes = (int) part.body().byteSize();
+            int propertiesBytes = part.properties().encodedBytes();
+            batch.putInt(FIXED_BYTES + bodyBytes + propertiesBytes)
+                    .putInt(0)
+                    .putInt(0)
+                    .putInt(part.flag());
+            batch.putInt(bodyBytes).put(part.body().asByteBuffer());
+            batch.putShort((short) propertiesBytes);
+            part.properties().writeTo(batch);
         }
-        return batch;
+        return MemorySegment.ofArray(batch.array());
     }
 
     private static MalformedMessageException malformed(long at, String reason) {

@@ -80,8 +80,8 @@ public final class MessageCodec {
         target.putInt(message.reconsumeTimes()).putLong(message.preparedTransactionOffset());
         target.putInt(body.limit()).put(body.rewind());
         writeTopic(target, message.topic());
-        var properties = message.properties().encoded();
-        target.putShort((short) properties.length).put(properties);
+        target.putShort((short) message.properties().encodedBytes());
+        message.properties().writeTo(target);
         assert target.position() == at + size : "wrote " + (target.position() - at) + " bytes of " + size;
     }
 

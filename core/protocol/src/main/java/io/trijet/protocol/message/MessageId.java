@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.message;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /// Address and position of a stored message as text, which clients call the offset message id (RocketMQ:
@@ -10,6 +11,7 @@ public record MessageId(WireHost storeHost, long physicalOffset) {
     public static final int POSITION_BITS = 48;
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
+    private static final byte[] DIGITS = "0123456789ABCDEF".getBytes(StandardCharsets.US_ASCII);
     private static final int PORT_AND_OFFSET_BYTES = 12;
 
     /// Returns the message's position in the log of its shard.
@@ -19,6 +21,19 @@ public record MessageId(WireHost storeHost, long physicalOffset) {
 
     public static String encode(WireHost storeHost, long physicalOffset) {
         return storeHost.toHexWithPort() + HEX.toHexDigits(physicalOffset);
+    }
+
+    /// Returns the length of the id's text.
+    public int textBytes() {
+        return 2 * (storeHost.ipBytes() + PORT_AND_OFFSET_BYTES);
+    }
+
+    /// Writes the id's text in ASCII, starting at `at`.
+    public void writeText(byte[] target, int at) {
+        var host = storeHost.toHexWithPort();
+        for (int i = 0; i < host.length(); i++) target[at + i] = (byte) host.charAt(i);
+        int last = at + textBytes() - 1;
+        for (int i = 0; i < 2 * Long.BYTES; i++) target[last - i] = DIGITS[(int) (physicalOffset >>> (4 * i)) & 0xf];
     }
 
     /// Parses an offset message id. Throws `IllegalArgumentException` if it is malformed.

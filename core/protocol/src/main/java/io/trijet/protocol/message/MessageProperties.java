@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.message;
 
+import io.trijet.protocol.text.ByteSearch;
 import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -20,27 +20,40 @@ import java.util.function.BiConsumer;
 /// Immutable. A lookup scans the bytes and decodes only the value; if a name is repeated, the last one wins. Names must
 /// be ASCII.
 public final class MessageProperties {
-    public static final MessageProperties NONE = new MessageProperties(new byte[0]);
+    public static final MessageProperties NONE = new MessageProperties(new byte[0], 0, 0);
     /// The maximum encoded size, set by the 16-bit length field of a stored message.
     public static final int MAX_BYTES = Short.MAX_VALUE;
 
-    private static final byte AFTER_NAME = 1;
-    private static final byte AFTER_VALUE = 2;
+    static final byte AFTER_NAME = 1;
+    static final byte AFTER_VALUE = 2;
     private static final long ABSENT = -1;
-    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long LOW_BITS = 0x0101010101010101L;
-    private static final long HIGH_BITS = 0x8080808080808080L;
 
+    /// The array that holds the encoded form, from `start` until before `end`.
     private final byte[] encoded;
+    private final int start;
+    private final int end;
+    /// A Bloom filter of the names, with one `nameBit` for each; 0 until first used. It saves most scans, because a
+    /// send is checked for a dozen names that few messages have. A race is harmless, since all threads compute the
+    /// same value.
+    private int nameFilter;
 
-    private MessageProperties(byte[] encoded) {
+    private MessageProperties(byte[] encoded, int start, int end) {
         this.encoded = encoded;
+        this.start = start;
+        this.end = end;
     }
 
     /// Creates properties that wrap the encoded bytes without copying them. The caller must not modify the array
     /// afterwards.
     public static MessageProperties ofEncoded(byte[] encoded) {
-        return encoded.length == 0 ? NONE : new MessageProperties(encoded);
+        return ofEncoded(encoded, 0, encoded.length);
+    }
+
+    /// Creates properties that wrap a part of an array, and so retain all of it. The caller must not modify that
+    /// part afterwards.
+    public static MessageProperties ofEncoded(byte[] array, int from, int length) {
+        Objects.checkFromIndexSize(from, length, array.length);
+        return length == 0 ? NONE : new MessageProperties(array, from, from + length);
     }
 
     public static MessageProperties ofEncoded(String encoded) {
@@ -64,16 +77,16 @@ public final class MessageProperties {
 
     /// Returns the size of the encoded form.
     public int encodedBytes() {
-        return encoded.length;
+        return end - start;
     }
 
     /// Returns the encoded form as a string, as used in a header field.
     public String encodedText() {
-        return new String(encoded, StandardCharsets.UTF_8);
+        return text(start, end);
     }
 
-    byte[] encoded() {
-        return encoded;
+    void writeTo(ByteBuffer target) {
+        target.put(encoded, start, encodedBytes());
     }
 
     public Optional<String> get(String name) {
@@ -85,7 +98,7 @@ public final class MessageProperties {
     }
 
     public boolean contains(String name) {
-        return find(name) != ABSENT;
+        return mayContain(name) && find(name) != ABSENT;
     }
 
     /// Returns the `TagHash` by which consumers filter, or 0 if there is no tag.
@@ -100,19 +113,26 @@ public final class MessageProperties {
     /// Returns these properties with `added` appended. The bytes are copied only once, which matters because the
     /// broker adds properties to every message.
     public MessageProperties plus(MessageProperties added) {
-        boolean terminated = encoded.length == 0 || encoded[encoded.length - 1] == AFTER_VALUE;
-        var sum = Arrays.copyOf(encoded, encoded.length + (terminated ? 0 : 1) + added.encoded.length);
-        if (!terminated) sum[encoded.length] = AFTER_VALUE;
-        System.arraycopy(added.encoded, 0, sum, sum.length - added.encoded.length, added.encoded.length);
+        boolean terminated = start == end || encoded[end - 1] == AFTER_VALUE;
+        int addedAt = encodedBytes() + (terminated ? 0 : 1);
+        var sum = new byte[addedAt + added.encodedBytes()];
+        System.arraycopy(encoded, start, sum, 0, encodedBytes());
+        if (!terminated) sum[addedAt - 1] = AFTER_VALUE;
+        System.arraycopy(added.encoded, added.start, sum, addedAt, added.encodedBytes());
         return ofEncoded(sum);
     }
 
-    /// Returns whether any of the given ASCII names occurs, in a single pass.
+    /// Returns whether any of the given ASCII names occurs, even without a value.
     public boolean containsAny(String... names) {
-        for (int at = 0; at < encoded.length; ) {
+        for (var name : names) if (mayContain(name)) return scanForAny(names);
+        return false;
+    }
+
+    private boolean scanForAny(String[] names) {
+        for (int at = start; at < end; ) {
             int valueEnd = valueEnd(at);
             int nameEnd = nameEnd(at, valueEnd);
-            boolean hasName = nameEnd < valueEnd || nameEnd == encoded.length;
+            boolean hasName = nameEnd < valueEnd || nameEnd == end;
             for (var name : names) if (hasName && nameEnd - at == name.length() && isName(name, at)) return true;
             at = valueEnd + 1;
         }
@@ -122,7 +142,7 @@ public final class MessageProperties {
     /// Returns whether any encoded property lacks its name or its value. `Editor` drops such a property, whereas
     /// `plus` keeps it.
     public boolean hasIncompletePair() {
-        for (int at = 0; at < encoded.length; ) {
+        for (int at = start; at < end; ) {
             int valueEnd = valueEnd(at);
             if (!isPair(at, nameEnd(at, valueEnd), valueEnd)) return true;
             at = valueEnd + 1;
@@ -141,12 +161,13 @@ public final class MessageProperties {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof MessageProperties properties && Arrays.equals(encoded, properties.encoded);
+        return other instanceof MessageProperties properties
+                && Arrays.equals(encoded, start, end, properties.encoded, properties.start, properties.end);
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(encoded);
+        return Arrays.hashCode(Arrays.copyOfRange(encoded, start, end));
     }
 
     @Override
@@ -159,11 +180,32 @@ public final class MessageProperties {
         return text.append('}').toString();
     }
 
+    private boolean mayContain(String name) {
+        int filter = nameFilter;
+        if (filter == 0) nameFilter = filter = buildNameFilter();
+        return name.isEmpty() || (filter & nameBit(name.charAt(0), name.length())) != 0;
+    }
+
+    private int buildNameFilter() {
+        int filter = 0;
+        for (int at = start; at < end; ) {
+            int valueEnd = valueEnd(at);
+            filter |= nameBit(encoded[at], nameEnd(at, valueEnd) - at);
+            at = valueEnd + 1;
+        }
+        return filter;
+    }
+
+    /// Hashes a name. The names that clients usually send share no bit with those that need special handling.
+    private static int nameBit(int firstChar, int length) {
+        return 1 << ((2 * firstChar + length) & (Integer.SIZE - 1));
+    }
+
     /// Locates a property's value. Returns its start index in the high 32 bits and its end in the low 32 bits, or
     /// `ABSENT`.
     private long find(String name) {
         long found = ABSENT;
-        for (int at = 0; at < encoded.length; ) {
+        for (int at = start; at < end; ) {
             int valueEnd = valueEnd(at);
             int nameEnd = at + name.length();
             if (isPair(at, nameEnd, valueEnd) && encoded[nameEnd] == AFTER_NAME && isName(name, at))
@@ -188,7 +230,7 @@ public final class MessageProperties {
     }
 
     private void forEachPair(PairVisitor visitor) {
-        for (int at = 0; at < encoded.length; ) {
+        for (int at = start; at < end; ) {
             int valueEnd = valueEnd(at);
             int nameEnd = nameEnd(at, valueEnd);
             if (isPair(at, nameEnd, valueEnd)) visitor.visit(at, nameEnd, valueEnd);
@@ -204,17 +246,9 @@ public final class MessageProperties {
         return i;
     }
 
-    /// Returns the index of the next pair separator (\2) at or after `at`, or the length if there is none. Compares
-    /// eight bytes at a time, because each replica looks up several properties of every message.
+    /// Returns the index of the next pair separator (\2) at or after `at`, or `end` if there is none.
     private int valueEnd(int at) {
-        int i = at;
-        for (; i <= encoded.length - Long.BYTES; i += Long.BYTES) {
-            long zeroWhereEqual = (long) WORDS.get(encoded, i) ^ (LOW_BITS * AFTER_VALUE);
-            long found = (zeroWhereEqual - LOW_BITS) & ~zeroWhereEqual & HIGH_BITS;
-            if (found != 0) return i + Long.numberOfTrailingZeros(found) / Byte.SIZE;
-        }
-        while (i < encoded.length && encoded[i] != AFTER_VALUE) i++;
-        return i;
+        return ByteSearch.indexOf(encoded, at, end, AFTER_VALUE);
     }
 
     private String text(int from, int to) {
@@ -261,7 +295,7 @@ public final class MessageProperties {
 
         public MessageProperties build() {
             if (changed.isEmpty() && added.size() == 0) return original;
-            var result = new ByteArrayOutputStream(original.encoded.length + added.size() + 1);
+            var result = new ByteArrayOutputStream(original.encodedBytes() + added.size() + 1);
             original.forEachPair((from, nameEnd, to) -> {
                 if (isKept(from, nameEnd)) {
                     result.write(original.encoded, from, to - from);

@@ -4,6 +4,7 @@ package io.trijet.protocol.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -117,6 +118,44 @@ final class MessagePropertiesTest {
                             MessageProperties.of(map).encodedText()))
                     .isEqualTo(map);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {9, 10})
+    void a_part_of_an_array_is_read_without_its_surroundings(long seed) {
+        var random = new Random(seed);
+        var names = List.of("K", "a", "KK", "DELAY", "TRAN_MSG", "n".repeat(40));
+        for (int i = 0; i < 2_000; i++) {
+            var before = randomText(names, random);
+            var text = randomText(names, random);
+            var array = (before + text + randomText(names, random)).getBytes(StandardCharsets.UTF_8);
+            var part = MessageProperties.ofEncoded(array, before.length(), text.length());
+            var copy = MessageProperties.ofEncoded(text);
+            var official = MessageDecoder.string2messageProperties(text);
+
+            assertThat(part).isEqualTo(copy).hasSameHashCodeAs(copy);
+            assertThat(read(part)).isEqualTo(official);
+            assertThat(part.hasIncompletePair()).isEqualTo(copy.hasIncompletePair());
+            assertThat(part.with("K", "v")).isEqualTo(copy.with("K", "v"));
+            assertThat(part.plus(part).encodedText())
+                    .isEqualTo(text + (text.isEmpty() || text.endsWith("\2") ? "" : "\2") + text);
+            for (var name : names) {
+                assertThat(part.get(name).orElse(null)).isEqualTo(official.get(name));
+                assertThat(part.contains(name)).isEqualTo(official.containsKey(name));
+                assertThat(part.containsAny("other", name))
+                        .isEqualTo(("\2" + text + "\1").contains("\2" + name + "\1"));
+            }
+        }
+    }
+
+    private static String randomText(List<String> words, Random random) {
+        var text = new StringBuilder();
+        for (int n = random.nextInt(16); n > 0; n--)
+            text.append(
+                    random.nextBoolean()
+                            ? words.get(random.nextInt(words.size()))
+                            : Character.toString(1 + random.nextInt(2)));
+        return text.toString();
     }
 
     @ParameterizedTest

@@ -6,7 +6,6 @@ import io.trijet.environment.Tuning;
 import io.trijet.protocol.FrameWriter;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.Result;
-import io.trijet.protocol.ResultCodec;
 import io.trijet.storage.Log.LogView;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
@@ -26,7 +25,7 @@ public final class ResponseWriter {
 
     void send(ArrivedRequest request, Result result) {
         if (request.submission() != null) request.answer(result);
-        else request.connection().push(writer.response(request.format(), ResultCodec.write(result)));
+        else request.connection().push(writer.result(request.format(), result));
     }
 
     void send(ArrivedRequest request, Response response, List<LogView> body) {
