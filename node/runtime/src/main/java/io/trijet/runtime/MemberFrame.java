@@ -35,10 +35,10 @@ final class MemberFrame {
         target.writeInt(size - LENGTH_BYTES);
         target.writeInt(0);
         target.writeByte(channel.length).writeBytes(channel);
-        if (head.byteSize() > 0) target.writeBytes(head.asByteBuffer());
-        if (body.byteSize() > 0) target.writeBytes(body.asByteBuffer());
+        SegmentCopy.append(target, head, 0, (int) head.byteSize());
+        SegmentCopy.append(target, body, 0, (int) body.byteSize());
         int covered = start + LENGTH_BYTES + CHECKSUM_BYTES;
-        target.setInt(start + LENGTH_BYTES, checksums.next(target.nioBuffer(covered, start + size - covered)));
+        target.setInt(start + LENGTH_BYTES, checksums.next(target.internalNioBuffer(covered, start + size - covered)));
     }
 
     /// Decodes a frame, given without its length prefix. Throws if the checksum or the layout is invalid.
@@ -47,7 +47,8 @@ final class MemberFrame {
         int start = frame.readerIndex();
         int covered = start + CHECKSUM_BYTES;
         int length = frame.writerIndex() - covered;
-        if (frame.getInt(start) != checksums.next(frame.nioBuffer(covered, length))) {
+        var view = frame.nioBuffer(covered, length);
+        if (frame.getInt(start) != checksums.next(view)) {
             throw new BadFrameException("checksum mismatch: a frame was corrupted in transit, lost or duplicated");
         }
         int channelLength = frame.getUnsignedByte(covered);
@@ -55,7 +56,8 @@ final class MemberFrame {
         if (message > frame.writerIndex())
             throw new BadFrameException("the channel name extends past the end of the frame");
         var channel = frame.toString(covered + 1, channelLength, StandardCharsets.UTF_8);
-        return new Received(channel, MemorySegment.ofBuffer(frame.nioBuffer(message, frame.writerIndex() - message)));
+        int messageBytes = frame.writerIndex() - message;
+        return new Received(channel, MemorySegment.ofBuffer(view.position(view.limit() - messageBytes)));
     }
 
     /// A received message and its channel. The bytes are valid only as long as the frame's buffer is.

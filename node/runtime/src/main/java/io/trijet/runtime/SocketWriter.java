@@ -88,9 +88,9 @@ public final class SocketWriter {
     /// Queues a copy of `bytes` in chunks, because one large buffer could take twice its size from the pool.
     public void add(MemorySegment bytes) {
         if (isClosed()) return;
-        for (long at = 0; at < bytes.byteSize(); at += CHUNK) {
+        for (int at = 0; at < bytes.byteSize(); at += CHUNK) {
             int size = (int) Math.min(CHUNK, bytes.byteSize() - at);
-            reserve(size).writeBytes(bytes.asSlice(at, size).asByteBuffer());
+            SegmentCopy.append(reserve(size), bytes, at, size);
         }
     }
 

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime;
 
+import io.trijet.runtime.buffer.BufferPool;
+import io.netty.buffer.ByteBufUtil;
+import java.lang.foreign.Arena;
+import java.util.zip.CRC32C;
+import java.nio.ByteBuffer;
+import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,6 +38,41 @@ class MemberFrameTest {
         var received = MemberFrame.read(frame(new Checksums(SEED), "head,", "body"), new Checksums(SEED));
         assertThat(received.channel()).isEqualTo("broker-a");
         assertThat(received.message().toArray(ValueLayout.JAVA_BYTE)).asString().isEqualTo("head,body");
+    }
+
+    @Test
+    void frames_from_any_kind_of_memory_have_the_documented_bytes() throws Exception {
+        var random = new Random(SEED);
+        var sending = new Checksums(SEED);
+        var receiving = new Checksums(SEED);
+        var stream = BufferPool.ALLOCATOR.ioBuffer(1);
+        for (int number = 0; number < 300; number++) {
+            var head = anySlice(random);
+            var body = anySlice(random);
+            var message = ChannelReceivers.copyOf(head, body).toArray(ValueLayout.JAVA_BYTE);
+            MemberFrame.write(stream, sending, new byte[] {'c'}, head, body);
+            assertThat(ByteBufUtil.getBytes(stream)).isEqualTo(plainFrame(number, message));
+            var received = MemberFrame.read(stream.readSlice(stream.readInt()), receiving);
+            assertThat(received.message().toArray(ValueLayout.JAVA_BYTE)).isEqualTo(message);
+        }
+        stream.release();
+    }
+
+    private static MemorySegment anySlice(Random random) {
+        var content = new byte[40];
+        random.nextBytes(content);
+        var whole = random.nextBoolean() ? MemorySegment.ofArray(content) : Arena.ofAuto().allocateFrom(ValueLayout.JAVA_BYTE, content);
+        var slice = whole.asSlice(random.nextInt(20), random.nextInt(20));
+        return random.nextBoolean() ? slice : slice.asReadOnly();
+    }
+
+    private static byte[] plainFrame(long number, byte[] message) {
+        byte[] channel = {1, 'c'};
+        var crc = new CRC32C();
+        crc.update(ByteBuffer.allocate(16).putLong(SEED).putLong(number).array());
+        crc.update(channel);
+        crc.update(message);
+        return ByteBuffer.allocate(10 + message.length).putInt(6 + message.length).putInt((int) crc.getValue()).put(channel).put(message).array();
     }
 
     @Test

@@ -201,7 +201,8 @@ final class RaftDriver {
         // Keep time monotonic: a lane that was charged for disk time may read a slightly earlier time in its
         // next task.
         steppedNanos = Math.max(steppedNanos, clock.nanos());
-        due.addAll(core.step(steppedNanos, event));
+        var effects = core.step(steppedNanos, event);
+        if (!effects.isEmpty()) due.addAll(effects);
         if (isCarryingOut) return;
         isCarryingOut = true;
         try {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.record;
 
+import org.jspecify.annotations.Nullable;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -19,20 +20,23 @@ import java.util.zip.CRC32C;
 /// ```
 public final class RecordReader {
     private final MemorySegment bytes;
-    private final ByteBuffer buffer;
     private final long base;
-    private final boolean verify;
-    private final CRC32C scratch = new CRC32C();
+
+    /// Null if checksums are skipped.
+    private final @Nullable Verifier verifier;
+
 
     private long offset = -1;
     private long next;
     private RecordKind kind = RecordKind.PADDING;
 
+    /// The reusable objects that compute checksums. `buffer` is a view of the reader's input.
+    private record Verifier(CRC32C scratch, ByteBuffer buffer) {}
+
     private RecordReader(MemorySegment bytes, long position, boolean verify) {
         this.bytes = bytes;
-        this.buffer = bytes.asByteBuffer();
         this.base = position;
-        this.verify = verify;
+        this.verifier = verify ? new Verifier(new CRC32C(), bytes.asByteBuffer()) : null;
     }
 
     /// Returns a reader that skips checksums, for bytes that this process wrote or has already verified.
@@ -51,7 +55,7 @@ public final class RecordReader {
     public boolean next() throws CorruptRecordException {
         if (next == bytes.byteSize()) return false;
         var fault = RecordCheck.structure(bytes, next, base + next);
-        if (fault.isEmpty() && verify) fault = checkContent();
+        if (fault.isEmpty() && verifier != null) fault = checkContent(verifier);
         if (fault.isPresent()) throw new CorruptRecordException(base + next, fault.get());
         kind = RecordKind.of(RecordLayout.kind(bytes, next)).orElseThrow();
         offset = next;
@@ -59,9 +63,9 @@ public final class RecordReader {
         return true;
     }
 
-    private Optional<String> checkContent() {
+    private Optional<String> checkContent(Verifier with) {
         int size = (int) RecordLayout.aligned(RecordLayout.length(bytes, next));
-        int computed = RecordLayout.checksum(scratch, buffer, (int) next, size);
+        int computed = RecordLayout.checksum(with.scratch(), with.buffer(), (int) next, size);
         int stored = RecordLayout.crc(bytes, next);
         if (computed != stored) return Optional.of(RecordCheck.wrongChecksum(stored, computed));
         boolean chained = offset < 0 || RecordLayout.previous(bytes, next) == crc();
