@@ -8,6 +8,7 @@ import io.trijet.environment.CachedReads;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.IndexConfig;
 import io.trijet.storage.index.IndexMemory;
+import io.trijet.storage.index.KeyHash;
 import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
@@ -97,7 +98,7 @@ final class KeptFixture {
     /// The kept messages that have a key, below the log's start, and from the record at `start` on.
     List<Long> find(String key, int max, long start) throws IOException {
         var found = new ArrayList<KeyIndex.Hit>();
-        var query = new KeyIndex.Query(KeyIndex.hash(key), max, 0, Long.MAX_VALUE, start);
+        var query = new KeyIndex.Query(KeyHash.of(key), max, 0, Long.MAX_VALUE, start);
         fixture.on(() -> {
             for (long below = log.startPosition(); below > start && found.size() < max; )
                 below = kept.keys().find(query, below, found);

@@ -28,7 +28,8 @@ final class MessageCursorTest {
     @Test
     void it_reads_what_the_codec_decodes() {
         var bytes = messagesOfEachLayout();
-        var cursor = new MessageCursor(bytes);
+        var cursor = new MessageCursor();
+        cursor.begin(bytes);
         for (var message : MessageCodec.decodeAll(bytes)) {
             assertThat(cursor.next()).isTrue();
             assertThat((long) cursor.at()).isEqualTo(message.physicalOffset());

@@ -4,6 +4,7 @@ package io.trijet.shard.index;
 import io.trijet.shard.state.StateSnapshot;
 import io.trijet.storage.index.LogIndex;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -11,13 +12,19 @@ import java.util.Map;
 /// Owned by the shard's lane.
 public final class DerivedIndexes implements AutoCloseable {
     private final List<Part> parts;
+    private final List<IndexFeeder> allFeeders;
 
     /// An index, and the component that adds the log's messages to it.
-    public record Part(LogIndex index, IndexFeeder feeder) {}
+    public record Part(LogIndex index, IndexFeeder feeder) {
+        private boolean lacks(long record) {
+            return record >= index.position();
+        }
+    }
 
     public DerivedIndexes(List<Part> parts) {
         if (parts.isEmpty()) throw new IllegalArgumentException("no index");
         this.parts = List.copyOf(parts);
+        allFeeders = parts.stream().map(Part::feeder).toList();
     }
 
     /// Returns the position below which every index is complete; indexing resumes there.
@@ -41,11 +48,15 @@ public final class DerivedIndexes implements AutoCloseable {
         return lowest;
     }
 
-    public void add(IndexedMessage message) throws IOException {
-        for (int i = 0; i < parts.size(); i++) {
-            var part = parts.get(i);
-            if (message.record() >= part.index.position()) part.feeder.add(message);
-        }
+    /// Returns the feeders of the indexes that lack the messages of the record at `record`. Except during a replay,
+    /// all do.
+    public List<IndexFeeder> feedersOf(long record) {
+        boolean isNewToAll = true;
+        for (int i = 0; i < parts.size(); i++) isNewToAll &= parts.get(i).lacks(record);
+        if (isNewToAll) return allFeeders;
+        var feeders = new ArrayList<IndexFeeder>(parts.size());
+        for (var part : parts) if (part.lacks(record)) feeders.add(part.feeder);
+        return feeders;
     }
 
     /// Notifies all indexes that the record at `record` deletes a topic.

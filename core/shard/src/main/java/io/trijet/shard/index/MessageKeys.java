@@ -5,7 +5,9 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.message.TagAndKeys;
 import io.trijet.shard.state.StateSnapshot;
+import io.trijet.storage.index.KeyHash;
 import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.kept.KeyReader;
 import java.io.IOException;
@@ -13,9 +15,16 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Feeds the key index: a message's unique key and each word of its KEYS, with its topic.
+/// Feeds the key index: a message's unique key and each word of its KEYS, with its topic. Owned by the shard's lane.
 public final class MessageKeys implements IndexFeeder {
+    private static final String SEPARATOR = "#";
+
     private final KeyIndex keys;
+    private final TagAndKeys.KeyVisitor<IndexedMessage> addKey = this::addKey;
+
+    // The previous message's topic, and the part of the hash that its keys share.
+    private String lastTopic = "";
+    private long begunHash = KeyHash.begin(lastTopic, SEPARATOR);
 
     public MessageKeys(KeyIndex keys) {
         this.keys = keys;
@@ -23,7 +32,7 @@ public final class MessageKeys implements IndexFeeder {
 
     /// Returns the index key for a message key in a topic.
     public static String indexed(String topic, String key) {
-        return topic + '#' + key;
+        return topic + SEPARATOR + key;
     }
 
     /// Reports the index keys of all messages in a record's payload to `listener`.
@@ -40,7 +49,16 @@ public final class MessageKeys implements IndexFeeder {
 
     @Override
     public void add(IndexedMessage message) {
-        forEach(message.properties(), key -> add(key, message));
+        if (!message.queue().topic().equals(lastTopic)) {
+            lastTopic = message.queue().topic();
+            begunHash = KeyHash.begin(lastTopic, SEPARATOR);
+        }
+        message.tagAndKeys().forEachKey(message, addKey);
+    }
+
+    private void addKey(IndexedMessage message, byte[] bytes, int from, int to) {
+        long hash = KeyHash.finish(begunHash, bytes, from, to);
+        keys.append(hash, message.record(), message.position(), message.storeMillis());
     }
 
     /// Returns whether the messages would add more than `max` entries to the key index: one for each message's
@@ -66,10 +84,6 @@ public final class MessageKeys implements IndexFeeder {
             if (end > at) action.accept(words.substring(at, end));
             at = end + 1;
         }
-    }
-
-    private void add(String key, IndexedMessage message) {
-        keys.append(indexed(message.queue().topic(), key), message.record(), message.position(), message.storeMillis());
     }
 
     @Override

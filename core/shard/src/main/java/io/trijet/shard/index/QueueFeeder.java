@@ -3,7 +3,6 @@ package io.trijet.shard.index;
 
 import io.trijet.shard.state.StateSnapshot;
 import io.trijet.storage.index.ConsumeQueues;
-import io.trijet.storage.index.QueueEntry;
 import java.io.IOException;
 import java.util.Map;
 
@@ -19,10 +18,9 @@ public final class QueueFeeder implements IndexFeeder {
 
     @Override
     public void add(IndexedMessage message) throws IOException {
-        int tagHash = (int) message.properties().tagHash();
-        var entry = new QueueEntry(message.record(), message.position(), message.size(), tagHash);
+        var entry = message.queueEntry();
         queues.append(message.queue(), message.queueOffset(), entry);
-        arrivals.arrived(message.queue(), message.queueOffset(), tagHash);
+        arrivals.arrived(message.queue(), message.queueOffset(), entry.tagHash());
     }
 
     @Override

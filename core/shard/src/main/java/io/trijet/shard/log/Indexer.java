@@ -5,7 +5,6 @@ import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Lane;
 import io.trijet.environment.ReadPriority;
 import io.trijet.environment.Tunable;
-import io.trijet.protocol.message.MessageCursor;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
@@ -21,7 +20,6 @@ import io.trijet.storage.record.RecordKind;
 import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.util.TreeMap;
@@ -64,7 +62,8 @@ public final class Indexer {
     private final int stepBytes;
     /// True if a corrupt record can be repaired from another member, so that indexing waits instead of failing.
     private final boolean isRepairable;
-    private final QueueKeys queueKeys;
+    private final IndexedMessage message;
+    private final LogWalker.Visitor indexIfPrepared = this::indexIfPrepared;
     private long walked;
     private long stateEnd;
     private long safeEnd;
@@ -88,7 +87,7 @@ public final class Indexer {
         this.walker = new LogWalker(log);
         this.lane = context.lane();
         this.targets = targets;
-        queueKeys = new QueueKeys(context.tuning());
+        message = new IndexedMessage(context.tuning());
     }
 
     /// Returns the position below which all records are in every index and in the state.
@@ -217,7 +216,7 @@ public final class Indexer {
 
     private void indexSome(int bytes) throws IOException, ColdReadException {
         long from = walked;
-        walked = walker.walk(from, safeEnd, bytes, this::indexIfPrepared);
+        walked = walker.walk(from, safeEnd, bytes, indexIfPrepared);
         targets.indexes.fedTo(walked);
         if (!hasCaughtUp) reportReplay(from);
     }
@@ -295,33 +294,22 @@ public final class Indexer {
 
     private boolean scan(RecordReader record) {
         if (record.kind() == RecordKind.STATE) apply(record);
-        if (record.kind() == RecordKind.MESSAGES) scanMessages(record.payload());
+        if (record.kind() == RecordKind.MESSAGES) scanMessages(record);
         return true;
     }
 
-    private void scanMessages(MemorySegment payload) {
-        for (var cursor = new MessageCursor(payload); cursor.next(); ) {
-            targets.nextOffsets.saw(queueKeys.of(cursor), cursor.queueOffset());
-            targets.appender.sawTimestamp(cursor.storeTimestamp());
+    private void scanMessages(RecordReader record) {
+        for (message.begin(record); message.next(); ) {
+            targets.nextOffsets.saw(message.queue(), message.queueOffset());
+            targets.appender.sawTimestamp(message.storeMillis());
         }
     }
 
     private void indexMessages(RecordReader record) throws IOException {
-        var payload = record.payload();
-        long base = record.payloadPosition();
-        for (var cursor = new MessageCursor(payload); cursor.next(); ) {
-            var message = new IndexedMessage(
-                    record.position(),
-                    base + cursor.at(),
-                    cursor.storedBytes(),
-                    queueKeys.of(cursor),
-                    cursor.queueOffset(),
-                    cursor.storeTimestamp(),
-                    cursor.sysFlag(),
-                    cursor.preparedTransactionOffset(),
-                    cursor.properties());
+        var feeders = targets.indexes.feedersOf(record.position());
+        for (message.begin(record); message.next(); ) {
             targets.appender.sawTimestamp(message.storeMillis());
-            targets.indexes.add(message);
+            for (int i = 0; i < feeders.size(); i++) feeders.get(i).add(message);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.trijet.shard.log;
 
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
-import io.trijet.protocol.message.MessageCursor;
+import io.trijet.shard.index.IndexedMessage;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueRunRepair;
@@ -24,22 +24,16 @@ public record LoggedMessages(Log log, Tuning tuning) implements QueueRunRepair.M
     @Override
     public long read(long position, BiConsumer<QueueRunRepair.Place, QueueEntry> visitor) throws IOException {
         if (position >= log.writtenEnd()) throw new IOException("the log has no record at " + position);
-        var queueKeys = new QueueKeys(tuning);
+        var message = new IndexedMessage(tuning);
         try (var view = log.view(position, tuning.get(PIECE_BYTES))) {
             var records = RecordReader.verifying(view.bytes(), position);
             while (records.next()) {
                 if (records.kind() != RecordKind.MESSAGES) continue;
-                for (var message = new MessageCursor(records.payload()); message.next(); )
+                for (message.begin(records); message.next(); )
                     visitor.accept(
-                            new QueueRunRepair.Place(queueKeys.of(message), message.queueOffset()),
-                            entry(records, message));
+                            new QueueRunRepair.Place(message.queue(), message.queueOffset()), message.queueEntry());
             }
             return records.end();
         }
-    }
-
-    private static QueueEntry entry(RecordReader record, MessageCursor message) {
-        return new QueueEntry(record.position(), record.payloadPosition() + message.at(), message.storedBytes(), (int)
-                message.properties().tagHash());
     }
 }

@@ -43,6 +43,7 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
     private final Checkpoints files;
     private final Supplier<Settings> settings;
     private final FirstHalfMessage first;
+    private final long savedEveryBytes;
     /// The positions of the half messages for which the leader has appended a commit or rollback that is still
     /// above the high watermark.
     private final Set<Long> decidedAbove = new HashSet<>();
@@ -60,8 +61,8 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
     private @Nullable PendingSnapshot writing;
 
     /// The settings of the index. At most `max` half messages may be undecided at once. The index is saved after
-    /// every `savedEveryBytes` of log. `longestImmunityMillis` caps the delay that a message can request before its
-    /// first status check.
+    /// every `savedEveryBytes` of log, which is read only at opening. `longestImmunityMillis` caps the delay that a
+    /// message can request before its first status check.
     public record Settings(TransactionLimits limits, int max, long savedEveryBytes, long longestImmunityMillis) {}
 
     /// Returns the position of a record below which there is no half message.
@@ -75,6 +76,7 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         this.files = files;
         this.settings = settings;
         this.first = first;
+        savedEveryBytes = settings.get().savedEveryBytes;
     }
 
     /// Opens the index on disk. If none exists, `first` supplies the log position from which it is rebuilt.
@@ -297,7 +299,7 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         assert fed >= position : fed + " below " + position;
         position = fed;
         account();
-        if (position - savedPosition >= settings.get().savedEveryBytes && writing == null) save();
+        if (position - savedPosition >= savedEveryBytes && writing == null) save();
         whenFed.run();
     }
 

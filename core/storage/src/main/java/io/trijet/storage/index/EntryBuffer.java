@@ -25,8 +25,7 @@ final class EntryBuffer {
 
     void add(QueueEntry entry) {
         assert this != NONE : entry + " added to the shared empty buffer";
-        long sizeAndTag = (long) entry.size() << 32 | (entry.tagHash() & 0xFFFF_FFFFL);
-        rows.add(entry.record(), entry.position(), sizeAndTag);
+        rows.add(entry.record(), entry.position(), EntryLayout.sizeAndTag(entry));
     }
 
     QueueEntry get(int index) {
@@ -51,8 +50,8 @@ final class EntryBuffer {
     /// Writes the entries with the indexes `[first, end)` to `out`, whose buffer must be large enough for them.
     /// `firstOffset` is the queue offset of the entry at index 0.
     void writeTo(RunWriter out, int first, int end, long firstOffset, CRC32C checksum) throws IOException {
-        var entries = out.next((end - first) * EntryLayout.BYTES);
+        var entries = out.next((end - first) * EntryLayout.BYTES).asByteBuffer();
         for (int i = first; i < end; i++) EntryLayout.write(entries, i - first, get(i), firstOffset + i);
-        checksum.update(entries.asByteBuffer());
+        checksum.update(entries);
     }
 }

@@ -2,6 +2,7 @@
 package io.trijet.storage.index;
 
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 
 /// Layout of one consume queue entry on disk.
 ///
@@ -26,12 +27,22 @@ public final class EntryLayout {
     private EntryLayout() {}
 
     public static void write(MemorySegment target, long index, QueueEntry entry, long queueOffset) {
-        long at = index * BYTES;
-        target.set(RunFile.LONG, at + POSITION, entry.position());
-        target.set(RunFile.INT, at + SIZE, entry.size());
-        target.set(RunFile.INT, at + TAG_HASH, entry.tagHash());
-        target.set(RunFile.INT, at + DISTANCE, (int) (entry.position() - entry.record()));
-        seal(target, index, queueOffset);
+        write(target.asSlice(index * BYTES, BYTES).asByteBuffer(), 0, entry, queueOffset);
+    }
+
+    static void write(ByteBuffer target, int index, QueueEntry entry, long queueOffset) {
+        int at = index * BYTES;
+        long sizeAndTag = sizeAndTag(entry);
+        int distance = (int) (entry.position() - entry.record());
+        target.putLong(at + POSITION, entry.position());
+        target.putLong(at + SIZE, sizeAndTag);
+        target.putInt(at + DISTANCE, distance);
+        target.putInt(at + CHECK, check(queueOffset, entry.position(), sizeAndTag, distance));
+    }
+
+    /// Returns the size and the tag hash as the one word that they form on disk.
+    static long sizeAndTag(QueueEntry entry) {
+        return (long) entry.size() << 32 | Integer.toUnsignedLong(entry.tagHash());
     }
 
     static void seal(MemorySegment target, long index, long queueOffset) {
@@ -49,9 +60,15 @@ public final class EntryLayout {
 
     private static int check(MemorySegment source, long index, long queueOffset) {
         long at = index * BYTES;
-        long mixed = KeyIndex.mix(queueOffset ^ source.get(RunFile.LONG, at + POSITION));
-        mixed = KeyIndex.mix(mixed ^ source.get(RunFile.LONG, at + SIZE));
-        mixed = KeyIndex.mix(mixed ^ source.get(RunFile.INT, at + DISTANCE));
+        return check(
+                queueOffset,
+                source.get(RunFile.LONG, at + POSITION),
+                source.get(RunFile.LONG, at + SIZE),
+                source.get(RunFile.INT, at + DISTANCE));
+    }
+
+    private static int check(long queueOffset, long position, long sizeAndTag, int distance) {
+        long mixed = KeyIndex.mix(KeyIndex.mix(KeyIndex.mix(queueOffset ^ position) ^ sizeAndTag) ^ distance);
         return (int) mixed == 0 ? 1 : (int) mixed;
     }
 

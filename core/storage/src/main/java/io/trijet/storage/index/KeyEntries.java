@@ -63,16 +63,16 @@ final class KeyEntries {
     }
 
     /// Writes the entries `order[from]` to `order[end - 1]` to `out`. They are scattered in memory, so a separate
-    /// loop gathers them first, which lets the processor overlap the cache misses.
-    void writeTo(RunWriter out, int[] order, int from, int end) throws IOException {
-        var words = new long[(end - from) * WORDS];
+    /// loop gathers them in `words` first, which lets the processor overlap the cache misses.
+    void writeTo(RunWriter out, int[] order, int from, int end, long[] words) throws IOException {
+        int wordCount = (end - from) * WORDS;
         for (int slot = from; slot < end; slot++) rows.copyRow(order[slot], words, (slot - from) * WORDS);
-        for (int at = 0; at < words.length; at += WORDS) {
+        for (int at = 0; at < wordCount; at += WORDS) {
             int distance = (int) words[at + 3];
             words[at + 3] = (long) distance << 32
                     | Integer.toUnsignedLong(check(words[at], words[at + 1], words[at + 2], distance));
         }
-        out.put(words, words.length);
+        out.put(words, wordCount);
     }
 
     static long hash(MemorySegment source, long slot) {

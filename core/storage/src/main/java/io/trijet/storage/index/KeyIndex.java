@@ -14,15 +14,13 @@ import org.slf4j.LoggerFactory;
 /// Messages are added as in `ConsumeQueues`. Owned by the shard's lane. Only a hash of the key is kept, so a
 /// hit may belong to another key, and the caller compares with the message.
 ///
-/// Adding a key hashes it and stores four words. Once enough have accumulated they are written, in steps, as one file
+/// Adding a key stores four words. Once enough have accumulated they are written, in steps, as one file
 /// of hash buckets. A query searches memory and then one bucket in each file whose store times match. A `KeySearch`
 /// continues with the kept messages outside the log.
 public final class KeyIndex extends RunIndex {
     private static final Logger LOG = LoggerFactory.getLogger(KeyIndex.class);
     private static final String DIRECTORY = "keys";
     private static final int MAGIC = 0x54524A4B;
-    private static final long FNV_PRIME = 0x100000001b3L;
-    private static final long FNV_BASE = 0xcbf29ce484222325L;
 
     /// A possible occurrence of the key: the message at `position` in the record at `record`.
     public record Hit(long record, long position, long storeMillis) {}
@@ -81,7 +79,9 @@ public final class KeyIndex extends RunIndex {
     @Override
     void account() {
         long merging = (long) merger.sourceCount() * MergedKeys.BUFFERS_PER_RUN * mergeBufferBytes;
-        memory.set(0, unstoredBytes() + blocks.trimSpare(maxUnstoredBytes()) + merging + writerBytes());
+        long writing =
+                writerBytes() + (next.isBegun() ? PendingKeys.bufferBytes(next.entries(), config.stepEntries()) : 0);
+        memory.set(0, unstoredBytes() + blocks.trimSpare(maxUnstoredBytes()) + merging + writing);
     }
 
     @Override
@@ -99,8 +99,9 @@ public final class KeyIndex extends RunIndex {
         runs.add(first, new KeyRun(file, tuning));
     }
 
-    public void append(String key, long record, long messagePosition, long storeMillis) {
-        pending.add(hash(key), record, messagePosition, storeMillis);
+    /// Adds one key of a message, given as its `KeyHash`.
+    public void append(long hash, long record, long messagePosition, long storeMillis) {
+        pending.add(hash, record, messagePosition, storeMillis);
     }
 
     @Override
@@ -139,7 +140,7 @@ public final class KeyIndex extends RunIndex {
     /// Starts an incremental search of both the log and the messages retained beyond it, limited to records at or
     /// above `start`.
     public KeySearch search(String key, int maxCount, long beginMillis, long endMillis, long start) {
-        return new KeySearch(this, older, new Query(hash(key), maxCount, beginMillis, endMillis, start));
+        return new KeySearch(this, older, new Query(KeyHash.of(key), maxCount, beginMillis, endMillis, start));
     }
 
     long startPosition() {
@@ -204,12 +205,6 @@ public final class KeyIndex extends RunIndex {
         position = start;
         files.resetTo(start, new PendingKeys(pending, config.stepEntries()));
         for (var file : files.runs()) runs.add(new KeyRun(file, tuning));
-    }
-
-    public static long hash(String key) {
-        long hash = FNV_BASE;
-        for (int i = 0; i < key.length(); i++) hash = (hash ^ key.charAt(i)) * FNV_PRIME;
-        return mix(hash);
     }
 
     /// Mixes the bits so that each input bit affects every output bit (the finalizer of SplitMix64).

@@ -19,6 +19,11 @@ final class PendingKeys implements RunFile.Content {
     private final int[] slots;
     /// The indexes of the entries, sorted by bucket.
     private final int[] order;
+    /// The buffer for the entries that one step writes.
+    private final long[] words;
+
+    private long minMillis = Long.MAX_VALUE;
+    private long maxMillis = Long.MIN_VALUE;
 
     private int counted;
     private int listed;
@@ -34,6 +39,12 @@ final class PendingKeys implements RunFile.Content {
         buckets = KeyRun.bucketsFor(count);
         slots = new int[buckets + 1];
         order = new int[count];
+        words = new long[bufferBytes(count, step) / Long.BYTES];
+    }
+
+    /// Returns the heap bytes that writing `count` entries needs in addition to `SORT_BYTES` for each.
+    static int bufferBytes(int count, int step) {
+        return Math.min(count, step) * KeyEntries.BYTES;
     }
 
     @Override
@@ -51,7 +62,12 @@ final class PendingKeys implements RunFile.Content {
     }
 
     private int countTo(int end) {
-        for (int i = counted; i < end; i++) slots[KeyRun.bucket(from.hash(i), buckets) + 1]++;
+        for (int i = counted; i < end; i++) {
+            slots[KeyRun.bucket(from.hash(i), buckets) + 1]++;
+            long storeMillis = from.storeMillis(i);
+            minMillis = Math.min(minMillis, storeMillis);
+            maxMillis = Math.max(maxMillis, storeMillis);
+        }
         return end;
     }
 
@@ -67,18 +83,12 @@ final class PendingKeys implements RunFile.Content {
     }
 
     private int writeEntries(int end, RunWriter out) throws IOException {
-        from.writeTo(out, order, written, end);
+        from.writeTo(out, order, written, end, words);
         return end;
     }
 
     @Override
     public MemorySegment table() {
-        long min = Long.MAX_VALUE;
-        long max = Long.MIN_VALUE;
-        for (int i = 0; i < count; i++) {
-            min = Math.min(min, from.storeMillis(i));
-            max = Math.max(max, from.storeMillis(i));
-        }
-        return KeyRun.table(buckets, count, min, max);
+        return KeyRun.table(buckets, count, minMillis, maxMillis);
     }
 }

@@ -6,7 +6,7 @@ import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.storage.index.EntryLayout;
-import io.trijet.storage.index.KeyIndex;
+import io.trijet.storage.index.KeyHash;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueTable;
@@ -77,8 +77,7 @@ final class KeptDraft {
         int number = placeCount++;
         var record = RecordReader.trusting(bytes, position);
         if (record.next())
-            reader.read(
-                    record.payload(), record.payloadPosition(), (key, _, _) -> keys.add(KeyIndex.hash(key), number));
+            reader.read(record.payload(), record.payloadPosition(), (key, _, _) -> keys.add(KeyHash.of(key), number));
         var place = places.next(KeptFile.PLACE_BYTES);
         place.set(KeptFile.LONG, 0, position);
         place.set(KeptFile.LONG, Long.BYTES, dataBytes);

@@ -2,6 +2,7 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Tunable;
+import io.trijet.storage.index.KeyHash;
 import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.index.OlderKeys;
 import io.trijet.storage.record.ArchivedRecordException;
@@ -70,7 +71,7 @@ final class KeptKeySearch implements OlderKeys {
         if (!reader.next()) return;
         var here = new TreeMap<Long, KeyIndex.Hit>();
         kept.keyReader().read(reader.payload(), reader.payloadPosition(), (key, position, storeMillis) -> {
-            if (KeyIndex.hash(key) == query.hash()) here.put(position, new KeyIndex.Hit(record, position, storeMillis));
+            if (KeyHash.of(key) == query.hash()) here.put(position, new KeyIndex.Hit(record, position, storeMillis));
         });
         here.descendingMap().values().stream().filter(query::wants).forEach(found::add);
     }

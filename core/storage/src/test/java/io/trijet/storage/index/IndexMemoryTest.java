@@ -70,7 +70,7 @@ final class IndexMemoryTest {
             all.addAll(List.of(queues, keys, timers));
             for (int message = 0; message < 15_000; message++) {
                 var entry = append(queues, message % 500);
-                keys.append("key-" + message, entry.record(), entry.position(), message);
+                keys.append(KeyHash.of("key-" + message), entry.record(), entry.position(), message);
                 keys.fedTo(queues.position());
                 timers.add(new TimerKey(message, entry.position()));
                 timers.fedTo(queues.position());

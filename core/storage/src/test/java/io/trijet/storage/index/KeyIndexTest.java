@@ -44,7 +44,7 @@ final class KeyIndexTest {
     /// Message `i` has its record at `100 * i`, was stored at `1000 + i`, and has one of seven keys.
     static void feed(KeyIndex keys, int until) throws IOException {
         for (int message = (int) (keys.position() / 100); message < until; message++) {
-            keys.append("topic#" + message % 7, 100L * message, 100L * message + 32, 1000 + message);
+            keys.append(KeyHash.of("topic#" + message % 7), 100L * message, 100L * message + 32, 1000 + message);
             keys.fedTo(100L * (message + 1));
         }
     }
@@ -214,7 +214,7 @@ final class KeyIndexTest {
                 default -> random.ints(random.nextInt(25), 0, 9).forEach(key -> log.add("topic#" + key));
             }
             for (int message = (int) (keys.position() / 100); message < log.size(); message++) {
-                keys.append(log.get(message), 100L * message, 100L * message + 32, message);
+                keys.append(KeyHash.of(log.get(message)), 100L * message, 100L * message + 32, message);
                 keys.fedTo(100L * (message + 1));
             }
             var key = "topic#" + random.nextInt(10);

@@ -107,7 +107,7 @@ final class MergedRunsTest {
         int count = (FEW + 1) * perRun;
         var keys = KeyIndex.open(context(), new IndexConfig(perRun, 1 << 30), IndexMemory.standalone(), failures::add);
         for (int message = 0; message < count; message++) {
-            keys.append("topic#" + message, 100L * message, 100L * message + 32, 1000 + message);
+            keys.append(KeyHash.of("topic#" + message), 100L * message, 100L * message + 32, 1000 + message);
             if ((message + 1) % 1_000 != 0) continue;
             keys.fedTo(100L * (message + 1));
             settle();

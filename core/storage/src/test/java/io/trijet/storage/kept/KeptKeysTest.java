@@ -4,7 +4,7 @@ package io.trijet.storage.kept;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trijet.storage.index.KeyIndex;
+import io.trijet.storage.index.KeyHash;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -23,7 +23,7 @@ final class KeptKeysTest {
     private final TreeMap<String, List<Integer>> all = new TreeMap<>();
 
     private void add(String key, int place) {
-        draft.add(KeyIndex.hash(key), place);
+        draft.add(KeyHash.of(key), place);
         var places = all.computeIfAbsent(key, _ -> new ArrayList<>());
         if (places.isEmpty() || places.getLast() != place) places.add(place);
     }
@@ -58,7 +58,7 @@ final class KeptKeysTest {
         addMany();
         var keys = read(write());
         for (var key : all.entrySet()) {
-            long hash = KeyIndex.hash(key.getKey());
+            long hash = KeyHash.of(key.getKey());
             var places = new ArrayList<>(key.getValue());
             Collections.reverse(places);
             assertThat(keys.places(hash, PLACES, PLACES)).as(key.getKey()).isEqualTo(places);
@@ -66,23 +66,23 @@ final class KeptKeysTest {
             assertThat(keys.places(hash, places.get(0), 2)).isEqualTo(places.subList(1, 3));
             assertThat(keys.places(hash, places.getLast(), 2)).isEmpty();
         }
-        assertThat(keys.places(KeyIndex.hash("none"), PLACES, 9)).isEmpty();
+        assertThat(keys.places(KeyHash.of("none"), PLACES, 9)).isEmpty();
     }
 
     @Test
     void nothing_is_found_among_no_keys() throws IOException {
-        assertThat(read(write()).places(KeyIndex.hash("none"), PLACES, 9)).isEmpty();
+        assertThat(read(write()).places(KeyHash.of("none"), PLACES, 9)).isEmpty();
     }
 
     @Test
     void damage_is_found_out() {
         addMany();
         var bytes = write();
-        long hash = KeyIndex.hash("common");
+        long hash = KeyHash.of("common");
         for (int at = 3; at < bytes.length; at += bytes.length / 50) {
             bytes[at] ^= 4;
             assertThatThrownBy(() -> {
-                        for (var key : all.keySet()) read(bytes).places(KeyIndex.hash(key), PLACES, PLACES);
+                        for (var key : all.keySet()) read(bytes).places(KeyHash.of(key), PLACES, PLACES);
                     })
                     .hasMessageContaining("damaged");
             bytes[at] ^= 4;

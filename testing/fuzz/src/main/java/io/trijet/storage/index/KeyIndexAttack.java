@@ -20,7 +20,7 @@ public final class KeyIndexAttack implements FuzzTarget {
         var machine = Machine.started();
         try (var keys = open(machine)) {
             for (int message = 0; message < MESSAGES; message++) {
-                keys.append("topic#" + message % 7, 100L * message, 100L * message + 32, 1000 + message);
+                keys.append(KeyHash.of("topic#" + message % 7), 100L * message, 100L * message + 32, 1000 + message);
                 keys.fedTo(100L * (message + 1));
                 machine.settle();
             }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.shard.log;
+package io.trijet.shard.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,8 +45,8 @@ final class QueueKeysTest {
             expected.add(key);
         }
         var found = new ArrayList<QueueKey>();
-        for (var cursor = new MessageCursor(MemorySegment.ofBuffer(buffer.flip())); cursor.next(); )
-            found.add(keys.of(cursor));
+        var cursor = new MessageCursor();
+        for (cursor.begin(MemorySegment.ofBuffer(buffer.flip())); cursor.next(); ) found.add(keys.of(cursor));
         assertThat(found).isEqualTo(expected);
     }
 }
