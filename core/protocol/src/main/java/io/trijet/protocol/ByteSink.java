@@ -44,6 +44,18 @@ final class ByteSink {
         size += length;
     }
 
+    /// Copies the bytes from `from` until before the first `one` or `other`, or until before `to`, and returns the
+    /// index at which it stopped. For the short texts of a header, this is faster than a search and a bulk copy.
+    int putUntilEither(byte[] source, int from, int to, byte one, byte other) {
+        reserve(to - from);
+        var target = bytes;
+        int shift = size - from;
+        int i = from;
+        for (; i < to && source[i] != one && source[i] != other; i++) target[i + shift] = source[i];
+        size = i + shift;
+        return i;
+    }
+
     void put(MemorySegment source) {
         put(source, 0, Math.toIntExact(source.byteSize()));
     }

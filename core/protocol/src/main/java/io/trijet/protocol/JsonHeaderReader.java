@@ -176,15 +176,14 @@ final class JsonHeaderReader {
     private void readText(ByteSink text) throws MalformedFrameException {
         expectHere('"');
         while (true) {
-            int run = at;
-            skipPlain();
-            text.put(header, run, at - run);
+            at = text.putUntilEither(header, at, end, (byte) '"', (byte) '\\');
+            if (at == end) throw unexpectedEnd();
             if (header[at++] == '"') return;
             readEscape(text);
         }
     }
 
-    /// Skips to the next quote or backslash. Most bytes of a header are skipped here.
+    /// Skips to the next quote or backslash.
     private void skipPlain() throws MalformedFrameException {
         at = ByteSearch.indexOfEither(header, at, end, (byte) '"', (byte) '\\');
         if (at == end) throw unexpectedEnd();
