@@ -4,6 +4,7 @@ package io.trijet.protocol;
 import io.trijet.protocol.name.Language;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +44,14 @@ final class BinaryHeader {
                 intAt(header, 5),
                 intAt(header, 9),
                 remark(header, remarkAt, remarkLength),
-                Fields.ofChecked(header, fieldsAt, header.length),
+                remarkLength == 0 ? Fields.ofChecked(header, fieldsAt, header.length) : copyOfFields(header, fieldsAt),
                 body);
+    }
+
+    /// Copies the fields, so that a waiting request does not retain a remark that the memory budget does not count.
+    private static Fields copyOfFields(byte[] header, int from) {
+        var block = Arrays.copyOfRange(header, from, header.length);
+        return Fields.ofChecked(block, 0, block.length);
     }
 
     /// Decodes only the fixed part of the header, so it succeeds even if the remark or fields are malformed.

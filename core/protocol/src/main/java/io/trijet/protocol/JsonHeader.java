@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol;
 
-import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +13,6 @@ final class JsonHeader {
     private static final String SHORT_ESCAPES = "\"\\ntrbf";
 
     private JsonHeader() {}
-
-    static Frame decode(byte[] header, MemorySegment body, Limits limits) throws MalformedFrameException {
-        return new JsonHeaderReader(header, limits).read(body);
-    }
 
     /// Decodes the header without its remark and fields. These may be invalid, as long as their strings and
     /// brackets are closed.

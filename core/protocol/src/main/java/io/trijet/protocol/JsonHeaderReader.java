@@ -33,7 +33,8 @@ final class JsonHeaderReader {
         this(header, header.length, new ByteSink(0), limits);
     }
 
-    /// Creates a reader of the bytes before `end`. It collects the fields in `block`, and copies them from there.
+    /// Creates a reader of the bytes before `end`. It collects fields and remark in `block`, and copies them from
+    /// there.
     JsonHeaderReader(byte[] header, int end, ByteSink block, Limits limits) {
         this.header = header;
         this.end = end;
@@ -116,9 +117,9 @@ final class JsonHeaderReader {
             skipValue();
             return null;
         }
-        var text = new ByteSink(64);
-        readText(text);
-        return new String(text.bytes(), 0, text.size(), StandardCharsets.UTF_8);
+        block.clear();
+        readText(block);
+        return new String(block.bytes(), 0, block.size(), StandardCharsets.UTF_8);
     }
 
     private Fields readFields() throws MalformedFrameException {

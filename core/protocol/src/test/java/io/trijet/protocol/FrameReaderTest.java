@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +46,7 @@ final class FrameReaderTest {
         for (int length = 0; length < whole.length(); length++) {
             assertThat(reader.read(Frames.json(whole), Limits.DEFAULT).fields()).isEqualTo(fields);
             var part = whole.substring(0, length);
-            var alone = catchThrowable(() -> JsonHeader.decode(part.getBytes(UTF_8), Response.NO_BODY, Limits.DEFAULT));
+            var alone = catchThrowable(() -> new FrameReader().read(Frames.json(part), Limits.DEFAULT));
 
             assertThatThrownBy(() -> reader.read(Frames.json(part), Limits.DEFAULT))
                     .isInstanceOf(MalformedFrameException.class)
@@ -60,6 +61,26 @@ final class FrameReaderTest {
         var fields = reader.read(Frames.json(padded), Limits.DEFAULT).fields();
 
         assertThat(fields.cursor().block()).hasSize(fields.bytes());
+    }
+
+    @Test
+    void binary_fields_do_not_retain_a_remark() throws Exception {
+        var command = RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE_V2, null);
+        command.setSerializeTypeCurrentRPC(SerializeType.ROCKETMQ);
+        command.setRemark("x".repeat(60_000));
+        command.addExtField("a", "b");
+        var fields = reader.read(Official.encode(command), Limits.DEFAULT).fields();
+        assertThat(fields).isEqualTo(Fields.of("a", "b"));
+        assertThat(fields.cursor().block()).hasSize(fields.bytes());
+    }
+
+    @Test
+    void repeated_remarks_allocate_in_proportion_to_the_header() throws Exception {
+        var frame = Frames.json("{\"code\":310" + ",\"remark\":\"\"".repeat(5_400) + "}");
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        reader.read(frame, Limits.DEFAULT);
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(100 * frame.byteSize());
     }
 
     private static String text(Random random) {

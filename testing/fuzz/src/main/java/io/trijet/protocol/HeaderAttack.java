@@ -37,7 +37,7 @@ public final class HeaderAttack implements FuzzTarget {
         Frame frame;
         try {
             frame = switch (encoding) {
-                case JSON -> JsonHeader.decode(input, NO_BODY, Limits.DEFAULT);
+                case JSON -> readJson(input);
                 case ROCKETMQ -> BinaryHeader.decode(input, NO_BODY, Limits.DEFAULT);
             };
         } catch (MalformedFrameException e) {
@@ -52,10 +52,17 @@ public final class HeaderAttack implements FuzzTarget {
         var seeds = new ArrayList<byte[]>();
         for (var json : JSON_SEEDS) {
             var header = json.getBytes(StandardCharsets.UTF_8);
-            var read = JsonHeader.decode(header, NO_BODY, Limits.DEFAULT);
+            var read = readJson(header);
             seeds.add(encoding == HeaderEncoding.JSON ? header : binary(read));
         }
         return seeds;
+    }
+
+    /// Reads a header that is followed by stale bytes, as in a reused buffer.
+    private static Frame readJson(byte[] header) throws MalformedFrameException {
+        var buffer = Arrays.copyOf(header, 2 * header.length);
+        System.arraycopy(header, 0, buffer, header.length, header.length);
+        return new JsonHeaderReader(buffer, header.length, new ByteSink(0), Limits.DEFAULT).read(NO_BODY);
     }
 
     private static byte[] binary(Frame frame) {
