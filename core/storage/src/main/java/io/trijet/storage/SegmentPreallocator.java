@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /// Each write preallocates a proportional share, in steps. A step is small enough that the fsync which includes it is
 /// not much slower, and large enough that few fsyncs include one: the zeros are not adjacent to the data and need a
 /// separate disk request. If fsyncs are large anyway, nothing is preallocated, since that would double the bytes
-/// written for little gain.
+/// written while the disk is busiest.
 ///
 /// The fsyncs of the data include the zeros. A segment without data is fsynced once, when it holds half of
 /// `aheadBytes`. Preallocation affects only speed: appends may overtake it, and if the disk is too full it is retried
@@ -27,9 +27,11 @@ final class SegmentPreallocator {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentPreallocator.class);
     private static final Tunable MAX_CHUNK_BYTES = new Tunable("SegmentPreallocator.MAX_CHUNK_BYTES", 1 << 20, 512);
     private static final Tunable MIN_CHUNK_BYTES = new Tunable("SegmentPreallocator.MIN_CHUNK_BYTES", 1 << 18, 512);
-    /// The threshold for a large fsync, in bytes flushed. Preallocation pauses while fsyncs are this large, because
-    /// it would hardly speed them up.
-    static final Tunable LARGE_FSYNC_BYTES = new Tunable("SegmentPreallocator.LARGE_FSYNC_BYTES", 1 << 17, 1);
+    /// Preallocation pauses when the average fsync flushes this many bytes. It resumes only below half of that,
+    /// because each resumption writes up to `aheadBytes`.
+    static final Tunable LARGE_FSYNC_BYTES = new Tunable("SegmentPreallocator.LARGE_FSYNC_BYTES", 1 << 14, 1);
+
+    private static final int AVERAGED_FSYNCS = 8;
     private static final long PAUSE_AFTER_FAILURE_NANOS = 1_000_000_000;
     /// The zeros to write. They are off-heap, so that the kernel reads them without a copy.
     private static final MemorySegment ZEROS =
@@ -42,9 +44,10 @@ final class SegmentPreallocator {
     private final int minChunkBytes;
 
     private long frontier;
-    /// A decaying maximum of recent fsync sizes, so that a few small fsyncs among large ones do not restart
-    /// preallocation.
-    private long fsyncedBytes;
+    /// A moving average of recent fsync sizes.
+    private double fsyncedBytes;
+
+    private boolean isPaused;
     private long fsyncedSegment = -1;
     private long retryAtNanos = Long.MIN_VALUE;
     /// True if a preallocation failure has been logged since the last success.
@@ -79,14 +82,16 @@ final class SegmentPreallocator {
 
     /// Records how many bytes the fsync that has just started will flush. `bytes` is 0 if no fsync has started.
     void fsynced(long bytes) {
-        if (bytes > 0) fsyncedBytes = Math.max(bytes, fsyncedBytes - fsyncedBytes / 4);
+        if (bytes == 0) return;
+        fsyncedBytes += (bytes - fsyncedBytes) / AVERAGED_FSYNCS;
+        isPaused = (isPaused ? 2 * fsyncedBytes : fsyncedBytes) >= context.tuned(LARGE_FSYNC_BYTES);
     }
 
     /// Preallocates space in proportion to a write of `bytes` that ended at `writtenEnd`. Throws only if the fsync
     /// of the directory fails.
     void follow(long writtenEnd, long bytes) throws IOException {
         frontier = Math.max(frontier, writtenEnd);
-        if (fsyncedBytes >= context.tuned(LARGE_FSYNC_BYTES)) return;
+        if (isPaused) return;
         long missing = writtenEnd + aheadBytes - frontier;
         if (missing <= 0 || (missing < minChunkBytes && missing < aheadBytes)) return;
         if (context.clock().nanos() < retryAtNanos) return;

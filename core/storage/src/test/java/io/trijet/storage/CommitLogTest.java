@@ -96,19 +96,23 @@ final class CommitLogTest {
         fixture.on(() -> LogFixture.append(log, 1, "small"));
         fixture.persist(log);
         assertThat(isFilledAhead(log)).isTrue();
-        for (int round = 0; round < 2; round++) {
+        fsyncRepeatedly(log, 12);
+        assertThat(isFilledAhead(log)).isTrue();
+        fsyncRepeatedly(log, 20);
+        assertThat(isFilledAhead(log)).isFalse();
+        fsyncRepeatedly(log, 12);
+        assertThat(isFilledAhead(log)).isFalse();
+        fsyncRepeatedly(log, 1);
+        assertThat(isFilledAhead(log)).isTrue();
+    }
+
+    private void fsyncRepeatedly(CommitLog log, int kibibytes) throws IOException {
+        for (int round = 0; round < 16; round++) {
             fixture.on(() -> {
-                for (int bytes = 0; bytes < SegmentPreallocator.LARGE_FSYNC_BYTES.standard(); bytes += 1024)
-                    log.append(RecordKind.MESSAGES, 1, 1024 - 32, (_, _) -> {});
+                for (int i = 0; i < kibibytes; i++) log.append(RecordKind.MESSAGES, 1, 1024 - 32, (_, _) -> {});
             });
             fixture.persist(log);
         }
-        assertThat(isFilledAhead(log)).isFalse();
-        for (int round = 0; round < 2; round++) {
-            fixture.on(() -> LogFixture.append(log, 1, "small again"));
-            fixture.persist(log);
-        }
-        assertThat(isFilledAhead(log)).isTrue();
     }
 
     @Test
