@@ -76,15 +76,28 @@ final class BinaryHeader {
         sink.putShort(frame.version());
         sink.putInt(frame.opaque());
         sink.putInt(frame.flag());
+        encodeContent(frame.remark(), frame.fields(), sink);
+    }
+
+    /// Encodes the header of a response without creating a `Frame`.
+    static void encode(Response response, int opaque, ByteSink sink) {
+        sink.putShort(response.code());
+        sink.put((byte) Language.JAVA.wireCode());
+        sink.putShort(FrameCodec.VERSION);
+        sink.putInt(opaque);
+        sink.putInt(Frame.RESPONSE);
+        encodeContent(response.remark(), response.fields(), sink);
+    }
+
+    private static void encodeContent(@Nullable String remark, Fields fields, ByteSink sink) {
         int remarkAt = sink.size();
         sink.putInt(0);
-        var remark = frame.remark();
         if (remark != null) {
             sink.putUtf8(remark);
             sink.setInt(remarkAt, sink.size() - remarkAt - 4);
         }
-        sink.putInt(frame.fields().bytes());
-        sink.put(frame.fields());
+        sink.putInt(fields.bytes());
+        sink.put(fields);
     }
 
     private static void checkFields(byte[] header, int from, int maxFields) throws MalformedFrameException {

@@ -18,7 +18,8 @@ final class ByteSink {
 
     private byte[] bytes;
     private int size;
-    /// A view of all of `bytes`; null until it is needed.
+    /// The last result of `toSegment`, or null. It is reused because consecutive responses often have the same
+    /// size.
     private @Nullable MemorySegment view;
 
     ByteSink(int capacity) {
@@ -171,8 +172,9 @@ final class ByteSink {
     }
 
     MemorySegment toSegment() {
-        if (view == null) view = MemorySegment.ofArray(bytes);
-        return view.asSlice(0, size);
+        if (view == null || view.byteSize() != size)
+            view = MemorySegment.ofArray(bytes).asSlice(0, size);
+        return view;
     }
 
     byte[] toArray() {

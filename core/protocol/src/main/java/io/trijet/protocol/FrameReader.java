@@ -9,7 +9,7 @@ import java.lang.foreign.ValueLayout;
 /// Owned by one lane or thread. A decoded frame does not refer to these buffers, so later calls do not change it.
 public final class FrameReader {
     private final ByteSink jsonHeader = new ByteSink(0);
-    private final ByteSink fields = new ByteSink(0);
+    private final JsonHeaderReader json = new JsonHeaderReader();
 
     /// Decodes one whole frame. Its body is a view of `bytes`; everything else is copied.
     public Frame read(MemorySegment bytes, Limits limits) throws MalformedFrameException {
@@ -26,7 +26,7 @@ public final class FrameReader {
     private JsonHeaderReader jsonReader(MemorySegment bytes, int headerBytes, Limits limits) {
         jsonHeader.clear();
         jsonHeader.put(bytes, FrameCodec.PREFIX_BYTES, headerBytes);
-        return new JsonHeaderReader(jsonHeader.bytes(), headerBytes, fields, limits);
+        return json.begin(jsonHeader.bytes(), headerBytes, limits);
     }
 
     private static byte[] copyOfHeader(MemorySegment bytes, int headerBytes) {

@@ -50,8 +50,15 @@ public final class FrameWriter {
     }
 
     private void head(ReplyFormat format, Response response, long bodyBytes) {
+        var encoding = format.encodingOf(response.code());
+        if (encoding == HeaderEncoding.ROCKETMQ) {
+            reservePrefix();
+            BinaryHeader.encode(response, format.opaque(), sink);
+            fillPrefix(encoding, bodyBytes);
+            return;
+        }
         var frame = new Frame(
-                format.encodingOf(response.code()),
+                encoding,
                 response.code(),
                 Language.JAVA,
                 FrameCodec.VERSION,
@@ -64,15 +71,23 @@ public final class FrameWriter {
     }
 
     private void write(Frame frame, long bodyBytes) {
-        sink.clear();
-        sink.putInt(0);
-        sink.putInt(0);
+        reservePrefix();
         switch (frame.encoding()) {
             case JSON -> JsonHeader.encode(frame, sink);
             case ROCKETMQ -> BinaryHeader.encode(frame, sink);
         }
+        fillPrefix(frame.encoding(), bodyBytes);
+    }
+
+    private void reservePrefix() {
+        sink.clear();
+        sink.putInt(0);
+        sink.putInt(0);
+    }
+
+    private void fillPrefix(HeaderEncoding encoding, long bodyBytes) {
         int headerBytes = sink.size() - FrameCodec.PREFIX_BYTES;
         sink.setInt(0, Math.toIntExact(4 + headerBytes + bodyBytes));
-        sink.setInt(4, frame.encoding().wireCode() << 24 | headerBytes);
+        sink.setInt(4, encoding.wireCode() << 24 | headerBytes);
     }
 }

@@ -17,7 +17,9 @@ final class JsonHeader {
     /// Decodes the header without its remark and fields. These may be invalid, as long as their strings and
     /// brackets are closed.
     static Frame decodeHead(byte[] header) throws MalformedFrameException {
-        return new JsonHeaderReader(header, Limits.DEFAULT).readHead();
+        return new JsonHeaderReader()
+                .begin(header, header.length, Limits.DEFAULT)
+                .readHead();
     }
 
     static void encode(Frame frame, ByteSink sink) {

@@ -8,14 +8,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/// Parses one JSON header in a single pass.
+/// Parses a JSON header in a single pass. Owned by its caller, which may reuse it.
 final class JsonHeaderReader {
     private static final int MAX_DEPTH = 8;
 
-    private final byte[] header;
-    private final int end;
-    private final ByteSink block;
-    private final Limits limits;
+    /// The buffer in which fields and remark are collected before they are copied.
+    private final ByteSink block = new ByteSink(0);
+
+    private byte[] header = {};
+    private int end;
+    private Limits limits = Limits.DEFAULT;
     private int at;
     private int depth;
 
@@ -29,17 +31,22 @@ final class JsonHeaderReader {
     private @Nullable String remark;
     private Fields fields = Fields.NONE;
 
-    JsonHeaderReader(byte[] header, Limits limits) {
-        this(header, header.length, new ByteSink(0), limits);
-    }
-
-    /// Creates a reader of the bytes before `end`. It collects fields and remark in `block`, and copies them from
-    /// there.
-    JsonHeaderReader(byte[] header, int end, ByteSink block, Limits limits) {
-        this.header = header;
-        this.end = end;
-        this.block = block;
-        this.limits = limits;
+    /// Starts on the header in the first `length` bytes, and forgets the previous one.
+    JsonHeaderReader begin(byte[] bytes, int length, Limits headerLimits) {
+        header = bytes;
+        end = length;
+        limits = headerLimits;
+        at = 0;
+        depth = 0;
+        hasCode = false;
+        language = Language.OTHER;
+        version = 0;
+        opaque = 0;
+        flag = 0;
+        isHeadOnly = false;
+        remark = null;
+        fields = Fields.NONE;
+        return this;
     }
 
     Frame read(MemorySegment body) throws MalformedFrameException {

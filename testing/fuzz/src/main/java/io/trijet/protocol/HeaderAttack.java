@@ -62,7 +62,9 @@ public final class HeaderAttack implements FuzzTarget {
     private static Frame readJson(byte[] header) throws MalformedFrameException {
         var buffer = Arrays.copyOf(header, 2 * header.length);
         System.arraycopy(header, 0, buffer, header.length, header.length);
-        return new JsonHeaderReader(buffer, header.length, new ByteSink(0), Limits.DEFAULT).read(NO_BODY);
+        return new JsonHeaderReader()
+                .begin(buffer, header.length, Limits.DEFAULT)
+                .read(NO_BODY);
     }
 
     private static byte[] binary(Frame frame) {

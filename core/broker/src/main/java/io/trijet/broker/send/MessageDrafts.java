@@ -57,9 +57,8 @@ final class MessageDrafts {
         var part = new BatchBody.Part(send.flag(), send.body(), brokerProperties.on(given));
         var message = draft(send, bornHost, topic, queueId, part);
         if (SendRules.isHalf(send)) return List.of(checked(HalfMessages.half(message)));
-        return List.of(accept.schedule()
-                .map(schedule -> checked(WaitingMessage.of(message, schedule)))
-                .orElse(message));
+        if (accept.schedule().isEmpty()) return List.of(message);
+        return List.of(checked(WaitingMessage.of(message, accept.schedule().get())));
     }
 
     /// Returns the properties of a message that a consumer failed to process. A retry gets its delay level. A dead

@@ -74,7 +74,7 @@ public final class SendRules {
             }
 
             Accept at(Optional<Schedule> when) {
-                return new Accept(topic, isNew, queueId, when);
+                return when.equals(schedule) ? this : new Accept(topic, isNew, queueId, when);
             }
         }
     }

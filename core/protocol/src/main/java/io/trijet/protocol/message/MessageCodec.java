@@ -66,17 +66,34 @@ public final class MessageCodec {
     /// Writes the message at the buffer's position, and advances the position. A `ByteBuffer` is used because it is
     /// several times faster than a `MemorySegment` before JIT warm-up, and encoding a batch blocks the event loop.
     public static void encode(ByteBuffer target, MessageDraft message, MessagePlacement placement) {
+        encode(
+                target,
+                message,
+                placement.queueOffset(),
+                placement.physicalOffset(),
+                placement.storeTimestamp(),
+                placement.storeHost());
+    }
+
+    /// Writes the message at the buffer's position, given the parts of its `MessagePlacement`.
+    public static void encode(
+            ByteBuffer target,
+            MessageDraft message,
+            long queueOffset,
+            long physicalOffset,
+            long storeTimestamp,
+            WireHost storeHost) {
         assert message.properties().encodedBytes() <= MessageProperties.MAX_BYTES : "properties too long";
         int at = target.position();
-        int size = size(message, placement.storeHost());
+        int size = size(message, storeHost);
         var body = message.body().asByteBuffer();
         target.putInt(size).putInt(message.topic().length() > MAX_TOPIC_V1 ? MAGIC_V2 : MAGIC_V1);
         target.putInt(crcOf(body)).putInt(message.queueId()).putInt(message.flag());
-        target.putLong(placement.queueOffset()).putLong(placement.physicalOffset());
-        target.putInt(sysFlag(message, placement.storeHost())).putLong(message.bornTimestamp());
+        target.putLong(queueOffset).putLong(physicalOffset);
+        target.putInt(sysFlag(message, storeHost)).putLong(message.bornTimestamp());
         message.bornHost().writeTo(target);
-        target.putLong(placement.storeTimestamp());
-        placement.storeHost().writeTo(target);
+        target.putLong(storeTimestamp);
+        storeHost.writeTo(target);
         target.putInt(message.reconsumeTimes()).putLong(message.preparedTransactionOffset());
         target.putInt(body.limit()).put(body.rewind());
         writeTopic(target, message.topic());
@@ -86,11 +103,12 @@ public final class MessageCodec {
     }
 
     private static void writeTopic(ByteBuffer target, String topic) {
-        var bytes = topic.getBytes(StandardCharsets.UTF_8);
-        assert bytes.length == topic.length() : "topic is not ASCII: " + topic;
-        if (bytes.length > MAX_TOPIC_V1) target.putShort((short) bytes.length);
-        else target.put((byte) bytes.length);
-        target.put(bytes);
+        if (topic.length() > MAX_TOPIC_V1) target.putShort((short) topic.length());
+        else target.put((byte) topic.length());
+        for (int i = 0; i < topic.length(); i++) {
+            assert topic.charAt(i) < 0x80 : "topic is not ASCII: " + topic;
+            target.put((byte) topic.charAt(i));
+        }
     }
 
     private static int sysFlag(MessageDraft message, WireHost storeHost) {

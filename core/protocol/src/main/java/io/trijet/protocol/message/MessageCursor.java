@@ -20,6 +20,8 @@ public final class MessageCursor {
     private final TagAndKeys tagAndKeys = new TagAndKeys();
     private byte[] trailer = new byte[0];
     private MemorySegment messages = MemorySegment.NULL;
+    private long start;
+    private long totalBytes;
     private int at;
     private int storedBytes;
     private int sysFlag;
@@ -34,9 +36,11 @@ public final class MessageCursor {
     private int propertiesAt;
     private int propertiesEnd;
 
-    /// Positions the cursor before the first of these messages.
-    public void begin(MemorySegment stored) {
+    /// Positions the cursor before the first of the messages in the `length` bytes at `from`.
+    public void begin(MemorySegment stored, long from, long length) {
         messages = stored;
+        start = from;
+        totalBytes = length;
         at = 0;
         storedBytes = 0;
     }
@@ -44,8 +48,8 @@ public final class MessageCursor {
     /// Moves to the first or next message. If there is none, returns false and stops referring to the messages.
     public boolean next() {
         at += storedBytes;
-        if (at >= messages.byteSize()) {
-            begin(MemorySegment.NULL);
+        if (at >= totalBytes) {
+            begin(MemorySegment.NULL, 0, 0);
             return false;
         }
         readHeader();
@@ -54,8 +58,8 @@ public final class MessageCursor {
     }
 
     private void readHeader() {
-        int length = (int) Math.min(LONGEST_HEADER, messages.byteSize() - at);
-        MemorySegment.copy(messages, ValueLayout.JAVA_BYTE, at, header.array(), 0, length);
+        int length = (int) Math.min(LONGEST_HEADER, totalBytes - at);
+        MemorySegment.copy(messages, ValueLayout.JAVA_BYTE, start + at, header.array(), 0, length);
         storedBytes = header.getInt(0);
         sysFlag = header.getInt(MessageCodec.SYS_FLAG);
         storeTimestampAt = MessageCodec.BORN_HOST + hostBytes(MessageSysFlag.BORN_HOST_IPV6);
@@ -70,7 +74,7 @@ public final class MessageCursor {
         int bodyEnd = bodyLengthAt + 4 + header.getInt(bodyLengthAt);
         int length = Math.min(storedBytes - bodyEnd, LONGEST_TRAILER);
         if (trailer.length < length) trailer = new byte[length];
-        MemorySegment.copy(messages, ValueLayout.JAVA_BYTE, (long) at + bodyEnd, trailer, 0, length);
+        MemorySegment.copy(messages, ValueLayout.JAVA_BYTE, start + at + bodyEnd, trailer, 0, length);
         boolean isV2 = header.getInt(MessageCodec.MAGIC) == MessageCodec.MAGIC_V2;
         topicAt = isV2 ? 2 : 1;
         topicEnd = topicAt + (isV2 ? lengthAt(0) : trailer[0]);
@@ -84,7 +88,7 @@ public final class MessageCursor {
         return Byte.toUnsignedInt(trailer[index]) << 8 | Byte.toUnsignedInt(trailer[index + 1]);
     }
 
-    /// Returns the byte index at which the current message starts.
+    /// Returns the byte index at which the current message starts, relative to the first message.
     public int at() {
         return at;
     }

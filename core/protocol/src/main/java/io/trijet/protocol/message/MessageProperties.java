@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// A message's properties in their encoded form: `name \1 value \2`, repeated, UTF-8 (RocketMQ:
 /// `MessageDecoder.string2messageProperties`). The last \2 may be missing.
@@ -20,7 +21,7 @@ import java.util.function.BiConsumer;
 /// Immutable. A lookup scans the bytes and decodes only the value; if a name is repeated, the last one wins. Names must
 /// be ASCII.
 public final class MessageProperties {
-    public static final MessageProperties NONE = new MessageProperties(new byte[0], 0, 0);
+    public static final MessageProperties NONE = new MessageProperties(new byte[0], 0, 0, null);
     /// The maximum encoded size, set by the 16-bit length field of a stored message.
     public static final int MAX_BYTES = Short.MAX_VALUE;
 
@@ -32,15 +33,21 @@ public final class MessageProperties {
     private final byte[] encoded;
     private final int start;
     private final int end;
+
+    /// The properties that `plus` appended, or null. They have no suffix themselves. Lookups and `writeTo` read
+    /// both parts in place; all other operations work on a `joined` copy.
+    private final @Nullable MessageProperties suffix;
+
     /// A Bloom filter of the names, with one `nameBit` for each; 0 until first used. It saves most scans, because a
     /// send is checked for a dozen names that few messages have. A race is harmless, since all threads compute the
     /// same value.
     private int nameFilter;
 
-    private MessageProperties(byte[] encoded, int start, int end) {
+    private MessageProperties(byte[] encoded, int start, int end, @Nullable MessageProperties suffix) {
         this.encoded = encoded;
         this.start = start;
         this.end = end;
+        this.suffix = suffix;
     }
 
     /// Creates properties that wrap the encoded bytes without copying them. The caller must not modify the array
@@ -53,7 +60,7 @@ public final class MessageProperties {
     /// part afterwards.
     public static MessageProperties ofEncoded(byte[] array, int from, int length) {
         Objects.checkFromIndexSize(from, length, array.length);
-        return length == 0 ? NONE : new MessageProperties(array, from, from + length);
+        return length == 0 ? NONE : new MessageProperties(array, from, from + length, null);
     }
 
     public static MessageProperties ofEncoded(String encoded) {
@@ -77,19 +84,24 @@ public final class MessageProperties {
 
     /// Returns the size of the encoded form.
     public int encodedBytes() {
-        return end - start;
+        if (suffix == null) return end - start;
+        return end - start + (isTerminated() ? 0 : 1) + suffix.encodedBytes();
     }
 
     /// Returns the encoded form as a string, as used in a header field.
     public String encodedText() {
-        return text(start, end);
+        return suffix == null ? text(start, end) : joined().encodedText();
     }
 
     void writeTo(ByteBuffer target) {
-        target.put(encoded, start, encodedBytes());
+        target.put(encoded, start, end - start);
+        if (suffix == null) return;
+        if (!isTerminated()) target.put(AFTER_VALUE);
+        suffix.writeTo(target);
     }
 
     public Optional<String> get(String name) {
+        if (suffix != null && suffix.contains(name)) return suffix.get(name);
         long found = find(name);
         if (found == ABSENT) return Optional.empty();
         int from = (int) (found >> 32);
@@ -98,6 +110,7 @@ public final class MessageProperties {
     }
 
     public boolean contains(String name) {
+        if (suffix != null && suffix.contains(name)) return true;
         return mayContain(name) && find(name) != ABSENT;
     }
 
@@ -107,23 +120,35 @@ public final class MessageProperties {
     }
 
     public void forEach(BiConsumer<String, String> each) {
-        forEachPair((from, nameEnd, to) -> each.accept(text(from, nameEnd), text(nameEnd + 1, to)));
+        if (suffix != null) joined().forEach(each);
+        else forEachPair((from, nameEnd, to) -> each.accept(text(from, nameEnd), text(nameEnd + 1, to)));
     }
 
-    /// Returns these properties with `added` appended. The bytes are copied only once, which matters because the
+    /// Returns these properties with `added` appended. The bytes are not copied, which matters because the
     /// broker adds properties to every message.
     public MessageProperties plus(MessageProperties added) {
-        boolean terminated = start == end || encoded[end - 1] == AFTER_VALUE;
-        int addedAt = encodedBytes() + (terminated ? 0 : 1);
-        var sum = new byte[addedAt + added.encodedBytes()];
-        System.arraycopy(encoded, start, sum, 0, encodedBytes());
-        if (!terminated) sum[addedAt - 1] = AFTER_VALUE;
-        System.arraycopy(added.encoded, added.start, sum, addedAt, added.encodedBytes());
-        return ofEncoded(sum);
+        var first = joined();
+        return new MessageProperties(first.encoded, first.start, first.end, added.joined());
+    }
+
+    /// Returns equal properties that have no suffix.
+    private MessageProperties joined() {
+        return suffix == null ? this : ofEncoded(toArray());
+    }
+
+    private byte[] toArray() {
+        var copy = ByteBuffer.allocate(encodedBytes());
+        writeTo(copy);
+        return copy.array();
+    }
+
+    private boolean isTerminated() {
+        return start == end || encoded[end - 1] == AFTER_VALUE;
     }
 
     /// Returns whether any of the given ASCII names occurs, even without a value.
     public boolean containsAny(String... names) {
+        if (suffix != null) return joined().containsAny(names);
         for (var name : names) if (mayContain(name)) return scanForAny(names);
         return false;
     }
@@ -142,6 +167,7 @@ public final class MessageProperties {
     /// Returns whether any encoded property lacks its name or its value. `Editor` drops such a property, whereas
     /// `plus` keeps it.
     public boolean hasIncompletePair() {
+        if (suffix != null) return joined().hasIncompletePair();
         for (int at = start; at < end; ) {
             int valueEnd = valueEnd(at);
             if (!isPair(at, nameEnd(at, valueEnd), valueEnd)) return true;
@@ -152,7 +178,7 @@ public final class MessageProperties {
 
     /// Returns an editor that applies several changes with a single copy.
     public Editor edit() {
-        return new Editor(this);
+        return new Editor(joined());
     }
 
     public MessageProperties with(String name, String value) {
@@ -161,13 +187,12 @@ public final class MessageProperties {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof MessageProperties properties
-                && Arrays.equals(encoded, start, end, properties.encoded, properties.start, properties.end);
+        return other instanceof MessageProperties properties && Arrays.equals(toArray(), properties.toArray());
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(Arrays.copyOfRange(encoded, start, end));
+        return Arrays.hashCode(toArray());
     }
 
     @Override

@@ -29,7 +29,7 @@ final class MessageCursorTest {
     void it_reads_what_the_codec_decodes() {
         var bytes = messagesOfEachLayout();
         var cursor = new MessageCursor();
-        cursor.begin(bytes);
+        cursor.begin(bytes, 0, bytes.byteSize());
         for (var message : MessageCodec.decodeAll(bytes)) {
             assertThat(cursor.next()).isTrue();
             assertThat((long) cursor.at()).isEqualTo(message.physicalOffset());

@@ -171,4 +171,23 @@ final class MessagePropertiesTest {
             assertThat(properties.edit().set("K", "v").build().get("K")).contains("v");
         }
     }
+
+    @Test
+    void appendedPropertiesBehaveLikeTheirConcatenation() {
+        var texts = List.of("", "a", "a\1", "a\1x", "a\1y\2", "b\1z\2a", "\2", "a\1v\2b\1w\2");
+        for (var first : texts) for (var second : texts) assertConcatenates(first, second);
+    }
+
+    private static void assertConcatenates(String first, String second) {
+        var sum = MessageProperties.ofEncoded(first).plus(MessageProperties.ofEncoded(second));
+        var plain = MessageProperties.ofEncoded(first + (first.isEmpty() || first.endsWith("\2") ? "" : "\2") + second);
+        assertThat(sum).isEqualTo(plain).hasSameHashCodeAs(plain).hasToString(plain.toString());
+        assertThat(sum.encodedText()).isEqualTo(plain.encodedText());
+        assertThat(sum.get("a")).isEqualTo(plain.get("a"));
+        assertThat(sum.contains("a")).isEqualTo(plain.contains("a"));
+        assertThat(sum.containsAny("a")).isEqualTo(plain.containsAny("a"));
+        assertThat(sum.hasIncompletePair()).isEqualTo(plain.hasIncompletePair());
+        assertThat(sum.with("a", "n")).isEqualTo(plain.with("a", "n"));
+        assertThat(sum.plus(sum)).isEqualTo(plain.plus(plain));
+    }
 }

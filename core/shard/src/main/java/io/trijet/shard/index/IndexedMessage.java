@@ -30,7 +30,7 @@ public final class IndexedMessage {
     public void begin(RecordReader reader) {
         record = reader.position();
         payloadPosition = reader.payloadPosition();
-        cursor.begin(reader.payload());
+        cursor.begin(reader.input(), reader.payloadOffset(), reader.payloadBytes());
     }
 
     /// Moves to the record's first or next message. Returns false if there is none.

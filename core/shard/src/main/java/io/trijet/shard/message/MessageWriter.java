@@ -5,7 +5,6 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.MessageId;
-import io.trijet.protocol.message.MessagePlacement;
 import io.trijet.protocol.message.WireHost;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
@@ -76,9 +75,8 @@ public final class MessageWriter {
             var buffer = target.asByteBuffer();
             for (int i = 0; i < physicalOffsets.length; i++) {
                 physicalOffsets[i] = shardBase + position + buffer.position();
-                var placement =
-                        new MessagePlacement(firstQueueOffset + i, physicalOffsets[i], storeTimestamp, storeHost);
-                MessageCodec.encode(buffer, drafts.get(i), placement);
+                MessageCodec.encode(
+                        buffer, drafts.get(i), firstQueueOffset + i, physicalOffsets[i], storeTimestamp, storeHost);
             }
             drafts = List.of();
         }
@@ -118,7 +116,7 @@ public final class MessageWriter {
     /// Returns the encoded size of these messages in the log.
     public long payloadBytes(List<MessageDraft> drafts) {
         long bytes = 0;
-        for (var draft : drafts) bytes += MessageCodec.size(draft, storeHost);
+        for (int i = 0; i < drafts.size(); i++) bytes += MessageCodec.size(drafts.get(i), storeHost);
         return bytes;
     }
 

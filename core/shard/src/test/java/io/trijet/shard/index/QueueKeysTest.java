@@ -46,7 +46,8 @@ final class QueueKeysTest {
         }
         var found = new ArrayList<QueueKey>();
         var cursor = new MessageCursor();
-        for (cursor.begin(MemorySegment.ofBuffer(buffer.flip())); cursor.next(); ) found.add(keys.of(cursor));
+        for (cursor.begin(MemorySegment.ofBuffer(buffer.flip()), 0, buffer.limit()); cursor.next(); )
+            found.add(keys.of(cursor));
         assertThat(found).isEqualTo(expected);
     }
 }

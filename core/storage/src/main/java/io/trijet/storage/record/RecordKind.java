@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.record;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Kinds of records in the commit log. The code is stored in the header; an unknown code stops the node.
 public enum RecordKind {
@@ -24,7 +26,9 @@ public enum RecordKind {
     /// defines the payload.
     TOPIC_START(8);
 
-    private static final RecordKind[] ALL = values();
+    /// The results of `of`, which is called for every record.
+    private static final List<Optional<RecordKind>> ALL =
+            Stream.of(values()).map(Optional::of).toList();
 
     private final int code;
 
@@ -38,7 +42,7 @@ public enum RecordKind {
 
     /// Returns the kind with this code; empty if only a later version knows it.
     public static Optional<RecordKind> of(int code) {
-        boolean known = code >= 1 && code <= ALL.length;
-        return known ? Optional.of(ALL[code - 1]) : Optional.empty();
+        boolean known = code >= 1 && code <= ALL.size();
+        return known ? ALL.get(code - 1) : Optional.empty();
     }
 }

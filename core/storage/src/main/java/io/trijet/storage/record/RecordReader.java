@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.record;
 
-import org.jspecify.annotations.Nullable;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /// Iterates over records in memory, oldest first, without allocating.
 ///
@@ -24,7 +24,6 @@ public final class RecordReader {
 
     /// Null if checksums are skipped.
     private final @Nullable Verifier verifier;
-
 
     private long offset = -1;
     private long next;
@@ -111,7 +110,20 @@ public final class RecordReader {
 
     /// Returns the payload as a slice of the reader's input, with the same lifetime.
     public MemorySegment payload() {
-        return bytes.asSlice(
-                offset + RecordLayout.PAYLOAD, RecordLayout.length(bytes, offset) - RecordLayout.HEADER_BYTES);
+        return bytes.asSlice(payloadOffset(), payloadBytes());
+    }
+
+    /// Returns the reader's whole input, for callers that read payloads without creating a slice for each.
+    public MemorySegment input() {
+        return bytes;
+    }
+
+    /// Returns the index of the payload's first byte in `input`.
+    public long payloadOffset() {
+        return offset + RecordLayout.PAYLOAD;
+    }
+
+    public int payloadBytes() {
+        return RecordLayout.length(bytes, offset) - RecordLayout.HEADER_BYTES;
     }
 }
