@@ -19,11 +19,17 @@ public final class LeaderBalancer {
     /// The minimum time between a leadership change, or an attempted one, and the next balancing transfer.
     private static final long PAUSE_NANOS = 500_000_000L;
 
+    /// How long the numbers of weak links must be unchanged before they are compared. Nodes notice a change of the
+    /// network one after the other, and leadership would follow each of them.
+    private static final long SETTLE_NANOS = 1_500_000_000L;
+
     private final Membership membership;
     private final VoterAdmission admission;
     private final LeaderCounts leaderCounts;
     private final FailureDetector detector;
     private final Sites sites;
+    private int weakLinkTotal;
+    private long settledNanos = Long.MIN_VALUE;
 
     /// A proposed leadership transfer, with its target and a human-readable reason.
     public record Transfer(NodeId to, String why) {}
@@ -47,18 +53,26 @@ public final class LeaderBalancer {
     ///   then transfers it.
     /// - `changedNanos`: the time of the last leadership change or attempt; `Long.MIN_VALUE` if there was none.
     public Optional<Transfer> due(LeaderRole leading, boolean isStable, long changedNanos, long nowNanos) {
+        observeLinks(nowNanos);
         if (changedNanos != Long.MIN_VALUE && nowNanos - changedNanos < PAUSE_NANOS) return Optional.empty();
         var self = membership.self();
         if (detector.yields(self))
             return chooseTarget(leading, _ -> true)
                     .map(to -> new Transfer(to, self + " is yielding all leadership: " + detector.whyYields(self)));
-        if (!isStable) return Optional.empty();
+        if (!isStable || nowNanos < settledNanos) return Optional.empty();
         int weakLinks = sites.weakLinksOf(self);
         var better = sites.hasBrokenLink()
                 ? chooseTarget(leading, member -> isAlive(member) && sites.weakLinksOf(member) < weakLinks)
                 : Optional.<NodeId>empty();
         if (better.isPresent()) return Optional.of(new Transfer(better.get(), self + " has a broken link"));
         return balance(leading, member -> isAlive(member) && sites.weakLinksOf(member) <= weakLinks);
+    }
+
+    private void observeLinks(long nowNanos) {
+        int total = sites.weakLinksOf(membership.self());
+        for (var member : membership.others()) total += sites.weakLinksOf(member);
+        if (total != weakLinkTotal) settledNanos = nowNanos + SETTLE_NANOS;
+        weakLinkTotal = total;
     }
 
     /// A suspected member may be in sync, but would soon lose the leadership again.
