@@ -32,8 +32,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /// One failover trial on Apache RocketMQ in controller mode, with the clients and measurements of `FailoverTrial`. It
-/// begins and ends with all brokers in the sync-state set. Messages are read back from the final master only, which is
-/// where consumers read them.
+/// needs a new cluster, because a killed master may not register again. Messages are read back from the final master
+/// only, which is where consumers read them.
 record ControllerTrial(RocketMqCluster cluster, FailoverTrial.Settings settings) {
     private static final List<String> BROKER_NAMES = List.of(BROKER_NAME);
     /// How long to wait for the clients after the observation time. It covers an election and two route polls.
@@ -55,7 +55,6 @@ record ControllerTrial(RocketMqCluster cluster, FailoverTrial.Settings settings)
                 return TrialResult.voided(number, "nothing was delivered before the fault: " + traffic.describe());
             var outage = strike(cluster.awaitSettled(), consumption);
             traffic.stop();
-            if (!cluster.isAlive(outage.struck())) cluster.restart(outage.struck());
             return result(number, topic, outage, traffic, consumption);
         }
     }
@@ -91,7 +90,9 @@ record ControllerTrial(RocketMqCluster cluster, FailoverTrial.Settings settings)
     private TrialResult result(
             int number, String topic, Outage outage, SendingApplication traffic, ConsumingApplication consumption)
             throws ClusterException, IOException, InterruptedException {
-        var master = cluster.awaitSettled();
+        var master = cluster.master()
+                .orElseThrow(() ->
+                        new ClusterException("RocketMQ has elected no master", "the machine may be overloaded; retry"));
         var replica = new ReadBack.Replica(
                 master.name(), cluster.addresses(), cluster.plan().address(master));
         var acknowledged = traffic.acknowledged();

@@ -158,7 +158,7 @@ public final class FailoverCommand implements Callable<Integer> {
 
     private boolean isFinished = true;
 
-    /// A series of trials on one cluster of either product.
+    /// A series of trials of either product.
     private interface Series {
         TrialResult run(int number) throws Failure, IOException, InterruptedException;
     }
@@ -174,12 +174,15 @@ public final class FailoverCommand implements Callable<Integer> {
 
     private Report measureRocketMq(FailoverTrial.Settings settings) throws Failure, InterruptedException, IOException {
         var jars = PeerOption.jars(PeerProduct.ROCKETMQ, output);
-        output.report("starting Apache RocketMQ in controller mode ...");
-        try (var cluster = RocketMqCluster.start(
-                RocketMqMode.CONTROLLER, ClusterPlan.Flush.SYNC, Variant.PLAIN, place.path(), jars)) {
-            var results = trials(new ControllerTrial(cluster, settings)::run);
-            return Report.of(output.originalCommand(), cluster.describe(), client(), results);
-        }
+        var results = trials(number -> {
+            output.report("starting Apache RocketMQ in controller mode ...");
+            try (var cluster = RocketMqCluster.start(
+                    RocketMqMode.CONTROLLER, ClusterPlan.Flush.SYNC, Variant.PLAIN, place.path(), jars)) {
+                return new ControllerTrial(cluster, settings).run(number);
+            }
+        });
+        var target = PeerProduct.ROCKETMQ.title() + ", controller mode with 3 brokers, SYNC_FLUSH";
+        return Report.of(output.originalCommand(), target, client(), results);
     }
 
     private Report measureTrijet(FailoverTrial.Settings settings) throws Failure, InterruptedException, IOException {

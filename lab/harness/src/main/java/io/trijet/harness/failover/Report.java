@@ -211,7 +211,12 @@ record Report(String command, String cluster, String client, List<TrialResult> t
                 + ", consumer's longest gap " + summary.longestConsumerGapMillis() + " ms (median "
                 + summary.medianConsumerGapMillis() + "), redelivered " + summary.redelivered() + ", skipped "
                 + summary.skipped() + ": "
-                + (summary.sound() ? "all guarantees held" : "NOT SOUND") + "\n";
+                + soundness() + "\n";
+    }
+
+    private String soundness() {
+        if (summary.counted() == 0) return "nothing was checked";
+        return summary.sound() ? "all guarantees held" : "NOT SOUND";
     }
 
     /// Renders a histogram of durations as text bars. Pure.

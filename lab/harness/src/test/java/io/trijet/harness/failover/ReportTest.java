@@ -76,6 +76,12 @@ final class ReportTest {
     }
 
     @Test
+    void void_trials_alone_confirm_no_guarantee() {
+        var report = Report.of("", "", "", List.of(TrialResult.voided(1, "no master")));
+        assertThat(report.toText()).endsWith("nothing was checked\n");
+    }
+
+    @Test
     void a_lost_message_or_a_shard_that_never_answered_is_not_hidden() {
         var report = report(trial(1, 200, null, 1));
         assertThat(report.summary().sound()).isFalse();
