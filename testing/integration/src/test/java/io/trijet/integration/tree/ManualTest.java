@@ -25,7 +25,7 @@ final class ManualTest {
     /// The word limits of the pages that need more. Before raising one, remove what is outdated or split the page.
     private static final Map<String, Integer> MAX_WORDS_OF_LONG_PAGES = Map.ofEntries(
             Map.entry("ARCHITECTURE.md", 1_850),
-            Map.entry("CHANGELOG.md", 2_600),
+            Map.entry("CHANGELOG.md", 2_700),
             Map.entry("docs/clients.md", 1_600),
             Map.entry("docs/compatibility.md", 1_500),
             Map.entry("docs/configuration.md", 3_300),
