@@ -1,22 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime;
 
-import io.trijet.runtime.buffer.BufferPool;
-import io.netty.buffer.ByteBufUtil;
-import java.lang.foreign.Arena;
-import java.util.zip.CRC32C;
-import java.nio.ByteBuffer;
-import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.trijet.runtime.MemberFrame.BadFrameException;
 import io.trijet.runtime.MemberFrame.Checksums;
+import io.trijet.runtime.buffer.BufferPool;
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Random;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 class MemberFrameTest {
@@ -61,7 +61,9 @@ class MemberFrameTest {
     private static MemorySegment anySlice(Random random) {
         var content = new byte[40];
         random.nextBytes(content);
-        var whole = random.nextBoolean() ? MemorySegment.ofArray(content) : Arena.ofAuto().allocateFrom(ValueLayout.JAVA_BYTE, content);
+        var whole = random.nextBoolean()
+                ? MemorySegment.ofArray(content)
+                : Arena.ofAuto().allocateFrom(ValueLayout.JAVA_BYTE, content);
         var slice = whole.asSlice(random.nextInt(20), random.nextInt(20));
         return random.nextBoolean() ? slice : slice.asReadOnly();
     }
@@ -72,7 +74,12 @@ class MemberFrameTest {
         crc.update(ByteBuffer.allocate(16).putLong(SEED).putLong(number).array());
         crc.update(channel);
         crc.update(message);
-        return ByteBuffer.allocate(10 + message.length).putInt(6 + message.length).putInt((int) crc.getValue()).put(channel).put(message).array();
+        return ByteBuffer.allocate(10 + message.length)
+                .putInt(6 + message.length)
+                .putInt((int) crc.getValue())
+                .put(channel)
+                .put(message)
+                .array();
     }
 
     @Test

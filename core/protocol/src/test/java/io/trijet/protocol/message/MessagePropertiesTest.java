@@ -173,7 +173,7 @@ final class MessagePropertiesTest {
     }
 
     @Test
-    void appendedPropertiesBehaveLikeTheirConcatenation() {
+    void appended_properties_behave_like_their_concatenation() {
         var texts = List.of("", "a", "a\1", "a\1x", "a\1y\2", "b\1z\2a", "\2", "a\1v\2b\1w\2");
         for (var first : texts) for (var second : texts) assertConcatenates(first, second);
     }

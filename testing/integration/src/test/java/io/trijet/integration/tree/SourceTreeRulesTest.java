@@ -73,6 +73,7 @@ final class SourceTreeRulesTest {
             "NodeProcess.java",
             "ShortProcess.java",
             "PeerProcess.java",
+            "Suspension.java",
             "PeerJars.java",
             "ToolRunner.java",
             "BackgroundCommand.java",
