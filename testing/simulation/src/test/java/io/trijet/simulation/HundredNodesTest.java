@@ -36,9 +36,9 @@ final class HundredNodesTest {
         long events = scene.world().events();
         scene.pass(1_000);
         assertThat(suspected()).isEqualTo(suspected);
-        // From each other node ten heartbeats, a report for each shard, its disk and its clock: two events
-        // each.
-        assertThat((scene.world().events() - events) / NODES).isLessThan(35 * NODES);
+        // From each other node ten heartbeats, five link reports, a report for each shard, its disk and its clock:
+        // two events each.
+        assertThat((scene.world().events() - events) / NODES).isLessThan(45 * NODES);
 
         var before = route();
         assertThat(before.brokers())

@@ -24,8 +24,14 @@ final class PartitionSeedsTest {
                 Situation.BEHIND_KUBERNETES_SERVICE,
                 Situation.MESSAGE_RELAYED,
                 Situation.RELAY_LOST,
-                Situation.RESTARTED_IN_PARTITION,
-                Situation.QUORUMS_ON_BOTH_SIDES);
+                Situation.RESTARTED_IN_PARTITION);
+    }
+
+    /// Three nodes have only one majority.
+    @Test
+    @Tag("long")
+    void clients_make_progress_with_quorums_on_both_sides() {
+        SeedSearch.assertPassUntilMet(OPTIONS.withNodes(5), 1, Situation.QUORUMS_ON_BOTH_SIDES);
     }
 
     @Test
