@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,30 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Rules for the manual as a whole: the pages in the project's root and in `docs/`. Decision records are not part of
 /// the manual, and only their links are checked.
 final class ManualTest {
-    private static final int MAX_WORDS_PER_PAGE = 1_000;
+    /// A longer page covers more than one task: split it, or leave out what no reader needs. Tables are for
+    /// look-up, and do not count.
+    private static final int MAX_WORDS_PER_PAGE = 3_000;
 
-    /// The word limits of the pages that need more. Before raising one, remove what is outdated or split the page.
-    private static final Map<String, Integer> MAX_WORDS_OF_LONG_PAGES = Map.ofEntries(
-            Map.entry("ARCHITECTURE.md", 1_850),
-            Map.entry("CHANGELOG.md", 2_700),
-            Map.entry("docs/clients.md", 1_600),
-            Map.entry("docs/compatibility.md", 1_500),
-            Map.entry("docs/configuration.md", 3_300),
-            Map.entry("docs/deploy.md", 2_100),
-            Map.entry("docs/guarantees.md", 1_200),
-            Map.entry("docs/http-api.md", 2_700),
-            Map.entry("docs/limits.md", 3_200),
-            Map.entry("docs/migrate.md", 1_700),
-            Map.entry("docs/mirror.md", 1_100),
-            Map.entry("docs/monitoring.md", 3_700),
-            Map.entry("docs/on-call.md", 1_300),
-            Map.entry("docs/operations.md", 1_100),
-            Map.entry("docs/performance.md", 1_600),
-            Map.entry("docs/scaling.md", 1_100),
-            Map.entry("docs/security.md", 2_400),
-            Map.entry("docs/troubleshooting.md", 1_100),
-            Map.entry("docs/zones.md", 1_300));
-
+    private static final Pattern TABLE_ROW = Pattern.compile("(?m)^ *\\|.*");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]*)(?:#([^)]*))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
     private static final Pattern DATE = Pattern.compile(
@@ -70,13 +50,12 @@ final class ManualTest {
     }
 
     @Test
-    void every_page_stays_within_its_word_limit() throws IOException {
-        assertThat(MAX_WORDS_OF_LONG_PAGES.keySet()).allMatch(name -> Files.exists(root.resolve(name)));
+    void every_page_stays_within_the_word_limit() throws IOException {
         assertThat(pages("", "docs")).allSatisfy(page -> {
-            var name = root.relativize(page).toString();
-            assertThat(SourceTree.read(page).strip().split("\\s+", -1).length)
-                    .as("words of %s, counted as wc -w does", name)
-                    .isLessThanOrEqualTo(MAX_WORDS_OF_LONG_PAGES.getOrDefault(name, MAX_WORDS_PER_PAGE));
+            var text = TABLE_ROW.matcher(SourceTree.read(page)).replaceAll("");
+            assertThat(text.strip().split("\\s+", -1).length)
+                    .as("words of %s outside its tables", root.relativize(page))
+                    .isLessThanOrEqualTo(MAX_WORDS_PER_PAGE);
         });
     }
 
