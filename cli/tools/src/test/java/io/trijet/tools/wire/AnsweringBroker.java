@@ -33,6 +33,7 @@ public final class AnsweringBroker implements AutoCloseable {
     private final Map<String, String> otherLeaders = new ConcurrentHashMap<>();
     private volatile boolean isOnlyController;
     private volatile boolean withholdsClusterInfo;
+    private volatile boolean delegatesClusterInfo;
     private volatile List<String> brokerNames = List.of("broker-a");
 
     public AnsweringBroker(Function<Frame, Response> answers) throws IOException {
@@ -74,6 +75,11 @@ public final class AnsweringBroker implements AutoCloseable {
         withholdsClusterInfo = true;
     }
 
+    /// Lets the test answer requests for the cluster info too.
+    public void delegateClusterInfo() {
+        delegatesClusterInfo = true;
+    }
+
     private void accept() {
         while (!door.isClosed()) {
             try {
@@ -104,7 +110,8 @@ public final class AnsweringBroker implements AutoCloseable {
     }
 
     private Response answer(Frame request) {
-        if (request.code() != RequestCode.GET_BROKER_CLUSTER_INFO) return answers.apply(request);
+        if (delegatesClusterInfo || request.code() != RequestCode.GET_BROKER_CLUSTER_INFO)
+            return answers.apply(request);
         long id = leaderless.getAndDecrement() > 0 ? 1 : 0;
         var own = brokerNames.stream()
                 .map(name -> new BrokerAddresses(
