@@ -112,9 +112,12 @@ final class Recovery {
     /// Deletes the segment files below the log's start. A crash can leave them behind, because retention stores the
     /// new start before it deletes files.
     private void dropSegmentsBelowTheStart() throws IOException {
-        deletions.deleteNow(SegmentFiles.starts(disk).stream()
+        var starts = SegmentFiles.starts(disk).stream()
                 .filter(start -> start + config.segmentBytes() <= history.base().position())
-                .toList());
+                .toList();
+        // The previous process may have died after it renamed the history file, but before the fsync.
+        if (!starts.isEmpty()) context.disk().fsyncNames();
+        deletions.deleteNow(starts);
     }
 
     private void truncateAtDamage(FirstDamage found, DamagePolicy policy) throws IOException {

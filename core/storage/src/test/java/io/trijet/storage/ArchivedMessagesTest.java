@@ -87,6 +87,28 @@ final class ArchivedMessagesTest {
     }
 
     @Test
+    void a_disk_that_fills_during_the_download_of_an_index_only_postpones_it() throws IOException {
+        var machine = test.replica.fixture;
+        var files = machine.shard().directory("kept");
+        assertThat(test.store(0)).isTrue();
+        long before = keptBytes();
+        machine.on(() -> {
+            test.archive.setFiles(test.archived);
+            test.archive.replaceNext();
+        });
+        assertThat(machine.world.runUntil(() -> files.exists("indexing"), 1_000_000_000))
+                .isTrue();
+
+        files.limitFreeSpace(0);
+        machine.world.runFor(Duration.ofMinutes(1).toNanos());
+        assertThat(keptBytes()).isEqualTo(before);
+
+        files.limitFreeSpace(2 << 20);
+        test.follow();
+        assertThat(keptBytes()).isLessThan(before);
+    }
+
+    @Test
     void a_missing_object_is_named_and_asked_for_again_after_a_while() throws IOException {
         test.archiveAll();
         var object = test.storage.names().getFirst();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.storage.index.TopicStarts;
 import io.trijet.storage.kept.ExpiredKeptFiles;
+import io.trijet.storage.kept.KeptExchange.ReceiveResult;
 import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptPoint;
 import io.trijet.world.NodeDied;
@@ -83,6 +84,57 @@ final class KeptDeletionTest {
         test.fixture.settle();
         assertThat(test.exchange.end()).isEqualTo(other.exchange.end());
         assertThat(files(test).names()).hasSize(1);
+    }
+
+    /// The second copy replaces the small file of the first.
+    @Test
+    void a_crash_during_retention_and_a_power_cut_after_the_restart_lose_nothing() throws IOException {
+        for (int seed = 0; ; seed++) {
+            var replica = new KeptFixture(seed, 16L * SEGMENT_BYTES);
+            replica.write(60);
+            replica.deleteSegments(1);
+            if (!isInterrupted(replica, seed / 16, replica.fixture.node::kill, () -> replica.deleteSegments(2))) return;
+
+            replica.fixture.powerCut();
+            replica.open();
+
+            replica.assertKeptFrom(0);
+        }
+    }
+
+    @Test
+    void a_transfer_that_runs_out_of_room_frees_its_space_and_can_be_repeated() throws IOException {
+        var other = written();
+        other.deleteSegments(4);
+        assertThat(receivePiece(other)).isEqualTo(ReceiveResult.PIECE);
+
+        files(test).limitFreeSpace(0);
+        assertThat(receivePiece(other)).isEqualTo(ReceiveResult.NO_ROOM);
+        assertThat(files(test).names()).isEmpty();
+
+        files(test).limitFreeSpace(2 << 20);
+        while (test.exchange.end() < other.exchange.end())
+            assertThat(receivePiece(other)).isIn(ReceiveResult.PIECE, ReceiveResult.FILE);
+    }
+
+    @Test
+    void the_file_of_an_aborted_transfer_does_not_keep_the_disk_full() throws IOException {
+        var other = written();
+        other.deleteSegments(4);
+        receivePiece(other);
+        test.fixture.on(test.exchange::abortTransfer);
+        files(test).limitFreeSpace(0);
+
+        assertThat(receivePiece(other)).isEqualTo(ReceiveResult.NO_ROOM);
+        assertThat(files(test).names()).isEmpty();
+    }
+
+    private ReceiveResult receivePiece(KeptFixture sender) throws IOException {
+        var piece = (KeptFetchResponse.Piece) sender.give(test.exchange.nextRequest(new KeptPoint(0, -1, 0), 0));
+        var results = new ArrayList<ReceiveResult>();
+        test.fixture.on(() -> test.exchange.receive(piece, 0, false, results::add));
+        test.fixture.settle();
+        return results.getFirst();
     }
 
     @Test
@@ -164,13 +216,18 @@ final class KeptDeletionTest {
 
     /// Cuts the power at this disk call and restarts the replica. False if `work` makes fewer calls.
     private static boolean isInterrupted(KeptFixture replica, int call, LogFixture.Change work) throws IOException {
+        return isInterrupted(replica, call, replica.fixture.node::cutPower, () -> replica.fixture.on(work));
+    }
+
+    private static boolean isInterrupted(KeptFixture replica, int call, Runnable crash, LogFixture.Change work)
+            throws IOException {
         var node = replica.fixture.node;
-        node.disk().faults().crashAtCall(call, node::cutPower);
+        node.disk().faults().crashAtCall(call, crash);
         try {
-            replica.fixture.on(work);
+            work.run();
             replica.fixture.settle();
         } catch (NodeDied _) {
-            // The power cut interrupts the call.
+            // The crash interrupts the call.
         }
         if (node.isUp()) return false;
         node.disk().faults().clear();

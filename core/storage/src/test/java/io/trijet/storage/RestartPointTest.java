@@ -3,6 +3,7 @@ package io.trijet.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.world.NodeDied;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,5 +108,34 @@ final class RestartPointTest {
         assertThat(fixture.failures).isEmpty();
         fixture.powerCut();
         assertThat(fixture.open().terms()).hasSize(6_000);
+    }
+
+    /// A simulated replacement is a single step, so the test recreates a crash between its rename and its fsync.
+    @Test
+    void recovery_makes_a_new_start_durable_before_it_deletes_the_segments_below() throws IOException {
+        for (int seed = 0; ; seed++) {
+            var machine = new LogFixture(seed);
+            var written = machine.format();
+            machine.appendAll(written, 1, 0, 60);
+            machine.persist(written);
+            var oldHistory = machine.shard().read(LogHistory.NAME);
+            machine.on(() -> written.deleteBelow(LogFixture.SEGMENT_BYTES));
+            var expected = LogFixture.texts(written);
+            machine.kill();
+            machine.shard().rename(LogHistory.NAME, "new");
+            machine.shard().replace(LogHistory.NAME, oldHistory);
+            machine.shard().rename("new", LogHistory.NAME);
+
+            machine.root().faults().crashAtCall(seed / 8, machine.node::cutPower);
+            try {
+                machine.open();
+                return;
+            } catch (NodeDied _) {
+                machine.root().faults().clear();
+                machine.node.start();
+            }
+
+            assertThat(LogFixture.texts(machine.open())).containsSequence(expected);
+        }
     }
 }

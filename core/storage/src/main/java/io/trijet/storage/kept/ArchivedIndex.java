@@ -101,15 +101,21 @@ final class ArchivedIndex {
             fail("the object holds a different file");
             return;
         }
-        if (!log.hasSpare(found.get().indexFileBytes())) {
-            fail("not enough disk space for its index");
-            return;
-        }
+        if (failIfDiskFull(found.get().indexFileBytes())) return;
         kept.directory().discard(NAME);
         var target = kept.disk().create(NAME, 0);
         file = target;
         target.write(0, frame);
         fetchNext(found.get(), target, found.get().keysAt());
+    }
+
+    /// Returns true, and ends the download, if the disk has no room for `bytes`.
+    private boolean failIfDiskFull(long bytes) throws IOException {
+        if (log.hasSpare(bytes)) return false;
+        abort();
+        kept.directory().discard(NAME);
+        outcome.failed("not enough disk space for its index");
+        return true;
     }
 
     private boolean matches(KeptShape shape) {
@@ -126,6 +132,7 @@ final class ArchivedIndex {
             return;
         }
         get(position, (int) Math.min(context.tuned(PIECE_BYTES), left), bytes -> {
+            if (failIfDiskFull(left)) return;
             checksum.update(bytes.asByteBuffer());
             target.write(position - shape.dataBytes(), bytes);
             fetchNext(shape, target, position + bytes.byteSize());

@@ -321,17 +321,22 @@ public final class KeptExchange {
 
     private void receive(KeptFetchResponse.Piece piece, Purpose purpose, Consumer<ReceiveResult> outcome)
             throws IOException {
-        var now = incoming;
-        if (now == null || !now.isNext(piece)) {
+        if (incoming == null || !incoming.isNext(piece)) {
             abortTransfer();
             if (piece.offset() > 0) {
                 outcome.accept(ReceiveResult.PIECE);
                 return;
             }
-            if (!log.hasSpare(piece.total())) {
-                outcome.accept(ReceiveResult.NO_ROOM);
-                return;
-            }
+        }
+        // Logs and other transfers use the same disk, so the space is checked again for each chunk.
+        if (!log.hasSpare(piece.total() - piece.offset())) {
+            abortTransfer();
+            kept.directory().discard(NAME);
+            outcome.accept(ReceiveResult.NO_ROOM);
+            return;
+        }
+        var now = incoming;
+        if (now == null) {
             kept.directory().discard(NAME);
             incoming = now = new IncomingFile(piece, kept.disk().create(NAME, 0));
         }

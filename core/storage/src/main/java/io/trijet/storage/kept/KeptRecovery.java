@@ -38,6 +38,9 @@ final class KeptRecovery {
     }
 
     void run() throws IOException {
+        // The previous process may have named a file without an fsync. That name must be durable before the files
+        // that it replaces are deleted.
+        if (!disk.names().isEmpty()) disk.fsyncNames();
         for (var name : disk.names()) {
             if (isTemporary(name)) disk.delete(name);
             else if (CLEARED_NAME.matcher(name).matches()) finishClearing(name);
