@@ -47,6 +47,7 @@ final class LogReset {
     boolean recover() throws IOException {
         var point = notes.reset();
         if (point.isEmpty()) return false;
+        notes.fsync();
         deletions.deleteNow(SegmentFiles.starts(disk));
         // The previous process may have deleted the last file without an fsync.
         disk.fsyncNames();

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 ///
 /// Owned by the log's lane.
 final class RecoveryNotes {
+    private final Disk disk;
     private final StoredValue reset;
     private final StoredValue damage;
     private final StoredValue suspect;
@@ -25,11 +26,17 @@ final class RecoveryNotes {
     private final SortedSet<Long> suspected = new TreeSet<>();
 
     RecoveryNotes(Disk disk) {
+        this.disk = disk;
         reset = new StoredValue(disk, "reset");
         damage = new StoredValue(disk, "damage");
         suspect = new StoredValue(disk, "suspect");
         repairing = new StoredValue(disk, "mending");
         unrepairable = new StoredValue(disk, "unmendable");
+    }
+
+    /// Makes the existing notes durable. The previous process may have died between a note's rename and its fsync.
+    void fsync() throws IOException {
+        disk.fsyncNames();
     }
 
     /// Returns the target point of an unfinished reset, if there is one.

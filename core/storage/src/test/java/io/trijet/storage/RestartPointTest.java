@@ -126,16 +126,41 @@ final class RestartPointTest {
             machine.shard().replace(LogHistory.NAME, oldHistory);
             machine.shard().rename("new", LogHistory.NAME);
 
-            machine.root().faults().crashAtCall(seed / 8, machine.node::cutPower);
-            try {
-                machine.open();
-                return;
-            } catch (NodeDied _) {
-                machine.root().faults().clear();
-                machine.node.start();
-            }
+            if (!losesPowerInRecovery(machine, seed / 8)) return;
 
             assertThat(LogFixture.texts(machine.open())).containsSequence(expected);
+        }
+    }
+
+    @Test
+    void recovery_makes_the_note_of_a_reset_durable_before_it_deletes_the_segments() throws IOException {
+        for (int seed = 0; ; seed++) {
+            var machine = new LogFixture(seed);
+            var written = machine.format();
+            machine.appendAll(written, 1, 0, 60);
+            machine.persist(written);
+            machine.kill();
+            new RecoveryNotes(machine.shard()).resetBegun(new LogPoint(2, 100 * SEGMENT, 7));
+            machine.shard().rename("reset", "new");
+            machine.shard().fsyncNames();
+            machine.shard().rename("new", "reset");
+
+            if (!losesPowerInRecovery(machine, seed / 8)) return;
+
+            assertThat(machine.open().end()).isIn(written.end(), 100 * SEGMENT);
+        }
+    }
+
+    /// Cuts the power at this disk call, and restarts the machine. Returns false if recovery makes fewer calls.
+    private static boolean losesPowerInRecovery(LogFixture machine, int call) throws IOException {
+        machine.root().faults().crashAtCall(call, machine.node::cutPower);
+        try {
+            machine.open();
+            return false;
+        } catch (NodeDied _) {
+            machine.root().faults().clear();
+            machine.node.start();
+            return true;
         }
     }
 }
