@@ -121,6 +121,7 @@ final class Features {
                 services.writing().messages(),
                 services.writing().pending(),
                 services.leadership(),
+                services.state().topics(),
                 storage.housekeeping().delayed());
         var delivery = new TimerDelivery(
                 context, storage.timers(), log, services.node().gauges(), services.traffic());

@@ -38,12 +38,18 @@ final class RetryRules {
         int level = DelayRules.retryLevel(delayLevel, message.reconsumeTimes());
         return given.edit()
                 .set(PropertyNames.DELAY_LEVEL, Integer.toString(level))
-                .setFromClient(
-                        PropertyNames.RETRY_TOPIC,
-                        given.get(PropertyNames.RETRY_TOPIC).orElse(message.topic()))
+                .setFromClient(PropertyNames.RETRY_TOPIC, originTopic(message, delayLevel < 0))
                 .setFromClient(
                         PropertyNames.ORIGIN_MESSAGE_ID,
                         given.get(PropertyNames.ORIGIN_MESSAGE_ID).orElseGet(message::offsetMessageId))
                 .build();
+    }
+
+    /// Returns the topic under which the group receives the message again. A message that failed in another group
+    /// already names one, and keeps it as in RocketMQ. The exception is a message that skips the retry topic, as
+    /// the dead letters of POP groups do: after a redrive, only pops of the named topic would receive it.
+    private static String originTopic(StoredMessage message, boolean skipsRetries) {
+        if (skipsRetries && !Names.isRetryTopic(message.topic())) return message.topic();
+        return message.properties().get(PropertyNames.RETRY_TOPIC).orElse(message.topic());
     }
 }

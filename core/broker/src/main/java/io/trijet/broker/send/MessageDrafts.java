@@ -21,6 +21,13 @@ import java.util.List;
 ///
 /// Owned by the shard's lane.
 final class MessageDrafts {
+    /// The properties that tell where a dead letter came from, least important first.
+    private static final List<String> ORIGIN = List.of(
+            PropertyNames.DEAD_LETTER_ORIGIN_MESSAGE_ID,
+            PropertyNames.DEAD_LETTER_ORIGIN_TOPIC,
+            PropertyNames.ORIGIN_MESSAGE_ID,
+            PropertyNames.RETRY_TOPIC);
+
     private final BrokerProperties brokerProperties;
     private final Limits limits;
     private final Clock clock;
@@ -54,7 +61,9 @@ final class MessageDrafts {
         var topic = accept.topic().name();
         if (send.isBatch()) return batch(send, bornHost, accept, queueId);
         var given = Names.isRetryTopic(send.topic()) ? retried(send.properties(), accept) : send.properties();
-        var part = new BatchBody.Part(send.flag(), send.body(), brokerProperties.on(given));
+        var stamped = brokerProperties.on(given);
+        var part = new BatchBody.Part(
+                send.flag(), send.body(), Names.isDeadLetterTopic(topic) ? fitted(stamped) : stamped);
         var message = draft(send, bornHost, topic, queueId, part);
         if (SendRules.isHalf(send)) return List.of(checked(HalfMessages.half(message)));
         if (accept.schedule().isEmpty()) return List.of(message);
@@ -74,6 +83,16 @@ final class MessageDrafts {
                     .ifPresent(id -> editor.setFromClient(PropertyNames.DEAD_LETTER_ORIGIN_MESSAGE_ID, id));
         }
         return editor.build();
+    }
+
+    /// Omits as much of a dead letter's origin as does not fit. If it were rejected instead, the failed message
+    /// would block an ordered group's queue.
+    private static MessageProperties fitted(MessageProperties properties) {
+        var left = properties;
+        for (var name : ORIGIN)
+            if (left.encodedBytes() > MessageProperties.MAX_BYTES)
+                left = left.edit().remove(name).build();
+        return left;
     }
 
     private List<MessageDraft> batch(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId) {

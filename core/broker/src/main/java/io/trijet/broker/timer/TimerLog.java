@@ -6,6 +6,7 @@ import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.log.DelayedSpace;
 import io.trijet.shard.message.MessageFinder;
 import io.trijet.shard.message.MessageWriter;
+import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 
@@ -17,4 +18,5 @@ public record TimerLog(
         MessageWriter writer,
         PendingAppends pending,
         ShardLeadership leadership,
+        BrokerTopics topics,
         DelayedSpace space) {}

@@ -78,7 +78,14 @@ final class TimerWriter {
     MessageDraft delivered(StoredMessage waiting, TimerKey timer) {
         return isTopicDeleted(waiting, timer)
                 ? WaitingMessage.recalled(waiting, timer.position())
-                : WaitingMessage.delivered(waiting, timer.position());
+                : inRemainingQueue(WaitingMessage.delivered(waiting, timer.position()));
+    }
+
+    /// Redirects a message whose queue was removed during its delay, because no consumer reads that queue.
+    private MessageDraft inRemainingQueue(MessageDraft message) {
+        var topic = log.topics().find(message.topic());
+        if (topic == null) return message;
+        return message.movedTo(message.topic(), topic.remainingQueue(message.queueId()), message.properties());
     }
 
     /// Returns a copy of a pending delayed message, to be appended so that retention can delete the original.

@@ -14,11 +14,14 @@ import io.trijet.protocol.RequestEncoder;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
+import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.replication.ReplicationMode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Dead letters that an operator returns to a group that pops.
 final class RedriveTest {
@@ -161,6 +164,35 @@ final class RedriveTest {
         world.settle();
         assertThat(consumer.popBodies("T")).isEmpty();
         failTwice("U", "of U");
+    }
+
+    @Test
+    void one_that_was_forwarded_from_another_topic_returns_to_the_topic_that_the_group_consumes() {
+        world.send("T", 0, "plain");
+        world.send("T", 0, "forwarded", PropertyNames.RETRY_TOPIC + "\u0001U\u0002");
+        failTwice("T", "plain", "forwarded");
+
+        redriveAll();
+
+        assertThat(consumer.popBodies("T")).containsExactly("plain", "forwarded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20, 1000})
+    void full_properties_keep_no_message_from_being_dead_lettered(int freeBytes) {
+        consumer.configure("\"retryMaxTimes\":1,\"consumeMessageOrderly\":true");
+        world.send("U", 0, "sample", "p\u0001v\u0002");
+        int usedBytes = pull("U").getFirst().properties().encodedBytes() - 1;
+        var value = "v".repeat(MessageProperties.MAX_BYTES - usedBytes - freeBytes);
+        world.send("T", 0, "full", "p\u0001" + value + "\u0002");
+
+        failTwice("T", "full");
+
+        world.send("T", 0, "next");
+        assertThat(consumer.popBodies("T")).containsExactly("next");
+        var properties = pull("%DLQ%g").getFirst().properties();
+        assertThat(properties.get("p")).hasValue(value);
+        assertThat(properties.contains(PropertyNames.RETRY_TOPIC)).isEqualTo(freeBytes > 0);
     }
 
     @Test

@@ -125,6 +125,17 @@ final class DelayedMessagesTest {
     }
 
     @Test
+    void a_message_whose_queue_was_removed_comes_in_a_remaining_one() {
+        var world = single();
+        for (int queueId = 0; queueId < 4; queueId++) world.send("T", queueId, "to " + queueId, delay(5_000));
+
+        world.createTopic("T", 2);
+        world.world.runFor(6 * SECOND);
+
+        assertThat(texts(world)).containsExactly("to 0", "to 2");
+    }
+
+    @Test
     void a_wall_clock_that_jumps_delivers_nothing_early() {
         var world = single();
         world.send("T", 0, "later", delay(120_000));

@@ -52,6 +52,13 @@ public record TopicConfig(
         return onEach.stream().anyMatch(TopicConfig::isFifo);
     }
 
+    /// Returns the queue for a message that was accepted for `queueId` earlier. If that queue has been removed
+    /// since, the id wraps around.
+    public int remainingQueue(int queueId) {
+        int queues = Math.max(writeQueues, readQueues);
+        return queues == 0 ? queueId : queueId % queues;
+    }
+
     /// Returns a copy with `count` write queues. The read queues are never reduced, so consumers keep reading the
     /// queues that producers no longer fill.
     public TopicConfig withWriteQueues(int count) {

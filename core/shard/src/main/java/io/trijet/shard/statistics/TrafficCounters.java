@@ -61,7 +61,7 @@ public final class TrafficCounters {
     /// Counts a message that a consumer of the group sent back. `copy` is the message that was appended, possibly
     /// with a delay.
     public void sentBack(String group, MessageDraft copy, long bytes) {
-        var origin = copy.properties().get(PropertyNames.RETRY_TOPIC).orElseThrow();
+        var origin = copy.properties().get(PropertyNames.RETRY_TOPIC).orElse(copy.topic());
         statistics.sentBack(group, origin);
         in(copy.topic(), 1, bytes);
     }

@@ -59,11 +59,10 @@ public final class HalfMessages {
     /// the topic is unknown, the id is kept, as in RocketMQ's store.
     public static MessageDraft committed(StoredMessage half, @Nullable TopicConfig topic) {
         int queueId = realQueueId(half);
-        int queues = topic == null ? 0 : Math.max(topic.writeQueues(), topic.readQueues());
         return copy(
                 half.toDraft(),
                 realTopic(half),
-                queues == 0 ? queueId : queueId % queues,
+                topic == null ? queueId : topic.remainingQueue(queueId),
                 MessageSysFlag.TRANSACTION_COMMIT,
                 half.physicalOffset(),
                 withoutPlace(half.properties()));
