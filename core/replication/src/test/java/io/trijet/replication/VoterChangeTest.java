@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.trijet.replication.ReplicatedShard.MILLI;
 import static io.trijet.replication.ReplicatedShard.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -128,6 +130,43 @@ final class VoterChangeTest {
             cluster.assertSameBytes();
             for (int i = 0; i < 4; i++) cluster.assertNothingLost(i);
         }
+    }
+
+    /// The new voters are down, so nothing could be committed if the change came back.
+    @ParameterizedTest(name = "by snapshot: {0}")
+    @ValueSource(booleans = {false, true})
+    void an_uncommitted_change_is_discarded_with_its_record(boolean isBySnapshot) {
+        var cluster = formedWith(3, 5);
+        cluster.startAll();
+        cluster.run(3 * SECOND);
+        int first = cluster.leader();
+        var old = cluster.member(first);
+        for (int i = 0; i < 5; i++)
+            if (i != first) cluster.network.cut(old.id(), cluster.member(i).id());
+        long end = old.log().end();
+        cluster.wantVoters(first, 3, 4);
+        cluster.await("the joint configuration", () -> old.log().persistedEnd() > end);
+        for (int i : List.of(first, 3, 4)) cluster.member(i).node.kill();
+        var leader = cluster.member(cluster.awaitLeader());
+        for (int i = 0; i < 150; i++) {
+            leader.send(1000);
+            cluster.run(MILLI);
+        }
+        cluster.run(3 * SECOND);
+        leader.checkpoint();
+        if (isBySnapshot) leader.deleteWhatIsNotNeeded();
+
+        cluster.network.healAll();
+        old.start();
+        cluster.run(5 * SECOND);
+        assertThat(old.count(ReplicationMetric.RESEEDED)).isEqualTo(isBySnapshot ? 1 : 0);
+        // Members report their committed configurations when they connect.
+        old.node.kill();
+        old.start();
+        cluster.run(5 * SECOND);
+
+        cluster.sendSafely(cluster.awaitLeader(), 5);
+        assertThat(old.view().voters().next()).isEmpty();
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.follower;
 
+import io.trijet.replication.state.HardStateStore;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
@@ -368,13 +369,18 @@ public final class AppendReceiver {
                     awaitsSnapshot = true;
                     return;
                 }
-                parts.local().state().adopt(whole);
+                adopt(whole);
                 parts.local().clearSuperseded();
                 isAligned = true;
                 reported = 0;
                 respond(Outcome.DONE);
             }
         }
+    }
+
+    private void adopt(HardStateStore.Snapshot whole) throws IOException {
+        if (!parts.local().log().lastPoint().equals(whole.at())) context.beforeLogReset(whole.at().position());
+        parts.local().state().adopt(whole);
     }
 
     /// Frees a partially received snapshot, and abandons work that waits for the disk. Must be called before this

@@ -16,6 +16,9 @@ public interface ReplicaContext {
     /// Called after replicated records were appended at `position`, and before they are written to the file.
     void copied(long position, MemorySegment records) throws IOException;
 
+    /// Called before a snapshot replaces the log with an empty one that starts at `position`.
+    default void beforeLogReset(long position) throws IOException {}
+
     /// Returns a new link (session id), which is higher than all earlier ones.
     long nextLink();
 
