@@ -129,10 +129,28 @@ final class KeptDeletionTest {
         assertThat(files(test).names()).isEmpty();
     }
 
+    /// The files are small enough to be merged, but the consume queues list only some of their messages.
+    @Test
+    void compaction_leaves_fetched_files_that_extend_beyond_the_consume_queues() throws IOException {
+        var other = new KeptFixture(1);
+        other.write(600);
+        other.deleteSegments(24);
+        while (test.exchange.end() < other.exchange.end()) receivePiece(other);
+        var fetched = files(test).names();
+
+        test.deleteSegments(0);
+        assertThat(files(test).names()).isEqualTo(fetched);
+
+        test.write(600);
+        test.deleteSegments(0);
+        assertThat(files(test).names()).hasSizeLessThan(fetched.size());
+    }
+
     private ReceiveResult receivePiece(KeptFixture sender) throws IOException {
-        var piece = (KeptFetchResponse.Piece) sender.give(test.exchange.nextRequest(new KeptPoint(0, -1, 0), 0));
+        long from = test.exchange.end();
+        var piece = (KeptFetchResponse.Piece) sender.give(test.exchange.nextRequest(new KeptPoint(from, -1, 0), 0));
         var results = new ArrayList<ReceiveResult>();
-        test.fixture.on(() -> test.exchange.receive(piece, 0, false, results::add));
+        test.fixture.on(() -> test.exchange.receive(piece, from, false, results::add));
         test.fixture.settle();
         return results.getFirst();
     }

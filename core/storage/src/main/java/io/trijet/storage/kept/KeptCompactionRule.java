@@ -18,8 +18,7 @@ final class KeptCompactionRule {
     /// unexpired messages. `isInOrder` is false if the file must be rewritten in any case, because it lacks a key
     /// index or a newer file has replaced part of it.
     record Load(long dataBytes, long servedBytes, long entries, int keys, boolean isInOrder) {
-        /// The placeholder usage for a damaged or archived file, which ensures that the file is never
-        /// compacted.
+        /// The placeholder usage for a file that must not be compacted, such as a damaged or archived one.
         static final Load UNTOUCHED = new Load(Long.MAX_VALUE, Long.MAX_VALUE, 0, 0, true);
 
         /// Returns true if `count` files of this size fit into one file. Merging larger files would produce

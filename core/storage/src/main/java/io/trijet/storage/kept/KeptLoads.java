@@ -37,6 +37,8 @@ final class KeptLoads {
 
     private Load load(KeptFile file) {
         if (file.isArchived() || kept.damage().has(file)) return Load.UNTOUCHED;
+        // A fetched file may extend beyond the consume queues. A rewrite would omit the messages that they lack.
+        if (file.to() > queues.position()) return Load.UNTOUCHED;
         try {
             var shape = file.shape();
             return new Load(
