@@ -48,6 +48,9 @@ public interface Disk {
     /// Asynchronous form of `fsyncNames()`: `fsynced` runs on `lane`.
     void fsyncNames(Lane lane, Fsynced fsynced);
 
+    /// Like `fsyncNames()`, but also for `depth` levels of subdirectories.
+    void fsyncTree(int depth) throws IOException;
+
     boolean hasDirectory(String name);
 
     /// Returns a subdirectory, creating it durably if it is absent.

@@ -23,6 +23,8 @@ public final class DataDirectory {
     static final String VERSION = "VERSION";
     static final String LOCK = "LOCK";
     private static final String SHARD = "group-";
+    /// The levels of subdirectories in a shard's directory.
+    private static final int SHARD_DEPTH = 2;
 
     /// Identity that a data directory gets when it is formatted. `directoryId` is random, so a wiped disk counts as
     /// another member. `mode` is the replication mode's name in lower case. `shards` are ordered by number.
@@ -151,7 +153,15 @@ public final class DataDirectory {
                     String.join(",", found.shards()),
                     String.join(",", expected.shards()),
                     " ('trijet broker add' adds one to a running cluster)");
+        fsyncNames(root);
         return found;
+    }
+
+    /// Makes every file name durable. The previous process may have died between changing a directory and its
+    /// fsync, and a power failure must not undo what this process is about to rely on.
+    private static void fsyncNames(Disk root) throws IOException {
+        root.fsyncTree(0);
+        for (int number = 0; hasShard(root, number); number++) shard(root, number).fsyncTree(SHARD_DEPTH);
     }
 
     private static boolean lacksOnly(Collection<String> added, List<String> found, List<String> expected) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.world.NodeDied;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +27,27 @@ final class DataDirectoryTest {
         disk.losePower();
         assertThat(DataDirectory.identity(disk)).contains(IDENTITY);
         assertThat(DataDirectory.take(disk, IDENTITY, "pid 1")).isEqualTo(IDENTITY);
+    }
+
+    /// Later values are written in place, which does not fsync the directory.
+    @Test
+    void a_file_whose_creator_crashed_is_durable_for_the_next_process() throws IOException {
+        for (int seed = 0; seed < 40; seed++) {
+            var root = new SimulatedDisk(new World(seed));
+            DataDirectory.format(root, IDENTITY);
+            DataDirectory.shard(root, 0);
+            var memory = DataDirectory.shard(root, 1).directory("replication");
+            root.faults().crashAtCall(0, root::kill);
+            assertThatThrownBy(() -> DuplicatedValue.open(memory, "term").write(new byte[] {1}))
+                    .isInstanceOf(NodeDied.class);
+            root.revive();
+
+            DataDirectory.take(root, IDENTITY, "pid 2");
+            DuplicatedValue.open(memory, "term").write(new byte[] {2});
+            root.losePower();
+
+            assertThat(DuplicatedValue.open(memory, "term").value().orElse(new byte[0])).containsExactly(2);
+        }
     }
 
     @Test

@@ -110,7 +110,7 @@ final class RestartPointTest {
         assertThat(fixture.open().terms()).hasSize(6_000);
     }
 
-    /// A simulated replacement is a single step, so the test recreates a crash between its rename and its fsync.
+    /// The renames recreate a crash between the replacement of the history and the fsync of its directory.
     @Test
     void recovery_makes_a_new_start_durable_before_it_deletes_the_segments_below() throws IOException {
         for (int seed = 0; ; seed++) {

@@ -188,6 +188,21 @@ public final class FileDisk implements Disk, AutoCloseable {
         flusher.fsync(names, lane, fsynced);
     }
 
+    @Override
+    public void fsyncTree(int depth) throws IOException {
+        fsyncTree(directory, depth);
+    }
+
+    private static void fsyncTree(Path directory, int depth) throws IOException {
+        fsyncDirectory(directory);
+        if (depth == 0) return;
+        try (var subdirectories = Files.newDirectoryStream(directory, Files::isDirectory)) {
+            // A mount point may contain directories that are not the node's, such as `lost+found`.
+            for (var below : subdirectories)
+                if (Files.isReadable(below) && Files.isWritable(below)) fsyncTree(below, depth - 1);
+        }
+    }
+
     private static void fsyncDirectory(Path directory) throws IOException {
         try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -64,6 +66,16 @@ class FileDiskTest {
         Files.setPosixFilePermissions(below, PosixFilePermissions.fromString("rwxr-xr-x"));
         disk.directory("below");
         assertThat(modes("data/below")).containsExactly("rwxr-x---");
+    }
+
+    @Test
+    void an_fsync_of_the_tree_tolerates_foreign_directories_and_links() throws Exception {
+        disk.directory("below").replace("state", bytes("x"));
+        Files.createDirectory(disk.path().resolve("lost+found"), PosixFilePermissions.asFileAttribute(Set.of()));
+        Files.createSymbolicLink(disk.path().resolve("loop"), disk.path());
+        Files.createSymbolicLink(disk.path().resolve("broken"), directory.resolve("absent"));
+
+        assertThatCode(() -> disk.fsyncTree(2)).doesNotThrowAnyException();
     }
 
     private List<String> modes(String... names) throws IOException {

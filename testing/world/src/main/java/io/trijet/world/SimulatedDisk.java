@@ -91,7 +91,8 @@ public final class SimulatedDisk implements Disk {
         file.write(0, content);
         file.endFsync(file.beginFsync());
         table.put(name, file);
-        table.fsync(table.changes());
+        // A process that dies here has renamed the file, but has not fsynced the directory.
+        if (!dies) table.fsync(table.changes());
         medium.world().trace(content.toArray(ValueLayout.JAVA_BYTE));
         if (dies) throw medium.die("replace " + path + name);
     }
@@ -162,6 +163,13 @@ public final class SimulatedDisk implements Disk {
                 lane.post(fsynced::done);
             }
         });
+    }
+
+    /// Takes no time and cannot fail.
+    @Override
+    public void fsyncTree(int depth) {
+        table.fsync(table.changes());
+        if (depth > 0) for (var below : subdirectories.values()) below.fsyncTree(depth - 1);
     }
 
     @Override
