@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static io.trijet.replication.ReplicatedShard.MILLI;
 import static io.trijet.replication.ReplicatedShard.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Mode `raft` while the voters change.
 final class VoterChangeTest {

@@ -161,7 +161,8 @@ public final class DataDirectory {
     /// fsync, and a power failure must not undo what this process is about to rely on.
     private static void fsyncNames(Disk root) throws IOException {
         root.fsyncTree(0);
-        for (int number = 0; hasShard(root, number); number++) shard(root, number).fsyncTree(SHARD_DEPTH);
+        for (int number = 0; hasShard(root, number); number++)
+            shard(root, number).fsyncTree(SHARD_DEPTH);
     }
 
     private static boolean lacksOnly(Collection<String> added, List<String> found, List<String> expected) {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
-import io.trijet.world.NodeDied;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.world.NodeDied;
 import io.trijet.world.SimulatedDisk;
 import io.trijet.world.World;
 import java.io.IOException;
@@ -46,7 +46,8 @@ final class DataDirectoryTest {
             DuplicatedValue.open(memory, "term").write(new byte[] {2});
             root.losePower();
 
-            assertThat(DuplicatedValue.open(memory, "term").value().orElse(new byte[0])).containsExactly(2);
+            assertThat(DuplicatedValue.open(memory, "term").value().orElse(new byte[0]))
+                    .containsExactly(2);
         }
     }
 

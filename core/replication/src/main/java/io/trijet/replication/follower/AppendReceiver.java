@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.follower;
 
-import io.trijet.replication.state.HardStateStore;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
@@ -11,6 +10,7 @@ import io.trijet.replication.log.ColdRetry;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.snapshot.SnapshotReceiver;
+import io.trijet.replication.state.HardStateStore;
 import io.trijet.replication.wire.MemberMessage.Align;
 import io.trijet.replication.wire.MemberMessage.Aligned;
 import io.trijet.replication.wire.MemberMessage.Append;
@@ -379,7 +379,8 @@ public final class AppendReceiver {
     }
 
     private void adopt(HardStateStore.Snapshot whole) throws IOException {
-        if (!parts.local().log().lastPoint().equals(whole.at())) context.beforeLogReset(whole.at().position());
+        if (!parts.local().log().lastPoint().equals(whole.at()))
+            context.beforeLogReset(whole.at().position());
         parts.local().state().adopt(whole);
     }
 
