@@ -237,7 +237,7 @@ public final class RequestProcessor {
     }
 
     private void dispatch(ArrivedRequest request) {
-        if (request.content() instanceof Request.Send && !memory.admits(request)) {
+        if (RequestMemory.needsAdmission(request) && !memory.admits(request)) {
             rejectForMemory(request);
             return;
         }

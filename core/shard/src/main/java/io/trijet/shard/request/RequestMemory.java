@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.request;
 
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.Command;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
@@ -30,6 +32,10 @@ public final class RequestMemory {
     /// The request memory that is guaranteed to each component. While it holds less, it accepts every request, even
     /// if other components have exhausted the shared memory budget.
     private static final int GUARANTEED_BYTES = 128 << 10;
+    /// The heap size of a decoded JSON value, which may take only two bytes of a body.
+    private static final int VALUE_BYTES = 80;
+    /// The heap size of decoded locks or acknowledgements, per byte of their body.
+    private static final int QUEUE_LIST_FACTOR = 3;
 
     private final MemoryAccount account;
 
@@ -45,7 +51,16 @@ public final class RequestMemory {
         long bytes = heapBytes(request);
         return bytes <= exemptBytes(request.content())
                 || account.heldBytes() < GUARANTEED_BYTES
-                || account.hasRoom(bytes);
+                || account.hasRoom(bytes + decodedBytes(request));
+    }
+
+    /// Returns whether the request needs room before it is handled. The handlers of others limit what they keep.
+    public static boolean needsAdmission(ArrivedRequest request) {
+        return request.content() instanceof Request.Send || isAdministrative(request);
+    }
+
+    private static boolean isAdministrative(ArrivedRequest request) {
+        return request.command().needsLeader() && request.command().scope() != Command.Scope.BROKER;
     }
 
     private static int exemptBytes(Request request) {
@@ -66,14 +81,14 @@ public final class RequestMemory {
     }
 
     public void hold(ArrivedRequest request) {
-        account.reserve(heapBytes(request) + entryBytes(request));
+        account.reserve(heapBytes(request) + decodedBytes(request));
         if (!request.isPoll())
             request.connection()
                     .requestBegan(headBytes(request) + request.body().byteSize());
     }
 
     public void release(ArrivedRequest request) {
-        account.release(heapBytes(request) + entryBytes(request));
+        account.release(heapBytes(request) + decodedBytes(request));
         if (!request.isPoll())
             request.connection()
                     .requestEnded(headBytes(request) + request.body().byteSize());
@@ -89,10 +104,18 @@ public final class RequestMemory {
         return headBytes(request) + (send.isBatch() ? body.byteSize() / 3 : 0);
     }
 
-    private static long entryBytes(ArrivedRequest request) {
-        return request.submission() != null && request.content() instanceof Request.AcknowledgeBatch(var batch)
-                ? (long) ACK_ENTRY_BYTES * batch.entries().size()
-                : 0;
+    /// Estimates the heap size of the decoded body. An administrative request is validated only by the leader, so it
+    /// is assumed to hold as many values as its size allows.
+    private static long decodedBytes(ArrivedRequest request) {
+        long bytes = request.body().byteSize();
+        if (isAdministrative(request)) return bytes + VALUE_BYTES * Math.min(bytes / 2, Json.MAX_VALUES);
+        return switch (request.content()) {
+            case Request.AcknowledgeBatch(var batch) when request.submission() != null ->
+                (long) ACK_ENTRY_BYTES * batch.entries().size();
+            case Request.AcknowledgeBatch _, ConsumerRequest.LockQueues _, ConsumerRequest.UnlockQueues _ ->
+                QUEUE_LIST_FACTOR * bytes;
+            default -> 0;
+        };
     }
 
     /// Returns the heap size of a request without its body. Fields count twice, because they are kept both encoded
