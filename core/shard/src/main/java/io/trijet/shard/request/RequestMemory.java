@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.request;
 
-import io.trijet.protocol.json.Json;
-import io.trijet.protocol.Command;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.Command;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.PushToClient;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.json.Json;
 
 /// Accounts for the requests that one component keeps: in the memory budget, and in their connections' windows.
 ///
@@ -104,13 +104,14 @@ public final class RequestMemory {
         return headBytes(request) + (send.isBatch() ? body.byteSize() / 3 : 0);
     }
 
-    /// Estimates the heap size of the decoded body. An administrative request is validated only by the leader, so it
-    /// is assumed to hold as many values as its size allows.
+    /// Estimates the heap size of the decoded body. An administrative request is validated only by the leader, so
+    /// it is assumed to hold as many values as its size allows.
     private static long decodedBytes(ArrivedRequest request) {
         long bytes = request.body().byteSize();
         if (isAdministrative(request)) return bytes + VALUE_BYTES * Math.min(bytes / 2, Json.MAX_VALUES);
         return switch (request.content()) {
-            case Request.AcknowledgeBatch(var batch) when request.submission() != null ->
+            case Request.AcknowledgeBatch(var batch)
+            when request.submission() != null ->
                 (long) ACK_ENTRY_BYTES * batch.entries().size();
             case Request.AcknowledgeBatch _, ConsumerRequest.LockQueues _, ConsumerRequest.UnlockQueues _ ->
                 QUEUE_LIST_FACTOR * bytes;
