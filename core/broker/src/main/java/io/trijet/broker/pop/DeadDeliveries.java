@@ -17,6 +17,7 @@ import io.trijet.shard.state.Delivery;
 import io.trijet.shard.state.QueueDeliveries;
 import io.trijet.shard.state.RetryQueues;
 import io.trijet.shard.state.StateChange;
+import io.trijet.shard.state.StateChange.GroupDelivery;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
@@ -51,6 +52,13 @@ final class DeadDeliveries {
     private static final long WARNING_INTERVAL_NANOS = 60_000_000_000L;
     /// The backoff while too many appends are unacknowledged.
     private static final long BUSY_PAUSE_NANOS = 5_000_000L;
+    /// The pause after a rejected copy, for each unacknowledged message of the shard. Every pause costs a record,
+    /// so this limits their rate.
+    private static final long PAUSE_MILLIS_PER_MESSAGE = 100;
+
+    private static final long MIN_PAUSE_MILLIS = 1_000;
+    private static final long MAX_PAUSE_MILLIS = 600_000;
+
     /// The maximum number of messages that wait to be copied to a retry or dead-letter topic.
     private static final Tunable MAX_QUEUED = new Tunable("DeadDeliveries.MAX_QUEUED", 4096, 1);
     /// The maximum number of message copies that are not committed yet.
@@ -134,7 +142,7 @@ final class DeadDeliveries {
         }
         var copy = queued.element();
         Optional<QueueEntry> entry;
-        boolean isDue = isStillDue(copy);
+        boolean isDue = stillDue(copy).isPresent();
         try {
             entry = isDue ? findCached(copy.message) : Optional.empty();
         } catch (ColdReadException cold) {
@@ -143,7 +151,7 @@ final class DeadDeliveries {
         }
         isStepDue = false;
         queued.remove();
-        if (isDue) sendBack(copy.message, entry, copy.delayLevel);
+        if (isDue) sendBack(copy, entry);
         else sentBack.remove(copy.message);
         scheduleStep();
     }
@@ -164,21 +172,22 @@ final class DeadDeliveries {
         return ColdReadException.of(reads);
     }
 
-    /// Returns true if a queued message must still be copied to the retry or dead-letter topic. Meanwhile it may
-    /// have been acknowledged or had its invisible time extended, or this node may have lost leadership.
-    private boolean isStillDue(Copy copy) {
+    /// Returns the delivery of a queued message if it must still be copied. Meanwhile the message may have been
+    /// acknowledged or had its invisible time extended, or this node may have lost leadership.
+    private Optional<Delivery> stillDue(Copy copy) {
         var message = copy.message;
         var delivery = parts.machine()
                 .state()
                 .deliveries(message.group(), message.queue())
                 .of(message.queueOffset());
-        return parts.leadership().isHere()
-                && delivery != null
-                && delivery.poppedMillis() == copy.poppedMillis
-                && PopRules.isExpired(delivery, parts.timers().clock().wallMillis());
+        return Optional.ofNullable(delivery)
+                .filter(found -> parts.leadership().isHere()
+                        && found.poppedMillis() == copy.poppedMillis
+                        && PopRules.isExpired(found, parts.timers().clock().wallMillis()));
     }
 
-    private void sendBack(GroupOffset message, Optional<QueueEntry> entry, int delayLevel) {
+    private void sendBack(Copy copy, Optional<QueueEntry> entry) {
+        var message = copy.message;
         var stored = RetryQueues.stored(message.group(), message.queue());
         if (entry.isEmpty()) {
             boolean isDeleted = message.queueOffset() < parts.queues().minOffset(stored);
@@ -189,25 +198,43 @@ final class DeadDeliveries {
         var request = new Request.SendBack(
                 parts.writer().physicalOffset(entry.get().position()),
                 message.group(),
-                delayLevel,
+                copy.delayLevel,
                 Optional.of(message.queue().topic()),
                 OptionalInt.empty());
         parts.router().submit(request, context.number(), context.lane(), result -> {
-            sentBack(message, result);
+            sentBack(copy, result);
             scheduleStep();
         });
     }
 
-    private void sentBack(GroupOffset message, Result result) {
+    private void sentBack(Copy copy, Result result) {
+        var message = copy.message;
         if (result.code() == ResponseCode.SUCCESS) {
             end(message);
             return;
         }
-        sentBack.remove(message); // The next pop tries again.
+        sentBack.remove(message); // A later pop tries again.
+        if (result.code() != ResponseCode.SYSTEM_BUSY) stillDue(copy).ifPresent(due -> postpone(message, due));
         long now = context.clock().nanos();
         if (now - nextWarningNanos < 0) return;
         nextWarningNanos = now + WARNING_INTERVAL_NANOS;
         logger.warn("a failed popped message cannot be sent back yet: {} answer={}", message, result.remark());
+    }
+
+    /// Makes a delivery invisible again once the copy of its last message is rejected. A pop examines only the
+    /// deliveries that have been due longest, so those that stayed due would hide the queue's other retries. An
+    /// ordered queue is blocked in any case, and a pause would only prolong that.
+    private void postpone(GroupOffset message, Delivery due) {
+        boolean isOrdered =
+                groups.config(message.group()).orderly() || !due.attemptId().isEmpty();
+        if (isOrdered || message.queueOffset() != due.end() - 1) return;
+        long pauseMillis = PAUSE_MILLIS_PER_MESSAGE * parts.machine().state().invisibleCount();
+        long dueMillis =
+                parts.timers().clock().wallMillis() + Math.clamp(pauseMillis, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
+        var later = new Delivery(due.firstOffset(), due.pending(), due.attempt(), due.poppedMillis(), dueMillis, "");
+        var change =
+                new StateChange.InvisibleUntil(List.of(new GroupDelivery(message.group(), message.queue(), later)));
+        parts.machine().propose(change, AppendListener.NOBODY);
     }
 
     private void end(GroupOffset message) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.retry.Redrive;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.RequestEncoder;
 import io.trijet.protocol.ResponseCode;
@@ -193,6 +194,41 @@ final class RedriveTest {
         var properties = pull("%DLQ%g").getFirst().properties();
         assertThat(properties.get("p")).hasValue(value);
         assertThat(properties.contains(PropertyNames.RETRY_TOPIC)).isEqualTo(freeBytes > 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10})
+    void rejected_dead_letters_hold_up_no_retry_and_are_stored_later(int batchCount) {
+        var readOnly = Fields.builder()
+                .add("topic", "%DLQ%g")
+                .add("defaultTopic", "TBW102")
+                .add("readQueueNums", 1)
+                .add("writeQueueNums", 1)
+                .add("perm", Permission.READ)
+                .add("topicFilterType", "SINGLE_TAG");
+        assertThat(consumer.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, readOnly).code())
+                .isZero();
+        for (int i = 0; i < 32 * batchCount; i++) world.send("U", 0, "poison");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            for (int i = 0; i < batchCount; i++)
+                assertThat(consumer.popBodies("U")).hasSize(32);
+            consumer.fail();
+        }
+        world.send("U", 0, "good");
+        assertThat(consumer.popBodies("U")).containsExactly("good");
+        consumer.fail();
+
+        var retried = consumer.pop(consumer.request("U"));
+
+        assertThat(bodies(retried)).containsExactly("good");
+        consumer.acknowledgeAll(retried);
+        world.createTopic("%DLQ%g", 1);
+        for (int i = 0; i < 6; i++) {
+            consumer.fail();
+            assertThat(consumer.popBodies("U")).isEmpty();
+        }
+        assertThat(consumer.lag("U")).isZero();
+        assertThat(consumer.lag("%DLQ%g")).isEqualTo(32L * batchCount);
     }
 
     @Test
