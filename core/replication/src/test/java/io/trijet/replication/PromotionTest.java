@@ -119,6 +119,47 @@ final class PromotionTest {
         cluster.assertSameBytes();
     }
 
+    /// Only the leader and the replaced disk had the messages.
+    @Test
+    void a_promoted_member_whose_disk_was_replaced_counts_as_missing() {
+        var cluster = ReplicatedShard.running(4, ReplicationMode.SYNC, 3);
+        cluster.network.cut(cluster.member(0).id(), cluster.member(2).id());
+        cluster.sendSafely(0, 7);
+        cluster.run(2 * SECOND);
+        cluster.member(0).node.kill();
+        cluster.member(1).node.kill();
+        cluster.member(1).wipe();
+        cluster.member(1).start();
+        cluster.network.healAll();
+        cluster.run(SECOND);
+
+        var outcome = cluster.promote(1, true);
+        assertThat(cluster.lost(1)).isEqualTo(7);
+        assertThat(outcome).isEqualTo(new PromoteOutcome.Promoted(2049, -1, -1));
+        assertThat(cluster.member(1).replication().forks()).hasSize(1);
+
+        cluster.accountForLoss();
+        cluster.member(0).start();
+        cluster.awaitInSync(1);
+        cluster.assertSameBytes();
+    }
+
+    @Test
+    void async_cannot_know_the_loss_if_the_leader_responds_from_a_new_disk() {
+        var cluster = ReplicatedShard.running(5, ReplicationMode.ASYNC, 2);
+        cluster.network.isolate(cluster.member(0).id());
+        cluster.sendSafely(0, 4);
+        cluster.member(0).node.kill();
+        cluster.member(0).wipe();
+        cluster.network.healAll();
+        cluster.member(0).start();
+        cluster.await("it knows the term", () -> cluster.member(0).replication().leadership().term() > 0);
+
+        var outcome = cluster.promote(1, false);
+        assertThat(cluster.lost(1)).isEqualTo(4);
+        assertThat(outcome).isEqualTo(new PromoteOutcome.Promoted(2049, -1, -1));
+    }
+
     /// Simulation seed 1004 in mode sync.
     @Test
     void data_given_up_is_given_up_by_a_member_that_led_since_without_followers() {

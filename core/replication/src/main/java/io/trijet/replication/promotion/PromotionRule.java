@@ -26,7 +26,7 @@ public final class PromotionRule {
     /// The inputs of a promotion decision.
     ///
     /// - `others`: the number of other members.
-    /// - `missing`: the members that did not respond or may have lost data, in configured order.
+    /// - `missing`: the members that did not respond or may have lost data, which can include this member.
     /// - `isLeaderHere`: true if the leader of the highest known term is this member or has responded.
     /// - `isOver`: true once every member has responded or is DOWN, or the timeout has expired.
     public record Facts(
@@ -36,7 +36,7 @@ public final class PromotionRule {
         }
 
         private boolean isAlone() {
-            return missing.size() == others;
+            return missing.size() >= others;
         }
     }
 

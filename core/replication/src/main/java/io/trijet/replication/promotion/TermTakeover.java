@@ -156,7 +156,7 @@ public final class TermTakeover implements ReplicaRole {
     private void evaluateSurvey() throws IOException {
         if (!(phase instanceof Surveying(long _, long deadlineNanos))) return;
         long known = parts.store().remembered().term();
-        boolean isLeaderHere = known > 0 && parts.store().remembered().opened() == known;
+        boolean isLeaderHere = known > 0 && isIntactLeaderOf(known);
         var missing = new ArrayList<NodeId>();
         for (var member : membership.others()) {
             var hello = answered.get(member);
@@ -164,8 +164,7 @@ public final class TermTakeover implements ReplicaRole {
             else isLeaderHere |= known > 0 && hello.state().opened() == known;
         }
         boolean isOver = isOver(answered.sequencedKeySet(), deadlineNanos);
-        var facts = new PromotionRule.Facts(mode, cause, membership.others().size(), missing, isLeaderHere, isOver);
-        switch (PromotionRule.decide(facts)) {
+        switch (decide(missing, isLeaderHere, isOver)) {
             case Decision.Wait _ -> {}
             case Decision.Go _ -> requestPromises(known);
             case Decision.Reject(var why) -> reject(why);
@@ -210,19 +209,34 @@ public final class TermTakeover implements ReplicaRole {
         }
         boolean isOver = isOver(answers.sequencedKeySet(), deadlineNanos);
         boolean isLeaderHere = isLeaderAmong(answers, ask.from());
-        var facts = new PromotionRule.Facts(mode, cause, membership.others().size(), missing, isLeaderHere, isOver);
-        switch (PromotionRule.decide(facts)) {
+        switch (decide(missing, isLeaderHere, isOver)) {
             case Decision.Wait _ -> {}
             case Decision.Go go -> fetch(ask.term(), answers, go);
             case Decision.Reject(var why) -> reject(why);
         }
     }
 
+    /// Applies the promotion rule. If this member has lost data, it counts as missing too, because the missing
+    /// members may have the only other copy.
+    private Decision decide(List<NodeId> missingOthers, boolean isLeaderHere, boolean isOver) {
+        var missing = new ArrayList<>(missingOthers);
+        if (!missing.isEmpty() && !parts.store().remembered().isConfirmed()) missing.add(membership.self());
+        int others = membership.others().size();
+        return PromotionRule.decide(new PromotionRule.Facts(mode, cause, others, missing, isLeaderHere, isOver));
+    }
+
+    private boolean isIntactLeaderOf(long term) {
+        var remembered = parts.store().remembered();
+        return remembered.opened() == term && remembered.isConfirmed();
+    }
+
     private boolean isLeaderAmong(SequencedMap<NodeId, OpenTermResponse> answers, long known) {
         if (known == 0) return false;
-        if (parts.store().remembered().opened() == known) return true;
-        for (var member : answers.sequencedKeySet()) {
-            var hello = answered.get(member);
+        if (isIntactLeaderOf(known)) return true;
+        for (var answer : answers.entrySet()) {
+            // Nothing is fetched from a member that may have lost data, so its response proves nothing.
+            if (!answer.getValue().confirms()) continue;
+            var hello = answered.get(answer.getKey());
             if (hello != null && hello.state().opened() == known) return true;
         }
         return false;
@@ -292,13 +306,14 @@ public final class TermTakeover implements ReplicaRole {
                     parts.local().log().end(),
                     parts.local().safeEnd());
         }
-        if (go.mayLose() || (mode == ReplicationMode.ASYNC && !isLastWriterHere()))
+        boolean mayLose = go.mayLose() || (mode == ReplicationMode.ASYNC && !isLastWriterHere());
+        if (mayLose)
             parts.store()
                     .forks()
                     .add(new Fork(
                             Fork.Cause.PROMOTION, term, parts.local().log().end()));
         opener.lead(term, go.isLossAccepted());
-        long lost = go.mayLose() ? -1 : 0;
+        long lost = mayLose ? -1 : 0;
         outcome.accept(new PromoteOutcome.Promoted(term, lost, lost));
     }
 

@@ -175,7 +175,11 @@ final class RangeRepairTest {
 
         for (int i = 1; i < 3; i++) cluster.member(i).start();
         cluster.await("told", () -> former.replication().view().trouble().contains("'trijet promote NODE'"));
-        assertThat(cluster.promote(1, false)).isInstanceOf(PromoteOutcome.Promoted.class);
+        // In `async`, the damaged records were acknowledged, and consumers may have read them.
+        boolean loses = mode == ReplicationMode.ASYNC;
+        long lost = loses ? -1 : 0;
+        assertThat(cluster.promote(1, false)).isEqualTo(new PromoteOutcome.Promoted(2049, lost, lost));
+        assertThat(cluster.member(1).replication().forks()).hasSize(loses ? 1 : 0);
         cluster.awaitInSync(1);
         cluster.assertSameBytes();
         assertThat(former.replication().view().trouble()).isEmpty();
