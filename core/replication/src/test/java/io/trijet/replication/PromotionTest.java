@@ -153,7 +153,9 @@ final class PromotionTest {
         cluster.member(0).wipe();
         cluster.network.healAll();
         cluster.member(0).start();
-        cluster.await("it knows the term", () -> cluster.member(0).replication().leadership().term() > 0);
+        cluster.await(
+                "it knows the term",
+                () -> cluster.member(0).replication().leadership().term() > 0);
 
         var outcome = cluster.promote(1, false);
         assertThat(cluster.lost(1)).isEqualTo(4);

@@ -196,6 +196,26 @@ final class VoterChangeTest {
         cluster.assertNothingLost(1);
     }
 
+    @Test
+    void a_replica_on_a_full_disk_is_deleted_once_there_is_room_to_note_that() {
+        var cluster = formedWith(3, 5);
+        cluster.startAll();
+        cluster.await("all in sync", () -> cluster.isInSync(cluster.leader()));
+        int leader = cluster.leader();
+        var full = cluster.member((leader + 1) % 3);
+        cluster.run(3 * SECOND);
+        full.disk().limitFreeSpace(0);
+        cluster.onlyVotersKeepIt = true;
+        cluster.wantVoters(leader, 3, 4);
+        cluster.run(5 * SECOND);
+        assertThat(cluster.member(leader).view().voters().now()).doesNotContain(full.id());
+        assertThat(full.failures).isEmpty();
+
+        full.disk().limitFreeSpace(1 << 17);
+        cluster.await("no copy there", () -> full.view().end() == 0);
+        assertThat(full.failures).isEmpty();
+    }
+
     /// Until then the record may be cut off again, and the old voters would be needed.
     @Test
     void no_copy_is_deleted_before_the_new_voters_are_safe() {

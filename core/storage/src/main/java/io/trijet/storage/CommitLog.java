@@ -442,7 +442,7 @@ public final class CommitLog implements Log {
     public boolean beginAt(LogPoint first) throws IOException {
         rejectAfterFailure();
         boolean isHeld = first.position() > startPosition() && first.position() < persistedEnd();
-        if (!isHeld || isContradicted(first)) return false;
+        if (!isHeld || !restartPoint.hasRoomForHistory() || isContradicted(first)) return false;
         begin(first);
         // Starts another search for known damage above the new start.
         suspect(first.position());

@@ -136,7 +136,7 @@ public interface Log extends AutoCloseable {
 
     /// Deletes the log below `first`, the point at which another replica's log starts. Unlike `deleteBelow`, this
     /// works even if the local record there is corrupt. Returns false and changes nothing if the point is outside
-    /// the fsynced part of this log, or does not match an intact local record.
+    /// the fsynced part of this log or does not match an intact local record, or if the disk is too full.
     boolean beginAt(LogPoint first) throws IOException;
 
     /// Deletes every segment and resets the log to empty, for a replica that is too far behind. The next record

@@ -118,6 +118,31 @@ final class AbandonedRepairTest {
                 .isTrue();
     }
 
+    @Test
+    void it_waits_while_its_disk_is_full() {
+        var damaged = world.node(world.node(0).leads() ? 1 : 0);
+        world.send("T", 0, "the oldest message");
+        fill(18);
+        world.network.isolate(damaged.config.self());
+        damaged.rot("the oldest message");
+        pull(damaged, "T");
+        fill(7);
+
+        world.leader().kill();
+        damaged.kill();
+        damaged.start();
+        damaged.machine.disk().limitFreeSpace(0);
+        world.network.healAll();
+        world.world.runFor(180 * SECOND);
+        assertThat(damaged.machine.meter().count(ReplicationMetric.RANGES_GIVEN_UP))
+                .isZero();
+
+        damaged.machine.disk().restoreFreeSpace();
+        world.world.runFor(30 * SECOND);
+        assertThat(damaged.machine.meter().count(ReplicationMetric.RANGES_GIVEN_UP))
+                .isOne();
+    }
+
     private void fill(int count) {
         for (int i = 0; i < count; i++) world.send("T", 0, "x".repeat(100_000));
         world.world.runFor(10 * SECOND);

@@ -121,7 +121,7 @@ public final class ReplicatedState {
     /// leader. If the broker's state depended on that part, the state is discarded and a leader must send a
     /// snapshot.
     public boolean deleteBelow(LogPoint first) throws IOException {
-        if (first.position() > owner.safeEnd() || installing.isInProgress()) return false;
+        if (first.position() > owner.safeEnd() || installing.isInProgress() || !store.hasRoom()) return false;
         // Delete the stored snapshot first: resuming its install after a restart would reset the log.
         store.clearSnapshot();
         boolean wasWhole = !kept.isIncomplete();

@@ -152,7 +152,7 @@ final class RaftReplication extends ReplicatedMember {
 
     @Override
     public void deleteReplica() throws IOException {
-        if (log.end() == 0 || isDraining() || !local.keepUnshared()) return;
+        if (log.end() == 0 || isDraining() || !store.hasRoom() || !local.keepUnshared()) return;
         logger.info("broker={} deleting its replica of {} bytes node={}", shard, log.end(), membership.self());
         meter.add(ReplicationMetric.COPIES_GIVEN_UP, 1);
         rollback.resetDirectoryId();

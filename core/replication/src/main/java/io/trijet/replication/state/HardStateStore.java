@@ -130,7 +130,12 @@ public final class HardStateStore {
     /// Returns false while a term or vote cannot be saved, because the disk is full and does not overwrite in
     /// place.
     public boolean canSave() throws IOException {
-        return disk.writesInPlace() || disk.usableBytes() >= ROOM_BYTES;
+        return disk.writesInPlace() || hasRoom();
+    }
+
+    /// Returns false while the disk is too full for the small files that make a deletion safe against crashes.
+    public boolean hasRoom() throws IOException {
+        return disk.usableBytes() >= ROOM_BYTES;
     }
 
     /// Saves the hard state. Durable on return.
