@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.request;
 
+import io.trijet.protocol.RegistrationRequest;
+import io.trijet.protocol.body.Heartbeat;
+import java.util.concurrent.atomic.AtomicLong;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
@@ -34,10 +37,15 @@ public final class RequestMemory {
     private static final int GUARANTEED_BYTES = 128 << 10;
     /// The heap size of a decoded JSON value, which may take only two bytes of a body.
     private static final int VALUE_BYTES = 80;
-    /// The heap size of decoded locks or acknowledgements, per byte of their body.
+    /// The heap size of decoded locks, acknowledgements or broker registrations, per byte of their body.
     private static final int QUEUE_LIST_FACTOR = 3;
 
+    /// The heap size up to which the decoded bodies of a component's requests are accepted beyond the budget.
+    private static final int MAX_EXEMPT_DECODED_BYTES = 16 << 20;
+
     private final MemoryAccount account;
+    /// The heap size of the decoded bodies of those held requests that are `isExempt`.
+    private final AtomicLong exemptDecodedBytes = new AtomicLong();
 
     public RequestMemory(MemoryBudget budget) {
         this(budget.open(MemoryShare.REQUESTS));
@@ -48,10 +56,21 @@ public final class RequestMemory {
     }
 
     public boolean admits(ArrivedRequest request) {
-        long bytes = heapBytes(request);
-        return bytes <= exemptBytes(request.content())
+        long bytes = heapBytes(request) + decodedBytes(request);
+        return (isExempt(request) && fitsExemption(request))
                 || account.heldBytes() < GUARANTEED_BYTES
-                || account.hasRoom(bytes + decodedBytes(request));
+                || account.hasRoom(bytes);
+    }
+
+    private static boolean isExempt(ArrivedRequest request) {
+        return heapBytes(request) <= exemptBytes(request.content());
+    }
+
+    /// Limits the requests that are small as text but large once decoded. The gRPC port limits its own.
+    private boolean fitsExemption(ArrivedRequest request) {
+        return request.submission() != null
+                || exemptDecodedBytes.get() < MAX_EXEMPT_DECODED_BYTES
+                || decodedBytes(request) <= SMALL_BYTES;
     }
 
     /// Returns whether the request needs room before it is handled. The handlers of others limit what they keep.
@@ -81,14 +100,18 @@ public final class RequestMemory {
     }
 
     public void hold(ArrivedRequest request) {
-        account.reserve(heapBytes(request) + decodedBytes(request));
+        long decoded = decodedBytes(request);
+        account.reserve(heapBytes(request) + decoded);
+        if (decoded > 0 && isExempt(request)) exemptDecodedBytes.addAndGet(decoded);
         if (!request.isPoll())
             request.connection()
                     .requestBegan(headBytes(request) + request.body().byteSize());
     }
 
     public void release(ArrivedRequest request) {
-        account.release(heapBytes(request) + decodedBytes(request));
+        long decoded = decodedBytes(request);
+        account.release(heapBytes(request) + decoded);
+        if (decoded > 0 && isExempt(request)) exemptDecodedBytes.addAndGet(-decoded);
         if (!request.isPoll())
             request.connection()
                     .requestEnded(headBytes(request) + request.body().byteSize());
@@ -115,8 +138,19 @@ public final class RequestMemory {
                 (long) ACK_ENTRY_BYTES * batch.entries().size();
             case Request.AcknowledgeBatch _, ConsumerRequest.LockQueues _, ConsumerRequest.UnlockQueues _ ->
                 QUEUE_LIST_FACTOR * bytes;
+            // A gRPC session counts its own subscriptions.
+            case ConsumerRequest.SendHeartbeat(var heartbeat) when request.submission() == null -> decodedBytes(heartbeat);
+            case ConsumerRequest.CheckClientConfig(var check) -> check.subscription().roughBytes();
+            case RegistrationRequest _ -> QUEUE_LIST_FACTOR * bytes;
             default -> 0;
         };
+    }
+
+    private static long decodedBytes(Heartbeat heartbeat) {
+        long bytes = (long) VALUE_BYTES * (heartbeat.producerGroups().size() + heartbeat.consumers().size());
+        for (var consumer : heartbeat.consumers())
+            for (var subscription : consumer.subscriptions()) bytes += subscription.roughBytes();
+        return bytes;
     }
 
     /// Returns the heap size of a request without its body. Fields count twice, because they are kept both encoded
