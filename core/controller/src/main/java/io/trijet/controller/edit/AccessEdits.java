@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.edit;
 
+import io.trijet.protocol.edit.ExpectedState;
+import java.util.HashSet;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.PolicyEntry;
@@ -21,11 +23,33 @@ import java.util.TreeMap;
 
 /// Plans the edits of users, roles and policies in their order, with at most one record each.
 record AccessEdits(EditContext context, PlanDraft draft) {
-    Optional<EditRejection> plan(List<Edit.OfAccess> edits) {
+    Optional<EditRejection> plan(List<Edit.OfAccess> edits, ExpectedState expected) {
         var before = table();
-        var rejection = Rejections.first(edits, this::planOne);
-        if (rejection.isEmpty()) for (var edit : edits) draft.describe(difference(edit, before, table()));
-        return rejection;
+        return Rejections.first(edits, this::planOne).or(() -> describe(edits, expected, before));
+    }
+
+    /// Describes the users and roles that are previewed or have an expected state. A description copies all of their
+    /// policies, so this stops once no response could hold them.
+    private Optional<EditRejection> describe(List<Edit.OfAccess> edits, ExpectedState expected, AccessTable before) {
+        var described = new HashSet<String>();
+        long bytes = 0;
+        for (var edit : edits) {
+            boolean isNeeded = context.purpose() == EditContext.Purpose.PREVIEW || expected.digests().containsKey(edit.resource());
+            if (!isNeeded || !described.add(edit.resource())) continue;
+            var difference = difference(edit, before, table());
+            draft.describe(difference);
+            bytes += Math.max(textBytes(difference.before()), textBytes(difference.after()));
+            if (bytes > EditPlan.MAX_RESPONSE_BYTES)
+                return Optional.of(Rejections.invalid("the policies of the edited users and roles exceed "
+                        + EditPlan.MAX_RESPONSE_BYTES + " bytes: split the request"));
+        }
+        return Optional.empty();
+    }
+
+    private static long textBytes(SortedMap<String, String> values) {
+        long bytes = 0;
+        for (var each : values.entrySet()) bytes += each.getKey().length() + each.getValue().length();
+        return bytes;
     }
 
     private Optional<EditRejection> planOne(Edit.OfAccess edit) {
@@ -97,7 +121,7 @@ record AccessEdits(EditContext context, PlanDraft draft) {
                         + ". A role is created with its first policy");
     }
 
-    private static Difference difference(Edit.OfAccess edit, AccessTable before, AccessTable after) {
+    private static Difference.OfValues difference(Edit.OfAccess edit, AccessTable before, AccessTable after) {
         var values = values(after, edit.name());
         var was = before.user(edit.name());
         var now = after.user(edit.name());

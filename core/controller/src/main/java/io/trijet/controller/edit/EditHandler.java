@@ -28,9 +28,6 @@ import java.util.List;
 /// log, so no other change can come between. That state may be uncommitted, so a response without a record waits until
 /// it is committed and the leadership is confirmed.
 public final class EditHandler implements Feature {
-    /// The maximum response size, which keeps a response within the JSON parser's limit on the number of values.
-    private static final int MAX_RESPONSE_BYTES = 1 << 20;
-
     private final NodeConfig config;
     private final ClusterLog log;
     private final StateProposals proposals;
@@ -115,7 +112,7 @@ public final class EditHandler implements Feature {
     private Response encode(EditResult result) {
         var response = EditResponses.write(result);
         long bytes = response.body().byteSize();
-        int max = Math.min(MAX_RESPONSE_BYTES, config.settings().protocol().frameBytes() / 2);
+        int max = Math.min(EditPlan.MAX_RESPONSE_BYTES, config.settings().protocol().frameBytes() / 2);
         if (bytes <= max) return response;
         return EditResponses.write(Rejections.invalid(
                 "the response needs " + bytes + " bytes; the maximum is " + max + ": split the request"));

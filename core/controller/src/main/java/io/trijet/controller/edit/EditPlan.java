@@ -8,9 +8,12 @@ import java.util.List;
 
 /// The result of planning a list of edits.
 sealed interface EditPlan {
+    /// The maximum response size, which keeps a response within the JSON parser's limit on the number of values.
+    int MAX_RESPONSE_BYTES = 1 << 20;
+
     /// A valid plan. `records` must be appended in order, and each prefix of them leaves a valid state. `events`
     /// are the entries for the operator's event history. `differences` describes the change of each edited
-    /// resource.
+    /// resource; that of a user or role only in a preview, or if it has an expected state.
     record Accepted(List<StateChange> records, List<StateChange> events, List<Difference> differences)
             implements EditPlan {}
 

@@ -34,7 +34,7 @@ public final class EditPlanner {
                         .plan(only(Edit.PutTopic.class, edits), only(Edit.DeleteTopic.class, edits)))
                 .or(() -> new GroupEdits(context, draft)
                         .plan(only(Edit.PutGroup.class, edits), only(Edit.DeleteGroup.class, edits)))
-                .or(() -> new AccessEdits(context, draft).plan(only(Edit.OfAccess.class, edits)))
+                .or(() -> new AccessEdits(context, draft).plan(only(Edit.OfAccess.class, edits), expected))
                 .or(() -> new SettingEdits(context, draft).plan(only(Edit.AlterSettings.class, edits)));
         if (rejection.isPresent()) return new EditPlan.Rejected(rejection.get());
         var plan = draft.finish(edits);

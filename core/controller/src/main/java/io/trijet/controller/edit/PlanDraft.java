@@ -52,7 +52,7 @@ final class PlanDraft {
 
     EditPlan.Accepted finish(List<Edit> edits) {
         var ordered =
-                edits.stream().map(Edit::resource).distinct().map(key -> Objects.requireNonNull(differences.get(key)));
+                edits.stream().map(Edit::resource).distinct().map(differences::get).filter(Objects::nonNull);
         return new EditPlan.Accepted(List.copyOf(records), List.copyOf(events), ordered.toList());
     }
 }
