@@ -21,6 +21,7 @@ final class RecordedCall implements Responder {
     private final CallListener listener;
     private Optional<String> failure = Optional.empty();
     private boolean isEnded;
+    private boolean holdsRequest = true;
 
     /// Sends the request. A stream stays open.
     RecordedCall(CallService service, Caller caller, Message request, Duration timeout) {
@@ -77,4 +78,17 @@ final class RecordedCall implements Responder {
 
     @Override
     public void readNext() {}
+
+    @Override
+    public void releaseRequest() {
+        holdsRequest = false;
+    }
+
+    boolean holdsRequest() {
+        return holdsRequest;
+    }
+
+    void forgetReceived() {
+        received.clear();
+    }
 }

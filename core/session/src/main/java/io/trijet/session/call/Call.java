@@ -143,6 +143,11 @@ public final class Call {
         if (!isOver) responder.readNext();
     }
 
+    /// Returns the request's memory to the transport, so that sends do not wait for the end of a long call.
+    public void releaseRequest() {
+        responder.releaseRequest();
+    }
+
     public void answer(MessageLite response) {
         answer(List.of(response));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.client;
 
+import io.trijet.session.call.ListSizes;
 import io.trijet.dispatch.client.SessionConnection;
 import io.trijet.environment.Address;
 import io.trijet.environment.Lane;
@@ -98,7 +99,7 @@ final class Session implements SessionConnection {
 
     /// Returns the approximate memory use of a stream with these settings.
     static long streamBytes(Call call, Settings wanted) {
-        long bytes = STREAM_BYTES + call.caller().roughBytes() + 2L * wanted.getSerializedSize();
+        long bytes = STREAM_BYTES + call.caller().roughBytes() + 2L * wanted.getSerializedSize() + ListSizes.of(wanted);
         for (var each : wanted.getSubscription().getSubscriptionsList())
             bytes += TOPIC_BYTES + FilterSizes.of(each.getExpression());
         return bytes + (long) TOPIC_BYTES * wanted.getPublishing().getTopicsCount();

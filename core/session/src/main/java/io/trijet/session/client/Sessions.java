@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.client;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.trijet.controller.group.NewGroupRule;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.grpc.wire.ClientType;
@@ -56,6 +58,8 @@ public final class Sessions {
     private final Consumer<ClientKey> whenExpired;
     private final MemoryAccount memory;
     private final Map<ClientKey, Session> byClient = new LinkedHashMap<>();
+    /// The open streams that have sent settings. A stream can outlive any number of sessions.
+    private final Set<Call> streams = new HashSet<>();
 
     /// Creates an empty session table. `ordersNewGroups` returns true if the broker currently auto-creates an
     /// ordered group for a new consumer of FIFO topics (see `NewGroupRule`).
@@ -118,12 +122,15 @@ public final class Sessions {
     private void applySettings(Settings wanted, Call call) {
         var session =
                 join(call.caller(), () -> ClientHeartbeats.of(call.caller().clientId(), wanted));
-        if (!session.detach(call))
-            call.whenOver(() -> {
-                if (session.detach(call) && !session.hasStream()) end(session);
-            });
+        if (streams.add(call)) call.whenOver(() -> onStreamEnded(call));
         var stream = session.attach(call, wanted);
         registerAndAwaitGroup(session, call, result -> call.guard(() -> onRegistered(session, stream, result)));
+    }
+
+    private void onStreamEnded(Call call) {
+        streams.remove(call);
+        var session = byClient.get(call.caller().client());
+        if (session != null && session.detach(call) && !session.hasStream()) end(session);
     }
 
     /// Responds to a stream's settings once registration has finished. Retries while the node is not serving yet,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.receive;
 
+import io.trijet.session.call.ListSizes;
 import io.trijet.grpc.wire.FilterType;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.protocol.Request;
@@ -37,7 +38,7 @@ record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, l
     long roughBytes() {
         return FIXED_BYTES
                 + call.caller().roughBytes()
-                + request.getSerializedSize()
+                + request.getSerializedSize() + ListSizes.of(request.getMessageQueue())
                 + FilterSizes.of(request.getFilterExpression());
     }
 

@@ -108,6 +108,7 @@ public final class Receiving {
             return;
         }
         memory.reserve(bytes);
+        call.releaseRequest();
         call.whenOver(() -> memory.release(bytes));
         if (!mayWait) popOnce(receive);
         else if (receive.request().getAutoRenew()) longPoll(receive);

@@ -15,22 +15,24 @@ public record GrpcHealth(BooleanSupplier isReady) {
     private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     public void check(HealthCheckRequest request, Call call) {
-        if (call.method() == Method.WATCH) watch(request, call, HealthCheckResponse.getDefaultInstance());
-        else if (isKnown(request)) call.answer(status(request));
+        if (call.method() == Method.WATCH) {
+            call.releaseRequest();
+            watch(isKnown(request), call, HealthCheckResponse.getDefaultInstance());
+        } else if (isKnown(request)) call.answer(status(true));
         else call.reject(Code.NOT_FOUND, "unknown service " + request.getService());
     }
 
-    private void watch(HealthCheckRequest request, Call call, HealthCheckResponse sent) {
+    private void watch(boolean isKnown, Call call, HealthCheckResponse sent) {
         if (call.isOver()) return;
-        var now = status(request);
+        var now = status(isKnown);
         if (!now.equals(sent)) call.send(now);
-        call.after(CHECK_INTERVAL_NANOS, () -> watch(request, call, now));
+        call.after(CHECK_INTERVAL_NANOS, () -> watch(isKnown, call, now));
     }
 
-    private HealthCheckResponse status(HealthCheckRequest request) {
+    private HealthCheckResponse status(boolean isKnown) {
         var status = isReady.getAsBoolean() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
         return HealthCheckResponse.newBuilder()
-                .setStatus(isKnown(request) ? status : ServingStatus.SERVICE_UNKNOWN)
+                .setStatus(isKnown ? status : ServingStatus.SERVICE_UNKNOWN)
                 .build();
     }
 

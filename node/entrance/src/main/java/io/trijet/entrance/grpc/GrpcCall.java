@@ -55,6 +55,9 @@ final class GrpcCall implements Responder {
     private long heldBytes;
 
     private boolean isEnded;
+    /// Whether the request holds memory of a `MessageBudget`. Written before the service gets the request, so the
+    /// service's thread may read it.
+    private boolean hasClaim;
 
     GrpcCall(GrpcConnection connection, Http2Stream stream) {
         this.connection = connection;
@@ -168,6 +171,7 @@ final class GrpcCall implements Responder {
         // The headers of new calls arrive before the bodies of earlier ones. A call whose request is complete
         // therefore gets a more generous limit; otherwise new calls would starve it.
         if (!method.isStream() && !isWithinBudget(otherCallsBytes() / 2)) return;
+        hasClaim = reader.hasClaim();
         holdRequest(RequestParser.objectBytes(method, bytes));
         if (method != Method.RECEIVE_MESSAGE) service.request(bytes);
         else {
@@ -258,6 +262,11 @@ final class GrpcCall implements Responder {
             hold(baseBytes);
             reader.readNext();
         });
+    }
+
+    @Override
+    public void releaseRequest() {
+        if (hasClaim) unlessEnded(reader::close);
     }
 
     private static int size(List<? extends MessageLite> parts) {

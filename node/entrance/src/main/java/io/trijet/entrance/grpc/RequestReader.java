@@ -190,11 +190,15 @@ final class RequestReader {
         return state == State.BYTES ? connection.loop().nanos() - admittedNanos : 0;
     }
 
+    boolean hasClaim() {
+        return claim != null;
+    }
+
     boolean holdsBytes() {
         return held.isReadable();
     }
 
-    /// Releases the memory of a completed or cancelled call, and drops any further input. Idempotent.
+    /// Releases the memory of the call's request, and drops any further input. Idempotent.
     void close() {
         state = State.CLOSED;
         takeHeld().release();

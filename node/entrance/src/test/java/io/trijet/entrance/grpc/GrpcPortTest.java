@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.grpc;
 
+import io.trijet.grpc.health.HealthCheckRequest;
 import static io.trijet.entrance.grpc.TransportRig.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -84,6 +85,7 @@ final class GrpcPortTest {
                 else if (method == Method.HEARTBEAT) ok.run();
                 else if (method == Method.TELEMETRY) arrived.add(responder::readNext);
                 else if (method == Method.SEND_MESSAGE) arrived.add(ok);
+                else if (method == Method.WATCH) arrived.add(responder::releaseRequest);
                 else
                     arrived.add(() -> responder.finish(List.of(ReceiveMessageResponse.newBuilder()
                             .setMessage(message(LARGE))
@@ -164,6 +166,23 @@ final class GrpcPortTest {
         }
         answer(20);
         assertThat(sends).allMatch(answer -> answer.join() == Code.OK);
+    }
+
+    @Test
+    void an_open_call_whose_request_is_released_does_not_delay_sends() throws Exception {
+        var client = rig.connect();
+        var call = GrpcStub.newCall(client, Method.WATCH, CallOptions.DEFAULT.withCompression("gzip"));
+        var watch = GrpcStub.first(call, HealthCheckRequest.newBuilder().setService("any").build());
+        var release = arrived.take();
+        var sent = send(client, 1, LARGE).getFirst();
+        heartbeat(client);
+        assertThat(arrived).isEmpty();
+
+        release.run();
+        answer(1);
+
+        assertThat(sent.get()).isEqualTo(Code.OK);
+        assertThat(watch).isNotDone();
     }
 
     @Test
