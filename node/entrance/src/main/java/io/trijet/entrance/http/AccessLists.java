@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
+import java.util.Objects;
+import java.util.Collection;
+import java.util.AbstractList;
 import io.trijet.api.answer.AccessPages.PolicyRow;
 import io.trijet.api.answer.AccessPages.QuotaList;
 import io.trijet.api.answer.AccessPages.QuotaRow;
@@ -34,14 +37,36 @@ final class AccessLists {
                         .map(user ->
                                 new UserRow(user.name(), user.isSuper(), user.isEnabled(), table.roles(user.name())))
                         .toList(),
-                table.acls().stream().flatMap(AccessLists::policies).toList());
+                new PolicyRows(table.acls()));
     }
 
-    private static Stream<PolicyRow> policies(Acl acl) {
-        var subject = RoleName.isRole(acl.user()) ? "role " + RoleName.of(acl.user()) : acl.user();
-        return Stream.concat(
-                acl.custom().stream().map(entry -> policy(subject, entry, "")),
-                acl.defaults().stream().map(entry -> policy(subject, entry, " by default")));
+    /// Builds each row when it is read, because all rows together would be as large as the policies in the state.
+    private static final class PolicyRows extends AbstractList<PolicyRow> {
+        private final TreeMap<Integer, Acl> byFirstRow = new TreeMap<>();
+        private int size;
+
+        PolicyRows(Collection<Acl> acls) {
+            for (var acl : acls) {
+                byFirstRow.put(size, acl);
+                size += acl.custom().size() + acl.defaults().size();
+            }
+        }
+
+        @Override
+        public int size() {
+            return size;
+        }
+
+        @Override
+        public PolicyRow get(int row) {
+            var found = Objects.requireNonNull(byFirstRow.floorEntry(Objects.checkIndex(row, size)));
+            var acl = found.getValue();
+            int index = row - found.getKey();
+            var subject = RoleName.isRole(acl.user()) ? "role " + RoleName.of(acl.user()) : acl.user();
+            return index < acl.custom().size()
+                    ? policy(subject, acl.custom().get(index), "")
+                    : policy(subject, acl.defaults().get(index - acl.custom().size()), " by default");
+        }
     }
 
     private static PolicyRow policy(String subject, PolicyEntry entry, String when) {
