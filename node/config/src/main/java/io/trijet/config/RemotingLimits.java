@@ -47,10 +47,24 @@ public record RemotingLimits(
 
     /// The number of response bytes that may always be queued for a client, however much is queued for the others.
     private static final int FAIR_BYTES = 16 << 10;
+    /// The most files that a shard keeps open: 64 segments, 16 files of kept messages, and 48 for each of 3
+    /// indexes.
+    private static final int SHARD_FILES = 224;
+
+    /// Returns the file descriptors that a node with long logs can need. `filesKept` includes the first shard's.
+    public long filesNeeded(int shardCount) {
+        return filesKept + (shardCount - 1L) * SHARD_FILES;
+    }
+
+    /// Returns the file descriptors that clients must leave to the node. Further shards raise it to at most half of
+    /// the limit, so that a node with a low limit and short logs still accepts clients.
+    public long filesReserved(long openFiles, int shardCount) {
+        return Math.clamp(openFiles / 2, filesKept, filesNeeded(shardCount));
+    }
 
     /// Returns the maximum number of connections under the given limit of open files.
-    public long connectionsWith(long openFiles) {
-        return Math.clamp(openFiles - filesKept, 0, connections);
+    public long connectionsWith(long openFiles, int shardCount) {
+        return Math.clamp(openFiles - filesReserved(openFiles, shardCount), 0, connections);
     }
 
     /// Returns whether a client must read its responses before it may send more requests. `queued` is the client's

@@ -308,6 +308,7 @@ public final class Node implements AutoCloseable {
     public void serve() throws IOException {
         recovered().start();
         network.dial();
+        listener.reserveFilesFor(recovered().config().shards().size());
         var addresses = new LinkedHashMap<String, String>();
         addresses.put("broker", ports.openFirst().toString());
         var advertised = config.node().member(config.node().self()).broker();
@@ -338,6 +339,7 @@ public final class Node implements AutoCloseable {
         @Override
         public void listen(ShardOpener.MissingShard shard) throws IOException {
             var addresses = new LinkedHashMap<>(report.facts().addresses());
+            listener.reserveFilesFor(shard.number() + 1);
             ports.openAdded(shard.name(), shard.number(), addresses);
             report.setAddresses(addresses);
             lanes.add(loops.lane(shard.name()));

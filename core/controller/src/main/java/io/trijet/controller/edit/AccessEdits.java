@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.edit;
 
-import io.trijet.protocol.edit.ExpectedState;
-import java.util.HashSet;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.PolicyEntry;
@@ -12,10 +10,12 @@ import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.EditRejection;
+import io.trijet.protocol.edit.ExpectedState;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.state.AccessTable;
 import io.trijet.shard.state.RolesOfUser;
 import io.trijet.shard.state.StateChange;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -28,13 +28,14 @@ record AccessEdits(EditContext context, PlanDraft draft) {
         return Rejections.first(edits, this::planOne).or(() -> describe(edits, expected, before));
     }
 
-    /// Describes the users and roles that are previewed or have an expected state. A description copies all of their
-    /// policies, so this stops once no response could hold them.
+    /// Describes the users and roles that are previewed or have an expected state. A description copies all of
+    /// their policies, so this stops once no response could hold them.
     private Optional<EditRejection> describe(List<Edit.OfAccess> edits, ExpectedState expected, AccessTable before) {
         var described = new HashSet<String>();
         long bytes = 0;
         for (var edit : edits) {
-            boolean isNeeded = context.purpose() == EditContext.Purpose.PREVIEW || expected.digests().containsKey(edit.resource());
+            boolean isNeeded = context.purpose() == EditContext.Purpose.PREVIEW
+                    || expected.digests().containsKey(edit.resource());
             if (!isNeeded || !described.add(edit.resource())) continue;
             var difference = difference(edit, before, table());
             draft.describe(difference);
@@ -48,7 +49,8 @@ record AccessEdits(EditContext context, PlanDraft draft) {
 
     private static long textBytes(SortedMap<String, String> values) {
         long bytes = 0;
-        for (var each : values.entrySet()) bytes += each.getKey().length() + each.getValue().length();
+        for (var each : values.entrySet())
+            bytes += each.getKey().length() + each.getValue().length();
         return bytes;
     }
 

@@ -112,7 +112,8 @@ public final class EditHandler implements Feature {
     private Response encode(EditResult result) {
         var response = EditResponses.write(result);
         long bytes = response.body().byteSize();
-        int max = Math.min(EditPlan.MAX_RESPONSE_BYTES, config.settings().protocol().frameBytes() / 2);
+        int max = Math.min(
+                EditPlan.MAX_RESPONSE_BYTES, config.settings().protocol().frameBytes() / 2);
         if (bytes <= max) return response;
         return EditResponses.write(Rejections.invalid(
                 "the response needs " + bytes + " bytes; the maximum is " + max + ": split the request"));

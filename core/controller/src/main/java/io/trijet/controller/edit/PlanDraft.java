@@ -51,8 +51,11 @@ final class PlanDraft {
     }
 
     EditPlan.Accepted finish(List<Edit> edits) {
-        var ordered =
-                edits.stream().map(Edit::resource).distinct().map(differences::get).filter(Objects::nonNull);
+        var ordered = edits.stream()
+                .map(Edit::resource)
+                .distinct()
+                .map(differences::get)
+                .filter(Objects::nonNull);
         return new EditPlan.Accepted(List.copyOf(records), List.copyOf(events), ordered.toList());
     }
 }

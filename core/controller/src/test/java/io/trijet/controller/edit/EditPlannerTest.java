@@ -226,15 +226,20 @@ final class EditPlannerTest {
 
     @Test
     void policies_are_described_only_if_needed_and_no_more_than_fit_a_response() {
-        var edits = IntStream.range(0, 50).mapToObj(i -> role("r" + i, UserRules.MAX_POLICY_ENTRIES)).toList();
+        var edits = IntStream.range(0, 50)
+                .mapToObj(i -> role("r" + i, UserRules.MAX_POLICY_ENTRIES))
+                .toList();
         var all = edits.toArray(Edit[]::new);
         assertThat(apply(all)).hasSize(50);
         var expected = preview(all[0], all[1]).expected();
         var context = new EditContext(config, state, level, EditContext.Purpose.PREVIEW);
 
-        assertThat(((EditPlan.Accepted) plan(expected, all)).differences().size()).isEqualTo(2);
+        assertThat(((EditPlan.Accepted) plan(expected, all)).differences().size())
+                .isEqualTo(2);
         assertThat(EditPlanner.plan(context, edits, ExpectedState.ANY))
-                .isInstanceOf(EditPlan.Rejected.class).asString().contains("split the request");
+                .isInstanceOf(EditPlan.Rejected.class)
+                .asString()
+                .contains("split the request");
     }
 
     @Test

@@ -18,7 +18,7 @@ public interface Responder {
     /// Allows the stream's next request to be read. Until then, the client is subject to backpressure.
     void readNext();
 
-    /// Lets other requests use the transport's memory for this one, while the call stays open. The service must have
-    /// dropped the request, or count it itself.
+    /// Lets other requests use the transport's memory for this one, while the call stays open. The service must
+    /// have dropped the request, or count it itself.
     default void releaseRequest() {}
 }

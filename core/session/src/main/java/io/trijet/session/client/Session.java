@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.client;
 
-import io.trijet.session.call.ListSizes;
 import io.trijet.dispatch.client.SessionConnection;
 import io.trijet.environment.Address;
 import io.trijet.environment.Lane;
@@ -21,6 +20,7 @@ import io.trijet.session.call.Call;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.ClientKey;
 import io.trijet.session.call.FilterSizes;
+import io.trijet.session.call.ListSizes;
 import io.trijet.session.call.SessionLane;
 import io.trijet.session.message.BodyDecompressor;
 import io.trijet.session.message.Messages;

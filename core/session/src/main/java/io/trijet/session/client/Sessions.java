@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.client;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.trijet.controller.group.NewGroupRule;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.grpc.wire.ClientType;
@@ -27,9 +25,11 @@ import io.trijet.session.call.SessionLane;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
 import io.trijet.shard.state.Catalog;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.receive;
 
-import io.trijet.session.call.ListSizes;
 import io.trijet.grpc.wire.FilterType;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.session.call.Call;
 import io.trijet.session.call.FilterSizes;
+import io.trijet.session.call.ListSizes;
 import java.util.concurrent.TimeUnit;
 
 /// One receive call: how long it waits for messages, and how long they are then invisible to other consumers.
@@ -38,7 +38,8 @@ record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, l
     long roughBytes() {
         return FIXED_BYTES
                 + call.caller().roughBytes()
-                + request.getSerializedSize() + ListSizes.of(request.getMessageQueue())
+                + request.getSerializedSize()
+                + ListSizes.of(request.getMessageQueue())
                 + FilterSizes.of(request.getFilterExpression());
     }
 

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.request;
 
-import io.trijet.protocol.RegistrationRequest;
-import io.trijet.protocol.body.Heartbeat;
-import java.util.concurrent.atomic.AtomicLong;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Command;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.PushToClient;
+import io.trijet.protocol.RegistrationRequest;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.json.Json;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Accounts for the requests that one component keeps: in the memory budget, and in their connections' windows.
 ///
@@ -139,15 +139,18 @@ public final class RequestMemory {
             case Request.AcknowledgeBatch _, ConsumerRequest.LockQueues _, ConsumerRequest.UnlockQueues _ ->
                 QUEUE_LIST_FACTOR * bytes;
             // A gRPC session counts its own subscriptions.
-            case ConsumerRequest.SendHeartbeat(var heartbeat) when request.submission() == null -> decodedBytes(heartbeat);
-            case ConsumerRequest.CheckClientConfig(var check) -> check.subscription().roughBytes();
+            case ConsumerRequest.SendHeartbeat(var heartbeat)
+            when request.submission() == null -> decodedBytes(heartbeat);
+            case ConsumerRequest.CheckClientConfig(var check) ->
+                check.subscription().roughBytes();
             case RegistrationRequest _ -> QUEUE_LIST_FACTOR * bytes;
             default -> 0;
         };
     }
 
     private static long decodedBytes(Heartbeat heartbeat) {
-        long bytes = (long) VALUE_BYTES * (heartbeat.producerGroups().size() + heartbeat.consumers().size());
+        long bytes = (long) VALUE_BYTES
+                * (heartbeat.producerGroups().size() + heartbeat.consumers().size());
         for (var consumer : heartbeat.consumers())
             for (var subscription : consumer.subscriptions()) bytes += subscription.roughBytes();
         return bytes;

@@ -1,40 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.request;
 
-import java.lang.foreign.MemorySegment;
-import java.util.stream.IntStream;
-import java.util.Set;
-import java.util.List;
-import io.trijet.protocol.EditRequest;
-import io.trijet.protocol.edit.BrokerSelection;
-import io.trijet.protocol.body.GroupConfig;
-import io.trijet.protocol.edit.Edit;
-import io.trijet.protocol.edit.ConfigPatch;
-import io.trijet.protocol.json.JsonValue;
-import io.trijet.protocol.body.Heartbeat;
-import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.body.ConsumeFrom;
-import io.trijet.protocol.body.MessageModel;
-import io.trijet.protocol.body.ConsumeType;
-import io.trijet.protocol.body.ConsumerRegistration;
-import io.trijet.protocol.body.Subscription;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.Frame;
-import io.trijet.protocol.name.Language;
-import io.trijet.protocol.HeaderEncoding;
-import io.trijet.protocol.ReplyFormat;
-import io.trijet.protocol.Command;
-import io.trijet.protocol.InvalidRequestException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.Command;
+import io.trijet.protocol.EditRequest;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.HeaderEncoding;
+import io.trijet.protocol.InvalidRequestException;
+import io.trijet.protocol.ReplyFormat;
 import io.trijet.protocol.Request;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.BatchAck;
+import io.trijet.protocol.body.ConsumeFrom;
+import io.trijet.protocol.body.ConsumeType;
+import io.trijet.protocol.body.ConsumerRegistration;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.body.Subscription;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.json.JsonValue;
+import io.trijet.protocol.name.Language;
+import java.lang.foreign.MemorySegment;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class RequestMemoryTest {
@@ -49,8 +49,12 @@ final class RequestMemoryTest {
     private static ArrivedRequest heartbeat(int tagCount) throws InvalidRequestException {
         var tags = IntStream.range(0, tagCount).mapToObj(Integer::toString).toList();
         var subscription = new Subscription("T", "", tags, Set.of(), 0, Subscription.TAG, false);
-        var consumer = new ConsumerRegistration("g", ConsumeType.CONSUME_PASSIVELY, MessageModel.CLUSTERING,
-                ConsumeFrom.CONSUME_FROM_LAST_OFFSET, List.of(subscription));
+        var consumer = new ConsumerRegistration(
+                "g",
+                ConsumeType.CONSUME_PASSIVELY,
+                MessageModel.CLUSTERING,
+                ConsumeFrom.CONSUME_FROM_LAST_OFFSET,
+                List.of(subscription));
         return decoded(RequestCode.HEART_BEAT, new Heartbeat("c", List.of(), List.of(consumer), 0, false).encode());
     }
 

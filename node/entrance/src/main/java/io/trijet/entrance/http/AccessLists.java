@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import java.util.Objects;
-import java.util.Collection;
-import java.util.AbstractList;
 import io.trijet.api.answer.AccessPages.PolicyRow;
 import io.trijet.api.answer.AccessPages.QuotaList;
 import io.trijet.api.answer.AccessPages.QuotaRow;
@@ -19,9 +16,12 @@ import io.trijet.protocol.body.NodeActivity;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.shard.state.AccessTable;
 import io.trijet.shard.state.SettingsTable;
+import java.util.AbstractList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;

@@ -62,6 +62,7 @@ public final class Listener implements AutoCloseable {
     private final List<ClientPort> ports = new CopyOnWriteArrayList<>();
     private final Set<NettyConnection> connections = ConcurrentHashMap.newKeySet();
     private final Set<ConnectionGate> gates = ConcurrentHashMap.newKeySet();
+    private volatile int shardCount = 1;
     private volatile boolean isShut;
     private volatile boolean isCutOff;
 
@@ -89,16 +90,24 @@ public final class Listener implements AutoCloseable {
         }
     }
 
+    /// Leaves file descriptors for this many shards from now on. Existing connections stay open. Thread-safe.
+    public void reserveFilesFor(int shardCount) {
+        this.shardCount = shardCount;
+    }
+
     /// Returns an explanation if the open-file limit allows fewer clients than `max-connections`.
     public Optional<String> shortage() {
-        long max = limits.connectionsWith(openFiles.getAsLong());
+        long max = limits.connectionsWith(openFiles.getAsLong(), shardCount);
         return max < limits.connections() ? Optional.of(limitText(max)) : Optional.empty();
     }
 
     private String limitText(long max) {
         if (max == limits.connections()) return max + " connections (max-connections)";
-        return max + " connections: the process may open " + openFiles.getAsLong() + " files (ulimit -n) and reserves "
-                + limits.filesKept() + " for itself (files-kept)";
+        long allowed = openFiles.getAsLong();
+        long reserved = limits.filesReserved(allowed, shardCount);
+        long needed = limits.filesNeeded(shardCount);
+        return max + " connections: the process may open " + allowed + " files (ulimit -n) and reserves " + reserved
+                + " for itself (files-kept)" + (reserved < needed ? "; with long logs it can need " + needed : "");
     }
 
     /// Listens on another address and returns the bound one (the port may have been 0).
@@ -252,7 +261,7 @@ public final class Listener implements AutoCloseable {
         channel.closeFuture()
                 .addListener(_ -> counts.meter().set(ServerMetric.CLIENT_CONNECTIONS, open.decrementAndGet()));
         if (isShutOut(channel)) return false;
-        long max = limits.connectionsWith(openFiles.getAsLong());
+        long max = limits.connectionsWith(openFiles.getAsLong(), shardCount);
         if (count > max) {
             counts.meter().add(ServerMetric.CLIENT_CONNECTIONS_REFUSED, 1);
             var why = "already " + limitText(max);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.grpc;
 
-import io.trijet.grpc.health.HealthCheckRequest;
 import static io.trijet.entrance.grpc.TransportRig.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,6 +17,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.trijet.environment.MemoryShare;
+import io.trijet.grpc.health.HealthCheckRequest;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.HeartbeatRequest;
@@ -172,7 +172,8 @@ final class GrpcPortTest {
     void an_open_call_whose_request_is_released_does_not_delay_sends() throws Exception {
         var client = rig.connect();
         var call = GrpcStub.newCall(client, Method.WATCH, CallOptions.DEFAULT.withCompression("gzip"));
-        var watch = GrpcStub.first(call, HealthCheckRequest.newBuilder().setService("any").build());
+        var watch = GrpcStub.first(
+                call, HealthCheckRequest.newBuilder().setService("any").build());
         var release = arrived.take();
         var sent = send(client, 1, LARGE).getFirst();
         heartbeat(client);

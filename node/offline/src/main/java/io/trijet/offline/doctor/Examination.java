@@ -3,7 +3,6 @@ package io.trijet.offline.doctor;
 
 import io.trijet.config.ConfigException;
 import io.trijet.config.Configuration;
-import io.trijet.config.Keys;
 import io.trijet.config.ServerConfig;
 import io.trijet.offline.nodes.NodeUrl;
 import io.trijet.runtime.OpenFiles;
@@ -33,7 +32,7 @@ final class Examination {
                             + config.node().mode()));
             values.notes().forEach(note -> findings.add(CheckResult.warning("settings", note, "correct " + file)));
             findings.addAll(DiskCheck.run(config.data()));
-            findings.add(files(values));
+            findings.add(files(config));
             boolean isRunning = isRunning(config);
             findings.addAll(PortCheck.run(config, isRunning));
             findings.addAll(MemberCheck.run(config));
@@ -59,9 +58,10 @@ final class Examination {
         }
     }
 
-    private static CheckResult files(Configuration values) {
+    private static CheckResult files(ServerConfig config) {
         long allowed = OpenFiles.allowed();
-        long wanted = values.get(Keys.FILES_KEPT) + (long) values.get(Keys.MAX_CONNECTIONS);
+        var limits = config.remoting();
+        long wanted = limits.filesNeeded(config.node().shards().size()) + limits.connections();
         var found = "this shell may open " + allowed + " files";
         if (allowed >= wanted) return CheckResult.ok("files", found);
         return CheckResult.warning(

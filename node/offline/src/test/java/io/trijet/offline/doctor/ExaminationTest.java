@@ -210,6 +210,6 @@ class ExaminationTest {
         var findings = Examination.run(
                 settings(FreePort.next(), FreePort.next()), Map.of("files-kept", "2000000000", "max-connections", "7"));
 
-        assertThat(of(findings, Verdict.WARNING)).anyMatch(text -> text.contains("needs 2000000007"));
+        assertThat(of(findings, Verdict.WARNING)).anyMatch(text -> text.contains("needs 2000000455"));
     }
 }
