@@ -50,6 +50,10 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. Besides its bytes, a send allocates a draft, its properties with the broker's added, its
 /// stored location, and the pending response.
 public final class SendHandler implements Feature {
+    /// The bytes that a delayed or half message can gain besides its topic's name: a count of transaction checks,
+    /// and the longer address of another leader.
+    private static final int GROWTH_BYTES = 64;
+
     /// The shard components used to validate and count sends.
     public record Parts(
             ShardLeadership leadership,
@@ -238,13 +242,21 @@ public final class SendHandler implements Feature {
         }
     }
 
+    /// Returns the maximum size of a send in the log. A message that waits in a system topic must leave room to
+    /// grow, because the record that ends its wait cannot be rejected.
+    private int maxPayloadBytes(String destination, MessageDraft stored) {
+        boolean waits = !stored.topic().equals(destination);
+        return writer.maxPayloadBytes() - (waits ? destination.length() + GROWTH_BYTES : 0);
+    }
+
     private void append(Arrival arrival, Decision.Accept accept, int queueId, List<MessageDraft> drafts) {
         long bytes = writer.payloadBytes(drafts);
-        if (bytes > writer.maxPayloadBytes()) {
+        int maxBytes = maxPayloadBytes(accept.topic().name(), drafts.getFirst());
+        if (bytes > maxBytes) {
             reject(
                     arrival,
                     ResponseCode.MESSAGE_ILLEGAL,
-                    "the send needs " + bytes + " bytes in the log; the maximum is " + writer.maxPayloadBytes(),
+                    "the send needs " + bytes + " bytes in the log; the maximum is " + maxBytes,
                     RejectedSends.Reason.TOO_LARGE);
             return;
         }
