@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
 
 import static io.trijet.broker.ConsumerWorld.SECOND;
@@ -5,9 +6,9 @@ import static io.trijet.broker.ConsumerWorld.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
-import io.trijet.protocol.name.Names;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.name.Names;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ final class LargestWaitingMessageTest {
 
     private int count(String topic) {
         var pull = ConsumerWorld.pull("g", topic, 0, 0, 4, 0, "*", 1);
-        return messages(world.ask(world.leader(), world.connect(), RequestCode.PULL_MESSAGE, pull)).size();
+        return messages(world.ask(world.leader(), world.connect(), RequestCode.PULL_MESSAGE, pull))
+                .size();
     }
 }
