@@ -110,6 +110,17 @@ sealed interface Expression {
         }
     }
 
+    /// A range test. It evaluates its operand once, because the time would otherwise double with each nested range.
+    record Between(Expression of, Expression low, Expression high) implements Condition {
+        @Override
+        public Value evaluate(Map<String, String> properties) {
+            var value = new Constant(of.evaluate(properties));
+            var bounds = List.<Expression>of(
+                    new Relational(value, low, order -> order >= 0), new Relational(value, high, order -> order <= 0));
+            return new Junction(bounds, Truth.FALSE).evaluate(properties);
+        }
+    }
+
     record OneOf(Property property, Set<String> texts) implements Condition {
         public OneOf {
             texts = Set.copyOf(texts);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.filter;
 
+import io.trijet.broker.filter.Expression.Between;
 import io.trijet.broker.filter.Expression.Bare;
 import io.trijet.broker.filter.Expression.Condition;
 import io.trijet.broker.filter.Expression.Constant;
@@ -141,19 +142,8 @@ final class Parser {
                 && Value.compareRelational(max, min, order -> order < 0) == Truth.TRUE;
         if (wanted && isEmpty)
             throw new BadExpressionException(operator.at(), "BETWEEN needs the smaller number first");
-        return wanted
-                ? junction(
-                        Truth.FALSE,
-                        new Relational(value, low, order -> order >= 0),
-                        new Relational(value, high, order -> order <= 0))
-                : junction(
-                        Truth.TRUE,
-                        new Relational(value, low, order -> order < 0),
-                        new Relational(value, high, order -> order > 0));
-    }
-
-    private static Junction junction(Truth decisive, Expression one, Expression other) {
-        return new Junction(List.of(one, other), decisive);
+        var between = new Between(value, low, high);
+        return wanted ? between : new Not(between);
     }
 
     private Expression oneOf(Token operator, Expression value, boolean wanted) throws BadExpressionException {

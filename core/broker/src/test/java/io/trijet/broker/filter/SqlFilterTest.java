@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.filter;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
+import java.util.Map;
+import java.util.AbstractMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.filter.SqlFilter.Parsed;
@@ -98,6 +102,22 @@ final class SqlFilterTest {
                 .isInstanceOfSatisfying(
                         Parsed.Good.class,
                         good -> assertThat(good.filter().matches(MESSAGE)).isTrue());
+    }
+
+    @Test
+    void nested_ranges_evaluate_their_operand_once() throws BadExpressionException {
+        var reads = new AtomicInteger();
+        var properties = new AbstractMap<String, String>() {
+            @Override
+            public Set<Map.Entry<String, String>> entrySet() {
+                reads.incrementAndGet();
+                return Set.of(Map.entry("n", "5"));
+            }
+        };
+        var nested = "-(".repeat(20) + "n BETWEEN 1 AND 9" + ") BETWEEN 1 AND 9) NOT BETWEEN 1 AND 9".repeat(10);
+
+        assertThat(new Parser(nested).parse().evaluate(properties)).isEqualTo(Value.None.NULL);
+        assertThat(reads).hasValue(1);
     }
 
     private static String parsed(String filter) {
