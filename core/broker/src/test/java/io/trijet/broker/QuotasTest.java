@@ -338,6 +338,24 @@ final class QuotasTest {
     }
 
     @Test
+    void one_connection_of_many_users_counts_for_none_once_it_is_closed() {
+        set("user:*", Map.of(QuotaKind.CONNECTIONS.key(), "1"));
+        var line = world.connect();
+        assertThat(sendAs("ann", line)).isZero();
+
+        for (int i = 0; i < 40; i++) assertThat(sendAs("user" + i, line)).isZero();
+
+        line.hangUp();
+        world.world.runFor(SECOND);
+        for (var user : List.of("ann", "user39")) assertThat(sendAs(user, world.connect())).isZero();
+    }
+
+    private int sendAs(String user, ClientLine line) {
+        var fields = as(user, TestClient.sendFields(TOPIC, 0, MessageProperties.NONE));
+        return world.ask(world.leader(), line, RequestCode.SEND_MESSAGE_V2, fields, ConsumerWorld.bytes("m")).code();
+    }
+
+    @Test
     void the_consumers_of_a_group_share_its_quota_and_slow_no_other_group() {
         for (int i = 0; i < 100; i++) world.send(TOPIC, 0, "m" + i);
         set("group:g", Map.of(QuotaKind.MESSAGES_OUT.key(), "32/s"));

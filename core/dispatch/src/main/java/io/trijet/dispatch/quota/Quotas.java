@@ -37,6 +37,7 @@ public final class Quotas {
     private final Lane lane;
     private final ThrottleQueue held;
     private final Usages usages;
+    private final CountedConnections counted;
     private final ClientNames clients;
     private final QuotaViolations violations;
     private final QuotaRejections rejections;
@@ -56,6 +57,7 @@ public final class Quotas {
         clock = environment.clock();
         usages = new Usages(MAX_USAGES, environment.memory(), clock.nanos(), environment.tuning());
         held = new ThrottleQueue(lane, clock, environment.memory().open(MemoryShare.REQUESTS), environment.tuning());
+        counted = new CountedConnections(usages::closed);
         clients = new ClientNames(lane);
         violations = new QuotaViolations(environment.meter(), clock.nanos());
         rejections = new QuotaRejections(shards, held, violations, clock);
@@ -199,11 +201,10 @@ public final class Quotas {
             case KNOWN -> true;
             case TOO_MANY -> false;
             case NEW -> {
-                Runnable closed = () -> open.closed(address);
                 request.principal()
                         .ifPresentOrElse(
-                                sender -> sender.connection().add(lane, closed),
-                                () -> request.connection().onClosed(lane, closed));
+                                sender -> counted.add(sender.connection(), address, open, closed -> sender.connection().add(lane, closed)),
+                                () -> counted.add(request.connection(), address, open, closed -> request.connection().onClosed(lane, closed)));
                 yield true;
             }
         };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.dispatch.quota;
 
+import io.trijet.environment.Address;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
@@ -62,6 +63,11 @@ final class Usages {
             memory.reserve(kept.bytes());
             return new Usage(nowNanos);
         });
+    }
+
+    /// Removes a closed connection from all entities.
+    void closed(Address client) {
+        for (var usage : known.values()) usage.connections().closed(client);
     }
 
     private boolean isFull() {
