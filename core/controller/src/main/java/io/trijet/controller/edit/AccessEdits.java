@@ -23,6 +23,10 @@ import java.util.TreeMap;
 
 /// Plans the edits of users, roles and policies in their order, with at most one record each.
 record AccessEdits(EditContext context, PlanDraft draft) {
+    /// The heap size of planned policies beyond which a request may change no further ones. Each record holds all
+    /// policies of its user or role, however small the edit.
+    private static final int MAX_ACL_BYTES = 16 << 20;
+
     Optional<EditRejection> plan(List<Edit.OfAccess> edits, ExpectedState expected) {
         var before = table();
         return Rejections.first(edits, this::planOne).or(() -> describe(edits, expected, before));
@@ -98,7 +102,10 @@ record AccessEdits(EditContext context, PlanDraft draft) {
         if (count > UserRules.MAX_POLICY_ENTRIES)
             return Optional.of(Rejections.invalid(AclInfo.subjectOf(after.user()) + " would have " + count
                     + " policy entries; the maximum is " + UserRules.MAX_POLICY_ENTRIES + ": use prefixes"));
-        if (!after.equals(table().acl(after.user()))) draft.append(new StateChange.AclPut(after));
+        if (after.equals(table().acl(after.user()))) return Optional.empty();
+        if (draft.aclBytes() > MAX_ACL_BYTES)
+            return Optional.of(Rejections.invalid("the edits rewrite more than " + MAX_ACL_BYTES + " bytes of policies: split the request"));
+        draft.append(new StateChange.AclPut(after));
         return Optional.empty();
     }
 

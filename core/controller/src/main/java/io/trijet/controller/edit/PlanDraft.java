@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.edit;
 
+import io.trijet.shard.state.StateSizes;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.shard.state.BrokerState;
@@ -18,6 +19,7 @@ final class PlanDraft {
     private final List<StateChange> events = new ArrayList<>();
     private final Map<String, Difference> differences = new HashMap<>();
     private BrokerState state;
+    private long aclBytes;
 
     PlanDraft(BrokerState state) {
         this.state = state;
@@ -31,7 +33,13 @@ final class PlanDraft {
         return state.catalog();
     }
 
+    /// Returns the heap size of the policies in the planned records, once a replica has decoded them.
+    long aclBytes() {
+        return aclBytes;
+    }
+
     void append(StateChange record) {
+        if (record instanceof StateChange.AclPut(var acl)) aclBytes += StateSizes.acl(acl);
         append(List.of(record), record);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.edit;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.cluster.config.Limit;
@@ -240,6 +241,18 @@ final class EditPlannerTest {
                 .isInstanceOf(EditPlan.Rejected.class)
                 .asString()
                 .contains("split the request");
+    }
+
+    @Test
+    void small_edits_cannot_rewrite_a_large_acl_without_limit() {
+        var sources = Collections.nCopies(50_000, "10.0.0.1");
+        var large = AclInfo.entry("Topic:large", List.of("Pub"), sources, "Allow");
+        var edits = IntStream.rangeClosed(1, 256).mapToObj(i -> role("dev", i)).toArray(Edit[]::new);
+        assertThat(plan(ExpectedState.ANY, edits)).isInstanceOf(EditPlan.Accepted.class);
+        apply(new Edit.PutAcl(new Acl(RoleName.asUser("dev"), List.of(large), List.of())));
+
+        assertThat(plan(ExpectedState.ANY, edits).getClass()).isEqualTo(EditPlan.Rejected.class);
+        assertThat(apply(edits[0], edits[1])).hasSize(2);
     }
 
     @Test

@@ -57,7 +57,7 @@ public final class StateSizes {
     static final Sizer<String, List<Integer>> STARTS = byName(StateSizes::counts);
     static final Sizer<String, String> TEXTS = byName(StateSizes::text);
     static final Sizer<String, User> USERS = byName(StateSizes::user);
-    static final Sizer<String, Acl> ACLS = byName(acl -> 24 + policies(acl.custom()) + policies(acl.defaults()));
+    static final Sizer<String, Acl> ACLS = byName(StateSizes::acl);
     static final Sizer<String, RolesOfUser> ROLES = byName(given -> SMALL + list(given.roles(), StateSizes::text));
     static final Sizer<Long, ArchivedFile> FILES =
             new Sizer<>((_, _) -> ENTRY + SMALL, file -> 56 + text(file.object()));
@@ -140,6 +140,10 @@ public final class StateSizes {
                 + user.rotation()
                         .map(rotation -> 56 + text(rotation.formerSealed()))
                         .orElse(0L);
+    }
+
+    public static long acl(Acl acl) {
+        return 24 + policies(acl.custom()) + policies(acl.defaults());
     }
 
     private static long policies(List<PolicyEntry> entries) {
