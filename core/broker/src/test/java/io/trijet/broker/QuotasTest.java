@@ -347,12 +347,14 @@ final class QuotasTest {
 
         line.hangUp();
         world.world.runFor(SECOND);
-        for (var user : List.of("ann", "user39")) assertThat(sendAs(user, world.connect())).isZero();
+        for (var user : List.of("ann", "user39"))
+            assertThat(sendAs(user, world.connect())).isZero();
     }
 
     private int sendAs(String user, ClientLine line) {
         var fields = as(user, TestClient.sendFields(TOPIC, 0, MessageProperties.NONE));
-        return world.ask(world.leader(), line, RequestCode.SEND_MESSAGE_V2, fields, ConsumerWorld.bytes("m")).code();
+        return world.ask(world.leader(), line, RequestCode.SEND_MESSAGE_V2, fields, ConsumerWorld.bytes("m"))
+                .code();
     }
 
     @Test

@@ -240,6 +240,16 @@ class WaitingForLeaderTest {
     }
 
     @Test
+    void a_question_for_a_route_is_not_held_if_it_is_large() {
+        loseLeader();
+        var client = client(2);
+        int asked = client.send(RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", "T".repeat(30_000)));
+        cluster.pass(Duration.ofMillis(300));
+
+        assertThat(client.isAnswered(asked)).isTrue();
+    }
+
+    @Test
     void a_question_for_a_route_is_answered_without_a_leader_2_s_after_it_was_lost() {
         loseLeader();
         long lost = cluster.world.nanos();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.filter;
 
-import io.trijet.broker.filter.Expression.Between;
 import io.trijet.broker.filter.Expression.Bare;
+import io.trijet.broker.filter.Expression.Between;
 import io.trijet.broker.filter.Expression.Condition;
 import io.trijet.broker.filter.Expression.Constant;
 import io.trijet.broker.filter.Expression.Equal;

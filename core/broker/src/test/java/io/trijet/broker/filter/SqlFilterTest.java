@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.filter;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.Set;
-import java.util.Map;
-import java.util.AbstractMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.filter.SqlFilter.Parsed;
@@ -12,8 +8,12 @@ import io.trijet.protocol.message.MessageProperties;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.AbstractMap;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -104,7 +104,8 @@ record AccessEdits(EditContext context, PlanDraft draft) {
                     + " policy entries; the maximum is " + UserRules.MAX_POLICY_ENTRIES + ": use prefixes"));
         if (after.equals(table().acl(after.user()))) return Optional.empty();
         if (draft.aclBytes() > MAX_ACL_BYTES)
-            return Optional.of(Rejections.invalid("the edits rewrite more than " + MAX_ACL_BYTES + " bytes of policies: split the request"));
+            return Optional.of(Rejections.invalid(
+                    "the edits rewrite more than " + MAX_ACL_BYTES + " bytes of policies: split the request"));
         draft.append(new StateChange.AclPut(after));
         return Optional.empty();
     }

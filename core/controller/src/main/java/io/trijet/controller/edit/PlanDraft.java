@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.edit;
 
-import io.trijet.shard.state.StateSizes;
 import io.trijet.protocol.edit.Difference;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.StateChange;
+import io.trijet.shard.state.StateSizes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

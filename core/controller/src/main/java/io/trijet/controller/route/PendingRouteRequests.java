@@ -5,8 +5,10 @@ import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.leader.ShardLeaders;
 import io.trijet.environment.Lane;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.PendingRequestLimit;
+import io.trijet.shard.request.RequestMemory;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the first shard's lane. In modes without elections no request is held. Bounded by the node's capacity for
 /// parked requests; a request beyond it gets an immediate response.
 final class PendingRouteRequests {
+    /// The heap size of the largest request that is held. Clients' requests take about 1 KiB.
+    private static final int MAX_HELD_BYTES = 4 << 10;
+
     private record Waiting(Exchange exchange, Runnable answer) {}
 
     private final ShardContext context;
@@ -38,12 +43,16 @@ final class PendingRouteRequests {
     /// Runs `answer` now, or when the leaders are known.
     void whenSettled(Exchange exchange, Runnable answer) {
         boolean mustWait = context.config().electsLeaders() && !isSettled();
-        if (!mustWait || !parked.tryAcquire(0)) {
+        if (!mustWait || isLarge(exchange.request()) || !parked.tryAcquire(0)) {
             answer.run();
             return;
         }
         held.add(new Waiting(exchange, answer));
         if (alarm == null) setAlarm();
+    }
+
+    private static boolean isLarge(ArrivedRequest request) {
+        return RequestMemory.headBytes(request) + request.body().byteSize() > MAX_HELD_BYTES;
     }
 
     private boolean isSettled() {

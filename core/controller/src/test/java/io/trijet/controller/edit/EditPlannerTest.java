@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.edit;
 
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.cluster.config.Limit;
@@ -37,6 +36,7 @@ import io.trijet.storage.StorageConfig;
 import io.trijet.world.SimulatedDisk;
 import io.trijet.world.World;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -203,8 +203,16 @@ public final class Quotas {
             case NEW -> {
                 request.principal()
                         .ifPresentOrElse(
-                                sender -> counted.add(sender.connection(), address, open, closed -> sender.connection().add(lane, closed)),
-                                () -> counted.add(request.connection(), address, open, closed -> request.connection().onClosed(lane, closed)));
+                                sender -> counted.add(
+                                        sender.connection(),
+                                        address,
+                                        open,
+                                        closed -> sender.connection().add(lane, closed)),
+                                () -> counted.add(
+                                        request.connection(),
+                                        address,
+                                        open,
+                                        closed -> request.connection().onClosed(lane, closed)));
                 yield true;
             }
         };

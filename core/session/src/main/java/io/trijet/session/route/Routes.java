@@ -42,6 +42,8 @@ public final class Routes {
 
     /// The queue id that stands for all queues of a shard.
     private static final int ALL_QUEUES = -1;
+    /// The maximum total size of the parts of a request that its response repeats for each queue.
+    private static final int MAX_REPEATED_BYTES = 8 << 20;
 
     private record CacheEntry(Lookup found, long untilNanos) {}
 
@@ -78,6 +80,10 @@ public final class Routes {
             fetch(topic, call, found -> {
                 var response = QueryRouteResponse.newBuilder().setStatus(found.status);
                 var endpoints = endpoints(request.getEndpoints(), call);
+                int queueCount = 0;
+                for (var counts : found.queues) queueCount += Math.max(counts.readQueues(), counts.writeQueues());
+                if (endpoints.equals(request.getEndpoints())
+                        && rejectsRepetition(endpoints.getSerializedSize(), queueCount, call)) return;
                 for (var counts : found.queues) addQueues(response, topic, counts, endpoints);
                 call.answer(response.build());
             });
@@ -89,6 +95,10 @@ public final class Routes {
         queuesOf(request.getTopic().getName(), call, found -> {
             var response = QueryAssignmentResponse.newBuilder().setStatus(found.status);
             var endpoints = endpoints(request.getEndpoints(), call);
+            if (rejectsRepetition(
+                    (long) endpoints.getSerializedSize() + request.getTopic().getSerializedSize(),
+                    found.queues.size(),
+                    call)) return;
             for (var counts : found.queues) {
                 if (!io.trijet.protocol.Permission.isReadable(counts.permission())) continue;
                 response.addAssignmentsBuilder()
@@ -102,6 +112,17 @@ public final class Routes {
         });
     }
 
+    /// Rejects the call and returns true if its response would repeat too many bytes of its request.
+    private static boolean rejectsRepetition(long bytes, int count, Call call) {
+        boolean isTooLarge = bytes * count > MAX_REPEATED_BYTES;
+        if (isTooLarge)
+            call.reject(
+                    Code.BAD_REQUEST,
+                    "the endpoints or namespace of " + bytes + " bytes are too long to repeat for " + count
+                            + " queues");
+        return isTooLarge;
+    }
+
     private Endpoints endpoints(Endpoints configured, Call call) {
         boolean isBalanced = addresses.isBalanced() && configured.getAddressesCount() > 0;
         return isBalanced ? configured : RouteEndpoints.of(addresses.all(), configured, call.caller());
@@ -111,7 +132,12 @@ public final class Routes {
     public void queuesOf(String topic, Call call, Consumer<Lookup> whenFound) {
         var fresh = known.get(topic);
         if (fresh != null && fresh.untilNanos - lane.nanos() > 0) whenFound.accept(fresh.found);
-        else fetch(topic, call, whenFound);
+        else
+            // Any retry topic has a route before it exists, so the cache would keep a name of any length.
+            NameRules.validateTopic(topic, limits)
+                    .ifPresentOrElse(
+                            why -> whenFound.accept(Lookup.nothing(Statuses.of(Code.TOPIC_NOT_FOUND, why))),
+                            () -> fetch(topic, call, whenFound));
     }
 
     private void fetch(String topic, Call call, Consumer<Lookup> whenFound) {
