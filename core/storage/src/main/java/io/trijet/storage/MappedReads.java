@@ -29,6 +29,10 @@ final class MappedReads {
 
     private static final Tunable MAX_PIECE_BYTES =
             new Tunable("MappedReads.MAX_PIECE_BYTES", 1 << 20, RecordLayout.HEADER_BYTES);
+    /// The size that no record exceeds, not even padding. A damaged length field could otherwise ask for a buffer
+    /// as large as a segment.
+    private static final int MAX_PADDING_BYTES = StorageConfig.MAX_RECORD_BYTES + RecordLayout.HEADER_BYTES;
+
     private static final String UNREADABLE = "the disk cannot read it";
     private static final LogView NOTHING = new View(MemorySegment.ofArray(new byte[0]), () -> {});
 
@@ -128,7 +132,7 @@ final class MappedReads {
         while (end == 0 || end + RecordLayout.HEADER_BYTES <= maxBytes) {
             long left = room - end;
             long size = left < RecordLayout.HEADER_BYTES ? 0 : RecordLayout.aligned(RecordLayout.length(bytes, end));
-            boolean impossible = size < RecordLayout.HEADER_BYTES || size > left;
+            boolean impossible = size < RecordLayout.HEADER_BYTES || size > Math.min(left, MAX_PADDING_BYTES);
             if (impossible) return end == 0 ? maxBytes : end;
             if (end + size > maxBytes) return end == 0 ? size : end;
             end += size;

@@ -30,6 +30,9 @@ public record StorageConfig(
     /// amount need no disk reads.
     public static final long CACHE_BYTES = 256L << 20;
 
+    /// The largest record that any version writes, other than padding.
+    static final int MAX_RECORD_BYTES = 17 << 20;
+
     private static final int MIB = 1 << 20;
     private static final long MAX_SEGMENT_BYTES = 1L << 30;
 
@@ -111,7 +114,7 @@ public record StorageConfig(
 
     /// Returns the default settings for the given segment size.
     public static StorageConfig withSegments(long segmentBytes) {
-        int maxRecord = (int) Math.min(segmentBytes - RecordLayout.HEADER_BYTES, 17L * MIB);
+        int maxRecord = (int) Math.min(segmentBytes - RecordLayout.HEADER_BYTES, MAX_RECORD_BYTES);
         int fillAhead = (int) Math.min(segmentBytes, 16L * MIB);
         int batch = (int) Math.min(segmentBytes, 4L * MIB);
         return new StorageConfig(segmentBytes, maxRecord, batch, fillAhead, Duration.ofMillis(100), false);
