@@ -67,12 +67,16 @@ public final class FeatureLevel {
 
     private static final String FILE = "LEVEL";
 
+    private static final long ROOM_BYTES = 1 << 16;
+
     private final Disk root;
+    private int stored;
     private volatile int current;
 
     private FeatureLevel(Disk root, int current) {
         this.root = root;
         this.current = current;
+        stored = current;
     }
 
     /// Reads the level stored in the data directory. Rejects a level that only a later version supports.
@@ -98,11 +102,14 @@ public final class FeatureLevel {
         return current;
     }
 
-    /// Records that the cluster has reached `level`. Durable on return. Does nothing unless the level increases.
+    /// Records that the cluster has reached `level`. Durable on return, unless the disk is full: a later call
+    /// then stores it. A lower level is ignored.
     public void raise(int level) throws IOException {
-        if (level <= current) return;
-        begin(root, level);
-        current = level;
+        if (level > stored && root.usableBytes() >= ROOM_BYTES) {
+            begin(root, level);
+            stored = level;
+        }
+        if (level > current) current = level;
     }
 
     /// Returns an error message if the cluster is below the level `TIMERS`; otherwise empty. The message names the

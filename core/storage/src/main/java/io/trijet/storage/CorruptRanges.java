@@ -78,10 +78,11 @@ final class CorruptRanges {
     }
 
     /// Starts to overwrite a corrupt range with `records`. Returns false, without writing, if they are not the
-    /// missing records. If another repair is in progress, does nothing and returns true. The range counts as
-    /// corrupt until the records are durable and were read back.
+    /// missing records. If another repair is in progress or the disk is full, does nothing and returns true. The
+    /// range counts as corrupt until the records are durable and were read back.
     boolean repair(CorruptRange corruptRange, MemorySegment records) throws IOException {
-        if (isRepairing) return true;
+        long neededBytes = LogHistory.SPARE_BYTES + (context.disk().writesInPlace() ? 0 : records.byteSize());
+        if (isRepairing || context.disk().usableBytes() < neededBytes) return true;
         if (!known.contains(corruptRange) || !files.fits(corruptRange, records)) return false;
         notes.repairingBegun(new RecoveryNotes.UnfinishedRepair(
                 corruptRange.before().position(), corruptRange.after().position()));

@@ -82,9 +82,10 @@ final class RecoveryNotes {
     }
 
     /// Stores the position of a segment with suspected corruption. Readers may report the same damage repeatedly,
-    /// so only a new segment is written and fsynced.
+    /// so only a new segment is written and fsynced. A full disk gets no note: after a restart, a read or the
+    /// scrubber finds the damage again.
     void suspected(long segmentStart) throws IOException {
-        if (!suspected.add(segmentStart)) return;
+        if (disk.usableBytes() < LogHistory.SPARE_BYTES || !suspected.add(segmentStart)) return;
         var stored = CachedReads.blocking(this::suspects);
         suspected.addAll(stored);
         if (stored.contains(segmentStart)) return;

@@ -85,11 +85,12 @@ public final class RangeRepair {
         return membership.others().stream().allMatch(context::isReachable);
     }
 
-    /// Starts or retries a repair. Called with every heartbeat.
+    /// Starts or retries a repair, unless the disk is full. Called with every heartbeat.
     public void tick(long nowNanos) throws IOException {
         var corruptRanges = parts.local().log().corruptRanges();
         var busy = fetching;
         if (busy != null && !corruptRanges.contains(busy.corruptRange)) fetching = busy = null;
+        if (corruptRanges.isEmpty() || !parts.store().hasRoom()) return;
         if (busy != null) retryIfDue(busy, nowNanos);
         else if (nowNanos >= backoffUntilNanos) begin(corruptRanges, nowNanos);
     }

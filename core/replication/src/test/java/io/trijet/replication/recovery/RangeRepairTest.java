@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static io.trijet.replication.ReplicatedShard.MILLI;
 import static io.trijet.replication.ReplicatedShard.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,6 +80,23 @@ final class RangeRepairTest {
                     .isEqualTo(2);
             assertThat(cluster.member(member).log().damage()).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_repair_waits_while_the_disk_is_full(boolean isFoundFirst) {
+        var cluster = filled(20, ReplicationMode.SYNC, 2);
+        var full = cluster.member(1);
+        rot(cluster, 1, 17);
+        if (isFoundFirst) cluster.await("found", () -> !full.log().corruptRanges().isEmpty());
+        full.disk().limitFreeSpace(0);
+        cluster.run(10 * SECOND);
+        assertThat(full.failures).isEmpty();
+        assertThat(full.log().corruptRanges()).hasSize(1);
+
+        full.disk().restoreFreeSpace();
+        awaitRepaired(cluster, 1, 1);
+        cluster.assertSameBytes();
     }
 
     @Test
