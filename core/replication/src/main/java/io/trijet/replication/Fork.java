@@ -11,9 +11,11 @@ public record Fork(Cause cause, long term, long position) {
         /// An empty cluster has replaced one that was lost.
         REBUILD,
         RECOVERY,
-        PROMOTION,
         /// An operator has allowed a node to continue from an older copy of its data directory, which lacks
         /// acknowledged records.
-        ROLLBACK
+        ROLLBACK,
+        /// Comes last, because the first of several forks at one position is logged, and this cause validates
+        /// the fewest offsets.
+        PROMOTION
     }
 }

@@ -98,6 +98,14 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         if (!continues) follow();
     }
 
+    /// Returns true if another member has records that this one committed as the leader, and has since lost. In
+    /// `async` it may then have lost later ones too, which no other member has.
+    private boolean provesLostTail(MemberMessage.State other) {
+        return mode == ReplicationMode.ASYNC
+                && other.last().term() == store.remembered().opened()
+                && other.safeEnd() > log.end();
+    }
+
     private void promise(NodeId from, OpenTerm request) throws IOException {
         boolean isTheirs = request.term() > 0 && TermNumbers.opener(request.term()) == membership.numberOf(from);
         if (!isTheirs) {
@@ -237,6 +245,7 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
 
     @Override
     void onHello(NodeId from, Hello hello) throws IOException {
+        if (provesLostTail(hello.state())) store.save(store.remembered().withoutOpened());
         learnTerm(hello.term());
         if (!hello.isResponse()) handshakes.respond(from, hello);
         handshakes.confirmIfAllResponded();

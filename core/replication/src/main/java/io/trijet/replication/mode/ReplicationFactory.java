@@ -45,6 +45,7 @@ public final class ReplicationFactory {
     public static boolean acceptLoss(Disk memory) throws IOException {
         var store = new HardStateStore(memory, false);
         store.forks().add(new Fork(Fork.Cause.ROLLBACK, store.remembered().term() + 1, 0));
+        store.save(store.remembered().withoutOpened());
         return RunHistory.acceptLoss(memory);
     }
 

@@ -29,9 +29,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +54,9 @@ public final class TermTakeover implements ReplicaRole {
     private final ReplicaContext context;
     private final Consumer<PromoteOutcome> outcome;
     private final SequencedMap<NodeId, Hello> answered = new TreeMap<>();
+    /// This member's log before the promotion, which may truncate it.
+    private final CommittedLog ownLog;
+
     private Phase phase;
     private int rounds;
 
@@ -104,6 +109,7 @@ public final class TermTakeover implements ReplicaRole {
         this.context = opener;
         this.outcome = outcome;
         this.phase = new Surveying(0, 0);
+        this.ownLog = CommittedLog.of(parts.local().log(), parts.local().safeEnd());
     }
 
     public Cause cause() {
@@ -161,7 +167,7 @@ public final class TermTakeover implements ReplicaRole {
         for (var member : membership.others()) {
             var hello = answered.get(member);
             if (hello == null || !hello.state().confirms()) missing.add(member);
-            else isLeaderHere |= known > 0 && hello.state().opened() == known;
+            else isLeaderHere |= known > 0 && isLastLeader(hello, known);
         }
         boolean isOver = isOver(answered.sequencedKeySet(), deadlineNanos);
         switch (decide(missing, isLeaderHere, isOver)) {
@@ -227,7 +233,14 @@ public final class TermTakeover implements ReplicaRole {
 
     private boolean isIntactLeaderOf(long term) {
         var remembered = parts.store().remembered();
-        return remembered.opened() == term && remembered.isConfirmed();
+        return mode == ReplicationMode.SYNC && remembered.opened() == term && remembered.isConfirmed();
+    }
+
+    /// In `async` a missing member may have been promoted on its own while the known leader was down, so that
+    /// leader counts only if it still leads.
+    private boolean isLastLeader(Hello hello, long term) {
+        return hello.state().opened() == term
+                && (mode == ReplicationMode.SYNC || hello.state().leads());
     }
 
     private boolean isLeaderAmong(SequencedMap<NodeId, OpenTermResponse> answers, long known) {
@@ -237,7 +250,7 @@ public final class TermTakeover implements ReplicaRole {
             // Nothing is fetched from a member that may have lost data, so its response proves nothing.
             if (!answer.getValue().confirms()) continue;
             var hello = answered.get(answer.getKey());
-            if (hello != null && hello.state().opened() == known) return true;
+            if (hello != null && isLastLeader(hello, known)) return true;
         }
         return false;
     }
@@ -306,15 +319,27 @@ public final class TermTakeover implements ReplicaRole {
                     parts.local().log().end(),
                     parts.local().safeEnd());
         }
-        boolean mayLose = go.mayLose() || (mode == ReplicationMode.ASYNC && !isLastWriterHere());
+        var discarded = mode == ReplicationMode.ASYNC ? firstDiscarded() : OptionalLong.empty();
+        boolean mayLose =
+                go.mayLose() || discarded.isPresent() || (mode == ReplicationMode.ASYNC && !isLastWriterHere());
         if (mayLose)
             parts.store()
                     .forks()
                     .add(new Fork(
-                            Fork.Cause.PROMOTION, term, parts.local().log().end()));
+                            Fork.Cause.PROMOTION,
+                            term,
+                            discarded.orElse(parts.local().log().end())));
         opener.lead(term, go.isLossAccepted());
         long lost = mayLose ? -1 : 0;
         outcome.accept(new PromoteOutcome.Promoted(term, lost, lost));
+    }
+
+    /// Returns the lowest position at which a participant has committed a record that the new leader's log lacks.
+    private OptionalLong firstDiscarded() {
+        var others = answered.values().stream().map(hello -> CommittedLog.of(hello.state()));
+        return Stream.concat(Stream.of(ownLog), others)
+                .flatMapToLong(log -> log.firstMissingIn(parts.local().log()).stream())
+                .min();
     }
 
     /// Returns true if the leader that wrote the log's last record takes part in this promotion: it is this member,

@@ -52,7 +52,7 @@ public final class HardStateStore {
     ///
     /// - `term`: the highest term promised, followed or opened. Nothing older is acknowledged.
     /// - `vote`: the member (its number) that got this one's vote in `term` (`raft`).
-    /// - `opened`: the last term this member opened itself.
+    /// - `opened`: the last term this member opened itself; 0 if it may have lost records that it committed then.
     /// - `lossy`: the highest term known to have been opened with data loss accepted.
     /// - `isConfirmed`: false while this directory may have forgotten a promise: it replaces one that was lost, or
     ///   is an older copy, and has not yet received a response from every other member.
@@ -74,7 +74,11 @@ public final class HardStateStore {
         }
 
         public Remembered unconfirmed() {
-            return new Remembered(term, vote, opened, lossy, false);
+            return new Remembered(term, vote, 0, lossy, false);
+        }
+
+        public Remembered withoutOpened() {
+            return new Remembered(term, vote, 0, lossy, isConfirmed);
         }
 
         public Remembered withHardState(HardState hardState) {
@@ -133,7 +137,7 @@ public final class HardStateStore {
         return disk.writesInPlace() || hasRoom();
     }
 
-    /// Returns false while the disk is too full for the small files that make a deletion safe against crashes.
+    /// Returns false while the disk is too full for the small files that make a deletion or repair crash-safe.
     public boolean hasRoom() throws IOException {
         return disk.usableBytes() >= ROOM_BYTES;
     }

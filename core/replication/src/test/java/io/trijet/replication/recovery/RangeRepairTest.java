@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.recovery;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.trijet.replication.ReplicatedShard.MILLI;
 import static io.trijet.replication.ReplicatedShard.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +27,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A record that rots on one disk comes back from another one, in its place, and meanwhile its member does not
 /// count.
@@ -88,7 +88,8 @@ final class RangeRepairTest {
         var cluster = filled(20, ReplicationMode.SYNC, 2);
         var full = cluster.member(1);
         rot(cluster, 1, 17);
-        if (isFoundFirst) cluster.await("found", () -> !full.log().corruptRanges().isEmpty());
+        if (isFoundFirst)
+            cluster.await("found", () -> !full.log().corruptRanges().isEmpty());
         full.disk().limitFreeSpace(0);
         cluster.run(10 * SECOND);
         assertThat(full.failures).isEmpty();

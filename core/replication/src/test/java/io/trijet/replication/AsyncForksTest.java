@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication;
+
+import static io.trijet.replication.ReplicatedShard.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.replication.mode.ReplicationFactory;
+import io.trijet.world.DiskSnapshot;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// In `async`, a leader that may lack acknowledged messages records a fork, so that consumers skip nothing.
+final class AsyncForksTest {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_master_on_an_older_copy_is_exposed_by_its_slave(boolean isRolledBack) throws IOException {
+        var cluster = ReplicatedShard.running(1, ReplicationMode.ASYNC, 2);
+        var master = cluster.member(0);
+        var copy = DiskSnapshot.of(master.disk());
+        cluster.sendSafely(0, 3);
+        cluster.awaitInSync(0);
+        acknowledgeAloneAndDie(cluster);
+        if (isRolledBack) copy.restoreTo(master.disk());
+        master.start();
+        cluster.awaitInSync(0);
+
+        assertThat(cluster.lost(0)).isEqualTo(isRolledBack ? 4 : 0);
+        assertThat(master.replication().forks()).hasSize(isRolledBack ? 1 : 0);
+    }
+
+    @Test
+    void a_master_whose_loss_was_accepted_does_not_vouch_for_a_promotion() throws IOException {
+        var cluster = ReplicatedShard.running(2, ReplicationMode.ASYNC, 2);
+        var master = cluster.member(0);
+        var copy = DiskSnapshot.of(master.disk());
+        acknowledgeAloneAndDie(cluster);
+        copy.restoreTo(master.disk());
+        ReplicationFactory.acceptLoss(master.memory());
+        master.start();
+        cluster.promote(1, false);
+
+        assertThat(cluster.lost(1)).isEqualTo(4);
+        assertThat(cluster.member(1).replication().forks()).hasSize(1);
+    }
+
+    @Test
+    void a_missing_member_may_have_led_while_the_master_was_down() {
+        var cluster = ReplicatedShard.running(3, ReplicationMode.ASYNC, 3);
+        cluster.member(2).node.kill();
+        leadAloneAndDie(cluster);
+        cluster.member(0).start();
+        cluster.member(2).start();
+        cluster.run(SECOND);
+
+        var outcome = cluster.promote(0, false);
+        assertThat(cluster.lost(0)).isEqualTo(4);
+        assertThat(outcome).isEqualTo(new PromoteOutcome.Promoted(2048, -1, -1));
+        assertThat(cluster.member(0).replication().forks()).hasSize(1);
+    }
+
+    @Test
+    void a_running_master_hands_over_without_a_fork_while_a_member_is_missing() {
+        var cluster = ReplicatedShard.running(4, ReplicationMode.ASYNC, 3);
+        cluster.member(2).node.kill();
+        cluster.sendSafely(0, 3);
+        assertThat(cluster.promote(1, false)).isEqualTo(new PromoteOutcome.Promoted(2049, 0, 0));
+    }
+
+    @Test
+    void a_returning_master_that_displaces_another_forks_where_their_logs_part() {
+        var cluster = ReplicatedShard.running(5, ReplicationMode.ASYNC, 2);
+        long shared = cluster.member(0).log().end();
+        leadAloneAndDie(cluster);
+        cluster.member(0).start();
+        cluster.promote(0, true);
+        cluster.sendSafely(0, 9);
+        cluster.member(1).start();
+        cluster.awaitInSync(1);
+
+        assertThat(cluster.lost(1)).isEqualTo(9);
+        assertThat(cluster.member(1).replication().forks())
+                .containsExactly(new Fork(Fork.Cause.PROMOTION, 3073, shared));
+    }
+
+    private static void acknowledgeAloneAndDie(ReplicatedShard cluster) {
+        cluster.network.isolate(cluster.member(0).id());
+        cluster.sendSafely(0, 4);
+        cluster.member(0).node.kill();
+        cluster.network.healAll();
+    }
+
+    /// The second member replaces the master, acknowledges four messages, and dies too.
+    private static void leadAloneAndDie(ReplicatedShard cluster) {
+        cluster.member(0).node.kill();
+        cluster.promote(1, false);
+        cluster.sendSafely(1, 4);
+        cluster.member(1).node.kill();
+    }
+}
