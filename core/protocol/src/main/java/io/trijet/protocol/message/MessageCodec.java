@@ -207,11 +207,6 @@ public final class MessageCodec {
         return MessageProperties.ofEncoded(bytes.asSlice(lengthAt + 2, bytes.get(SHORT, lengthAt)));
     }
 
-    /// Returns the `TagHash` of the message's tag.
-    public static long tagHash(MemorySegment bytes, long at) {
-        return properties(bytes, at).tagHash();
-    }
-
     // ---- whole messages
 
     /// Decodes the message at `at` and checks every length.

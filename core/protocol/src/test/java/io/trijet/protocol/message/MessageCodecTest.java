@@ -59,7 +59,8 @@ final class MessageCodecTest {
         assertThat(message.properties().get("TAGS")).contains("a");
         assertThat(message.offsetMessageId()).isEqualTo("0A00000100002A9F0000000000001000");
         assertThat(message.storedBytes()).isEqualTo(112);
-        assertThat(MessageCodec.tagHash(MemorySegment.ofArray(golden), 0)).isEqualTo(97);
+        assertThat(MessageCodec.properties(MemorySegment.ofArray(golden), 0).tagHash())
+                .isEqualTo(97);
         assertThat(MessageCodec.hasTopic(MemorySegment.ofArray(golden), 0, "T")).isTrue();
         assertThat(MessageCodec.hasTopic(MemorySegment.ofArray(golden), 0, "U")).isFalse();
     }
