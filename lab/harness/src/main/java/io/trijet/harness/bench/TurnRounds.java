@@ -28,6 +28,7 @@ final class TurnRounds {
     private final BenchReport.Machine machine = BenchReport.Machine.here();
     private final List<Started> clusters = new ArrayList<>();
     private final List<Pairing> pairings = new ArrayList<>();
+    private int completedRounds;
 
     /// One load on one cluster, with the turns taken so far.
     private record Pairing(PlannedLoad planned, Started cluster, Load load, List<Turn> turns) {
@@ -74,9 +75,19 @@ final class TurnRounds {
         return acknowledged;
     }
 
-    TurnsReport measure(int rounds) throws Failure, InterruptedException {
-        for (int round = 1; round <= rounds; round++)
+    void measure(int rounds) throws Failure, InterruptedException {
+        for (int round = 1; round <= rounds; round++) {
             for (var planned : loads) measureLoad(planned, "round " + round + " of " + rounds);
+            completedRounds = round;
+        }
+    }
+
+    int completedRounds() {
+        return completedRounds;
+    }
+
+    /// Returns the results of the completed rounds, of which there must be at least one.
+    TurnsReport report() {
         return TurnsReport.of(
                 output.originalCommand(), loads.stream().map(this::table).toList(), machine);
     }
@@ -125,7 +136,8 @@ final class TurnRounds {
 
     private TurnsTable table(PlannedLoad planned) {
         var series = pairingsOf(planned).stream()
-                .map(pairing -> new Series(pairing.cluster.subject().name(), pairing.turns));
+                .map(pairing ->
+                        new Series(pairing.cluster.subject().name(), pairing.turns.subList(0, completedRounds)));
         return TurnsTable.of(planned.load(), series.toList());
     }
 

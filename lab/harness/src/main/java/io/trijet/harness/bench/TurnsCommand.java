@@ -27,7 +27,8 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "Timed loads take about CLUSTERS x LOADS x (WARMUP-SECONDS + 1.25 x TURNS x SECONDS) seconds."
-                    + " All messages stay on disk until the end.",
+                    + " All messages stay on disk until the end: about 3.6 GB per million of 1 KiB with three replicas."
+                    + " Each broker of another product needs up to 1.5 GiB of memory.",
             "Example: trijet bench turns trijet trijet:broker-names=1 rocketmq floor",
             "Example: trijet bench turns trijet trijet:commit=HEAD~1 --loads async,batches"
         })
@@ -83,9 +84,22 @@ public final class TurnsCommand implements Callable<Integer> {
         try (var running = new RunningSubjects(kinds, options.isLean(), below, output)) {
             for (var subject : subjects) running.build(subject);
             for (var subject : subjects) rounds.add(running.start(subject));
-            var report = rounds.measure(turns);
+            measure(rounds);
+            var report = rounds.report();
             output.print(report, report::toText);
             return report.errors().isEmpty() ? ExitCode.DONE : ExitCode.NO;
+        }
+    }
+
+    /// Measures all rounds. A run can take an hour, so a failure still shows the rounds before it.
+    private void measure(TurnRounds rounds) throws Failure, InterruptedException {
+        try {
+            rounds.measure(turns);
+        } catch (Failure e) {
+            if (rounds.completedRounds() > 0)
+                output.report("results of the rounds before the failure:\n"
+                        + rounds.report().toText());
+            throw e;
         }
     }
 

@@ -73,6 +73,6 @@ record KafkaPlan(Path directory, int firstPort, int partitions, Flush flush) {
                 + ", min.insync.replicas=2, acks=all"
                 + (flush == Flush.SYNC
                         ? ", " + FLUSH_EVERY_APPEND + " (every in-sync replica has fsynced)"
-                        : " (in the memory of two nodes: Kafka does not fsync)");
+                        : " (in the memory of every in-sync replica: Kafka does not fsync)");
     }
 }

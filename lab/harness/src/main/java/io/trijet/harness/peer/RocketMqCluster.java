@@ -117,18 +117,9 @@ public final class RocketMqCluster extends PeerCluster {
     @Override
     public void endTurn() throws ClusterException, InterruptedException {
         requireAlive();
-        // Only controller mode waits for every slave. In the other modes, one may lag after a turn.
-        if (plan.mode() == RocketMqMode.CONTROLLER) requireSettled();
         lastTurnsMaster = Optional.of(awaitSettled());
         suspendAll();
         flushPageCache();
-    }
-
-    private void requireSettled() throws ClusterException {
-        var defect = status().defect(plan.mode());
-        if (defect.isPresent())
-            throw new ClusterException(
-                    defect.get() + " after a turn of " + describe(), "the machine may be overloaded; retry");
     }
 
     /// Returns the current master according to the name server, or empty if none is known.

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +69,23 @@ final class TurnsBenchTest {
         assertThat(directory).isEmptyDirectory();
     }
 
+    @Test
+    void a_cluster_that_exits_midway_leaves_the_results_of_the_earlier_rounds() throws Exception {
+        var before = ProcessHandle.current().children().toList();
+        var run = new FutureTask<>(() -> run("floor", "floor:broker-names=2", "--turns=100000"));
+        Thread.ofPlatform().start(run);
+        while (!run.isDone() && !err.toString().contains("round 2 of")) Thread.sleep(20);
+
+        ProcessHandle.current()
+                .children()
+                .filter(child -> !before.contains(child))
+                .forEach(ProcessHandle::destroyForcibly);
+
+        assertThat(run.get()).isNotEqualTo(ExitCode.DONE);
+        assertThat(err.toString()).containsSubsequence("rounds before the failure", "floor DIVIDED BY");
+        assertThat(directory).isEmptyDirectory();
+    }
+
     @ParameterizedTest
     @MethodSource("commandsOfThePage")
     void the_published_commands_run_with_fewer_messages(String arguments) throws Exception {
@@ -89,10 +107,11 @@ final class TurnsBenchTest {
 
     private int run(String... subjects) throws Exception {
         Programs.useBuild();
-        var words = new ArrayList<>(List.of("--turns=2", "-o", "json"));
+        var words = new ArrayList<>(List.of("-o", "json"));
         words.add("--data=" + directory);
         words.addAll(List.of(subjects));
         words.add(words.stream().anyMatch(word -> word.startsWith("--loads")) ? "--seconds=0.3" : "--messages=2048");
+        if (words.stream().noneMatch(word -> word.startsWith("--turns"))) words.add("--turns=2");
         if (words.stream().noneMatch(word -> word.startsWith("--warmup"))) words.add("--warmup=0");
         return CommandLineProgram.parserOf(new TurnsCommand())
                 .setOut(new PrintWriter(out, true))
