@@ -83,7 +83,8 @@ final class MinioArchiveTest {
 
             minio.pause();
             outgrowLog(cluster);
-            awaitWarning(cluster, "the upload made no progress for 30 s");
+            // Without a pooled connection, the upload already hangs in the TLS handshake.
+            awaitWarning(cluster, "the upload made no progress for 30 s", "Read timed out");
             minio.resume();
             TestCluster.await("no warning").until(() -> !health(cluster).contains("has been failing uploads"));
             assertThat(cluster.node("n0").lastLogLines(1 << 20)).noneMatch(line -> line.contains(MinioServer.SECRET));
@@ -195,8 +196,10 @@ final class MinioArchiveTest {
         return cluster.get("n0", "/health/ready").toString();
     }
 
-    private static void awaitWarning(TestCluster cluster, String cause) {
-        TestCluster.await(cause)
-                .untilAsserted(() -> assertThat(health(cluster)).contains("has been failing uploads", cause));
+    private static void awaitWarning(TestCluster cluster, String... causes) {
+        TestCluster.await(String.join(" or ", causes))
+                .untilAsserted(() -> assertThat(health(cluster))
+                        .contains("has been failing uploads")
+                        .containsAnyOf(causes));
     }
 }
