@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.bench;
 
+import java.util.List;
+import org.apache.rocketmq.client.consumer.AllocateMessageQueueStrategy;
+import org.apache.rocketmq.common.message.MessageQueue;
 import io.trijet.tools.exit.Failure;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,12 +18,27 @@ record ConsumedLoad(Load producer, DeliveryTimes times, Runnable closing) implem
     /// Longer than RocketMQ's client takes to repeat a lost pull or to refresh a route, which is 30 s.
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(60);
 
+    /// Gives the only consumer every queue. A broker that was suspended may list it once for each connection that it
+    /// opened meanwhile, and the default strategy would leave most queues to those entries.
+    private record AllQueues() implements AllocateMessageQueueStrategy {
+        @Override
+        public List<MessageQueue> allocate(String group, String self, List<MessageQueue> queues, List<String> members) {
+            return queues;
+        }
+
+        @Override
+        public String getName() {
+            return "ALL";
+        }
+    }
+
     /// Starts RocketMQ's push consumer, with its default settings.
     static ConsumedLoad start(Load producer, BenchTarget target, String topic) throws Failure {
         var times = new DeliveryTimes();
         var consumer =
                 new DefaultMQPushConsumer("trijet-bench-consumer", target.user().hook());
         consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+        consumer.setAllocateMessageQueueStrategy(new AllQueues());
         MessageListenerConcurrently listener = (messages, _) -> {
             for (var message : messages)
                 times.delivered(message.getBrokerName(), message.getQueueId(), message.getQueueOffset());

@@ -80,6 +80,8 @@ public final class TurnsCommand implements Callable<Integer> {
         var loads = Failure.checked(options::loads, HINT);
         var kinds = loads.stream().map(PlannedLoad::load).toList();
         var subjects = Failure.checked(() -> subjects(kinds), HINT);
+        // Otherwise the official client reconnects to a suspended broker every 3 s.
+        System.setProperty("com.rocketmq.remoting.client.closeSocketIfTimeout", "false");
         var rounds = new TurnRounds(loads, output);
         try (var running = new RunningSubjects(kinds, options.isLean(), below, output)) {
             for (var subject : subjects) running.build(subject);

@@ -91,7 +91,7 @@ record TurnsTable(String load, int inFlight, int batch, List<Column> clusters, L
             new Figure("deliveryP99Millis", "p99 ms from acknowledgement to delivery", Turn::deliveryP99Millis),
             new Figure(
                     "heapBytesPerMessage",
-                    "heap bytes per message",
+                    "heap bytes per message, with one metrics scrape",
                     turn -> turn.perMessage(WorkCount.ALLOCATED_BYTES)),
             new Figure(
                     "diskBytesPerPayloadByte",
