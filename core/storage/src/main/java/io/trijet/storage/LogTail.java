@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /// Owned by the log's lane. `failed` is notified of a failed write, after which nothing may be appended.
 final class LogTail implements AutoCloseable {
     /// The free space that the log leaves for other files on this disk, so that their writes do not fail.
-    private static final long RESERVED_BYTES = 1 << 20;
+    static final long RESERVED_BYTES = 1 << 20;
 
     private final StorageContext context;
     private final StorageConfig config;

@@ -27,8 +27,7 @@ final class SegmentPreallocator {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentPreallocator.class);
     private static final Tunable MAX_CHUNK_BYTES = new Tunable("SegmentPreallocator.MAX_CHUNK_BYTES", 1 << 20, 512);
     private static final Tunable MIN_CHUNK_BYTES = new Tunable("SegmentPreallocator.MIN_CHUNK_BYTES", 1 << 18, 512);
-    /// Preallocation pauses when the average fsync flushes this many bytes. It resumes only below half of that,
-    /// because each resumption writes up to `aheadBytes`.
+    /// Preallocation pauses when the average fsync flushes this many bytes. It resumes below half of that.
     static final Tunable LARGE_FSYNC_BYTES = new Tunable("SegmentPreallocator.LARGE_FSYNC_BYTES", 1 << 14, 1);
 
     private static final int AVERAGED_FSYNCS = 8;
@@ -44,6 +43,9 @@ final class SegmentPreallocator {
     private final int minChunkBytes;
 
     private long frontier;
+    /// How far ahead of the log the zeros should reach. After a pause it grows back with the bytes written, because
+    /// filling `aheadBytes` at once would slow down the small fsyncs that follow every burst.
+    private long distanceBytes;
     /// A moving average of recent fsync sizes.
     private double fsyncedBytes;
 
@@ -59,6 +61,7 @@ final class SegmentPreallocator {
         this.segments = segments;
         this.aheadBytes = aheadBytes;
         this.failed = failed;
+        distanceBytes = aheadBytes;
     }
 
     /// Restarts preallocation at `position`.
@@ -91,8 +94,9 @@ final class SegmentPreallocator {
     /// of the directory fails.
     void follow(long writtenEnd, long bytes) throws IOException {
         frontier = Math.max(frontier, writtenEnd);
+        distanceBytes = Math.min(aheadBytes, isPaused ? minChunkBytes : distanceBytes + bytes);
         if (isPaused) return;
-        long missing = writtenEnd + aheadBytes - frontier;
+        long missing = writtenEnd + distanceBytes - frontier;
         if (missing <= 0 || (missing < minChunkBytes && missing < aheadBytes)) return;
         if (context.clock().nanos() < retryAtNanos) return;
         if (segments.at(frontier).isEmpty() && !createSegment()) return;
@@ -119,6 +123,8 @@ final class SegmentPreallocator {
     private Segment fill(long bytes) throws IOException {
         var segment = segments.at(frontier).orElseThrow();
         long room = Math.min(bytes, segment.end() - frontier);
+        // Retention writes a file before it deletes segments, so zeros must not take the last free blocks.
+        if (context.disk().usableBytes() - room < LogTail.RESERVED_BYTES) throw new IOException("the disk is full");
         segment.write(frontier, ZEROS.asSlice(0, room));
         frontier += room;
         isReported = false;

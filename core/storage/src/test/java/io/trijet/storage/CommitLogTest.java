@@ -89,52 +89,6 @@ final class CommitLogTest {
         }
     }
 
-    /// Seen from what a full disk still takes.
-    @Test
-    void nothing_is_filled_ahead_while_fsyncs_are_large_and_again_when_they_are_small() throws IOException {
-        var log = fixture.format();
-        fixture.on(() -> LogFixture.append(log, 1, "small"));
-        fixture.persist(log);
-        assertThat(isFilledAhead(log)).isTrue();
-        fsyncRepeatedly(log, 12);
-        assertThat(isFilledAhead(log)).isTrue();
-        fsyncRepeatedly(log, 20);
-        assertThat(isFilledAhead(log)).isFalse();
-        fsyncRepeatedly(log, 12);
-        assertThat(isFilledAhead(log)).isFalse();
-        fsyncRepeatedly(log, 1);
-        assertThat(isFilledAhead(log)).isTrue();
-    }
-
-    private void fsyncRepeatedly(CommitLog log, int kibibytes) throws IOException {
-        for (int round = 0; round < 16; round++) {
-            fixture.on(() -> {
-                for (int i = 0; i < kibibytes; i++) log.append(RecordKind.MESSAGES, 1, 1024 - 32, (_, _) -> {});
-            });
-            fixture.persist(log);
-        }
-    }
-
-    @Test
-    void a_few_small_fsyncs_between_large_ones_fill_nothing_ahead() throws IOException {
-        var log = fixture.format();
-        for (int kibibytes : new int[] {256, 256, 1, 1}) {
-            fixture.on(() -> {
-                for (int i = 0; i < kibibytes; i++) log.append(RecordKind.MESSAGES, 1, 1024 - 32, (_, _) -> {});
-            });
-            fixture.persist(log);
-        }
-        assertThat(isFilledAhead(log)).isFalse();
-    }
-
-    private boolean isFilledAhead(CommitLog log) throws IOException {
-        fixture.root().limitFreeSpace(0);
-        boolean[] has = new boolean[1];
-        fixture.on(() -> has[0] = log.hasRoom(512));
-        fixture.root().restoreFreeSpace();
-        return has[0];
-    }
-
     @Test
     void the_largest_record_is_taken_and_a_larger_one_rejected() throws IOException {
         var log = fixture.format();

@@ -70,6 +70,17 @@ final class FullDiskTest {
         });
     }
 
+    /// Without that room, a disk that the log has filled could never be freed.
+    @Test
+    void preallocation_leaves_room_for_retention() throws IOException {
+        var fixture = new LogFixture(1);
+        var log = fixture.format();
+        fixture.root().limitFreeSpace(LogHistory.SPARE_BYTES + 1024);
+        fixture.appendAll(log, 1, 0, 1);
+        fixture.persist(log);
+        assertThat(fixture.root().usableBytes()).isGreaterThan(LogHistory.SPARE_BYTES);
+    }
+
     /// The history takes a file of its own for it: the mark carries the term instead.
     @Test
     void a_new_term_is_taken_and_survives_a_power_cut() throws IOException {
