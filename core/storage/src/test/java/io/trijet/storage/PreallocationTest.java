@@ -2,17 +2,9 @@
 package io.trijet.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordKind;
-import io.trijet.storage.record.RecordLayout;
-import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// When the log writes zeros ahead of its end, and how many.
@@ -77,5 +69,4 @@ final class PreallocationTest {
         fixture.root().restoreFreeSpace();
         return has[0];
     }
-
 }

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.bench;
 
-import java.util.List;
-import org.apache.rocketmq.client.consumer.AllocateMessageQueueStrategy;
-import org.apache.rocketmq.common.message.MessageQueue;
 import io.trijet.tools.exit.Failure;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import org.apache.rocketmq.client.consumer.AllocateMessageQueueStrategy;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
+import org.apache.rocketmq.common.message.MessageQueue;
 
 /// A producer's load, read by an official consumer while it is sent. A run lasts until every acknowledged message has
 /// arrived, so it includes the consumer's work and leaves no backlog. Closing it stops only the consumer.
@@ -18,8 +18,8 @@ record ConsumedLoad(Load producer, DeliveryTimes times, Runnable closing) implem
     /// Longer than RocketMQ's client takes to repeat a lost pull or to refresh a route, which is 30 s.
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(60);
 
-    /// Gives the only consumer every queue. A broker that was suspended may list it once for each connection that it
-    /// opened meanwhile, and the default strategy would leave most queues to those entries.
+    /// Gives the only consumer every queue. A broker that was suspended may list it once for each connection that
+    /// it opened meanwhile, and the default strategy would leave most queues to those entries.
     private record AllQueues() implements AllocateMessageQueueStrategy {
         @Override
         public List<MessageQueue> allocate(String group, String self, List<MessageQueue> queues, List<String> members) {

@@ -54,7 +54,7 @@ final class OverloadBenchTest {
     }
 
     static List<String> commandsOfThePage() throws IOException {
-        return Files.readAllLines(SourceTree.root().resolve("docs/performance.md")).stream()
+        return Files.readAllLines(SourceTree.root().resolve("docs/sizing.md")).stream()
                 .filter(line -> line.startsWith(COMMAND))
                 .map(line -> line.substring(COMMAND.length()))
                 .toList();

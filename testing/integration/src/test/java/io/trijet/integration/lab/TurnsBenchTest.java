@@ -99,7 +99,10 @@ final class TurnsBenchTest {
 
     static List<String> commandsOfThePage() throws IOException {
         var start = "./trijet bench turns ";
-        return Files.readAllLines(SourceTree.root().resolve("docs/performance.md")).stream()
+        var lines = new ArrayList<String>();
+        for (var page : List.of("docs/performance.md", "docs/sizing.md"))
+            lines.addAll(Files.readAllLines(SourceTree.root().resolve(page)));
+        return lines.stream()
                 .filter(line -> line.startsWith(start))
                 .map(line -> line.substring(start.length()))
                 .toList();
