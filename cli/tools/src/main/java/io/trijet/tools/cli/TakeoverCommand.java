@@ -202,6 +202,9 @@ public final class TakeoverCommand {
                     if (!text.equals(shown.getAndSet(text))) context.output.report(text);
                 },
                 failure -> context.output.report(String.valueOf(failure.getMessage())));
+        if (!watch.isOwn())
+            context.output.report("if " + broker
+                    + " has slaves, stop them before its master: a new master would reopen it to producers");
         var unchecked = last.findings().stream().map(Finding::what).distinct().collect(Collectors.joining(" and "));
         return context.done(
                 Map.of("empty", broker),

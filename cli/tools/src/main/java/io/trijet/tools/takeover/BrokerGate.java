@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /// Closes an old broker to producers, at every responding name server of its cluster, and reopens it.
 ///
 /// Only the name servers direct producers elsewhere: the broker accepts whatever still arrives. It can reopen itself
-/// when it registers again, so `BrokerWatch` checks repeatedly.
+/// when it registers again, and every new master does, so `BrokerWatch` checks repeatedly.
 public record BrokerGate(RemoteCluster cluster, String broker) {
     private static final String BROKER = "brokerName";
     /// The default, minimum and maximum interval at which a RocketMQ broker registers with its name servers.
@@ -30,6 +30,7 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
     /// Closes the broker to producers. Throws if a topic would be left without a writable broker, or if an ordered
     /// topic has not been migrated yet. Topics in `unused` are exempt.
     public void close(InventoryReader reader, Set<String> unused) throws Failure {
+        requireRegistered(reader);
         var topics = topics(reader);
         topics.removeAll(unused);
         var stranded = stranded(topics, reader.ours());
@@ -46,8 +47,8 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
     /// Returns how long a closed RocketMQ broker may still reopen itself to producers. After a topic change, its
     /// next periodic registration restores its write permission on the name servers. It may need an earlier
     /// registration to learn of the change (`orderTopicConf`), so the result is two registration periods.
-    Duration mayOpenWithin(InventoryReader reader) throws Failure {
-        var period = cluster.settings(address(reader)).getOrDefault("registerNameServerPeriod", "");
+    Duration mayOpenWithin(Address master) throws Failure {
+        var period = cluster.settings(master).getOrDefault("registerNameServerPeriod", "");
         long millis = period.matches("[0-9]{1,9}") ? Long.parseLong(period) : DEFAULT_PERIOD_MILLIS;
         return Duration.ofMillis(2L * Math.clamp(millis, SHORTEST_PERIOD_MILLIS, LONGEST_PERIOD_MILLIS));
     }
@@ -64,7 +65,8 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
     /// Reopens the broker to producers. Topics that have moved stay closed, because the broker's own configuration
     /// marks them as not writable.
     public void open(InventoryReader reader) throws Failure {
-        var address = address(reader);
+        requireRegistered(reader);
+        var address = master(reader);
         var moved = reader.topics(address).stream()
                 .filter(topic -> !Permission.isWritable(topic.permission()))
                 .toList();
@@ -134,20 +136,23 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
     }
 
     List<String> topics(InventoryReader reader) throws Failure {
-        return reader.topics(address(reader)).stream()
+        return reader.topics(master(reader)).stream()
                 .map(TopicConfig::name)
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    private Address address(InventoryReader reader) throws Failure {
-        var leaders = reader.oldLeaders();
-        var address = leaders.get(broker);
-        if (address == null)
+    Address master(InventoryReader reader) throws Failure {
+        return reader.masters().of(broker);
+    }
+
+    /// Checks the broker name that the operator gave. Call it only at the start of a command: a broker that
+    /// unregisters later may be restarting.
+    void requireRegistered(InventoryReader reader) throws Failure {
+        var names = reader.requireBrokers().names();
+        if (!names.contains(broker))
             throw new Failure(
                     ExitCode.USAGE,
-                    "old broker " + broker + " does not exist; the old cluster has "
-                            + String.join(", ", leaders.keySet()),
+                    "old broker " + broker + " does not exist; the old cluster has " + String.join(", ", names),
                     "trijet takeover plan lists them");
-        return address;
     }
 }

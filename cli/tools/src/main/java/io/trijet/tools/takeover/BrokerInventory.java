@@ -48,9 +48,11 @@ record BrokerInventory(
         return waiting;
     }
 
-    /// Returns the number of pending timer messages, which have an arbitrary delivery time.
+    /// Returns the number of pending timer messages, which have an arbitrary delivery time. It includes those that
+    /// the broker has not yet put into its timer wheel, as after an election.
     long timed() {
-        return number(runtime.getOrDefault("timerCongestNum", "0"));
+        return number(runtime.getOrDefault("timerCongestNum", "0"))
+                + Math.max(0, number(runtime.getOrDefault("timerOffsetBehind", "0")));
     }
 
     /// Returns the recent rate of stored messages per second.

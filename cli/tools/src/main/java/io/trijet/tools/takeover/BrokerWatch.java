@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.takeover;
 
-import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -18,7 +17,7 @@ public record BrokerWatch(
     /// polls.
     private static final int MAX_SAMPLED_TOPICS = 200;
 
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+    static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     public BrokerWatch {
         ignored = Set.copyOf(ignored);
@@ -38,12 +37,20 @@ public record BrokerWatch(
 
     /// Returns the work that is currently pending on the broker. Changes nothing.
     public Remainder poll() throws Failure {
+        gate.requireRegistered(reader);
+        return remainder(openTopics());
+    }
+
+    Remainder remainder(List<String> openTopics) throws Failure {
+        return Remainder.of(reader.read(reader.masters().including(gate.broker())), gate.broker(), ignored, openTopics);
+    }
+
+    List<String> openTopics() throws Failure {
         var topics = gate.topics(reader);
         Collections.shuffle(topics);
         // Check all topics of a Trijet broker name, because they are opened and closed individually.
         int max = isOwn ? topics.size() : MAX_SAMPLED_TOPICS;
-        return Remainder.of(
-                reader.read(), gate.broker(), ignored, gate.open(topics.subList(0, Math.min(max, topics.size()))));
+        return gate.open(topics.subList(0, Math.min(max, topics.size())));
     }
 
     /// Waits until the broker can be shut down: it has stayed empty and idle for as long as clients cache routes,
@@ -53,32 +60,11 @@ public record BrokerWatch(
     /// old broker that an operator has closed before (`wasClosed`) is exempt.
     public Remainder untilEmpty(boolean wasClosed, Consumer<Remainder> progress, Consumer<Failure> onFailure)
             throws Failure, InterruptedException {
-        var open = poll().openTopics();
-        if (!open.isEmpty() && (isOwn || !wasClosed))
-            throw new Failure(
-                    ExitCode.REJECTED,
-                    gate.broker() + " is open to producers" + (isOwn ? " of " + String.join(", ", open) : ""),
-                    isOwn
-                            ? "trijet takeover back closes it, except for topics that have moved or exist only in this cluster"
-                            : "trijet takeover close " + gate.broker());
-        long emptySince = System.nanoTime();
-        long settledAt = emptySince
-                + (isOwn ? 0 : gate.mayOpenWithin(reader).plus(POLL_INTERVAL).toNanos());
+        gate.requireRegistered(reader);
+        var check = new DrainCheck(this, wasClosed, System::nanoTime);
         while (true) {
-            boolean isSettled = System.nanoTime() - settledAt >= 0;
-            var empty = Optional.<Remainder>empty();
-            try {
-                var left = poll();
-                if (!isOwn && !left.openTopics().isEmpty()) gate.wipe();
-                progress.accept(left);
-                empty = Optional.of(left).filter(Remainder::isEmpty);
-            } catch (Failure e) {
-                if (!InventoryReader.isTransient(e)) throw e;
-                onFailure.accept(e);
-            }
-            long now = System.nanoTime();
-            if (empty.isEmpty()) emptySince = now;
-            else if (isSettled && now - emptySince >= routeTtl.toNanos()) return empty.get();
+            var drained = check.poll(progress, onFailure);
+            if (drained.isPresent()) return drained.get();
             Thread.sleep(POLL_INTERVAL);
         }
     }

@@ -7,6 +7,7 @@ import io.trijet.protocol.CatalogPages;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.BrokerAddresses;
 import io.trijet.protocol.body.ClientConnection;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.ConsumerConnections;
@@ -47,20 +48,35 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         ours = Set.copyOf(ours);
     }
 
-    /// Returns the master address of each old broker, by name. Throws if there is none.
+    /// Returns the master address of each old broker, by name. Throws if there is no old broker, or if one has no
+    /// master.
     public SortedMap<String, Address> oldLeaders() throws Failure {
-        var leaders = cluster.leaders();
-        leaders.keySet().removeAll(ours);
-        if (leaders.isEmpty())
+        var masters = requireBrokers();
+        return masters.of(masters.names());
+    }
+
+    MasterTable masters() throws Failure {
+        return new MasterTable(cluster.registrations().stream()
+                .filter(entry -> !ours.contains(entry.brokerName()))
+                .toList());
+    }
+
+    /// Returns the current masters, or throws if no old broker is registered.
+    MasterTable requireBrokers() throws Failure {
+        var masters = masters();
+        if (masters.names().isEmpty())
             throw new Failure(
                     ExitCode.NO,
                     "name server " + cluster.nameServers().getFirst() + " knows no broker of another cluster",
                     "--from is the old cluster, --namesrv is this one");
-        return leaders;
+        return masters;
     }
 
     Inventory read() throws Failure {
-        var leaders = oldLeaders();
+        return read(oldLeaders());
+    }
+
+    Inventory read(SortedMap<String, Address> leaders) throws Failure {
         var brokers = new ArrayList<BrokerInventory>();
         for (var leader : leaders.entrySet()) brokers.add(broker(leader.getKey(), leader.getValue()));
         var groups = new TreeSet<String>();
@@ -143,7 +159,9 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
     /// Returns a reader for one shard of the Trijet cluster instead of the old brokers. Used to watch that shard
     /// drain when a migration is rolled back.
     static InventoryReader ofOwn(RemoteCluster own, String broker) throws Failure {
-        var others = new HashSet<>(own.leaders().keySet());
+        var others = own.registrations().stream()
+                .map(BrokerAddresses::brokerName)
+                .collect(Collectors.toCollection(HashSet::new));
         others.remove(broker);
         return new InventoryReader(
                 new RemoteCluster(own.nameServers(), own.caller(), Fields.of("bname", broker)), others);
@@ -152,6 +170,12 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
     /// Returns a broker's topics, excluding system topics.
     Collection<TopicConfig> topics(Address address) throws Failure {
         return withoutSystem(address, allTopics(address, new TreeSet<>())).values();
+    }
+
+    Optional<TopicConfig> topic(Address address, String name) throws Failure {
+        return topics(address).stream()
+                .filter(topic -> topic.name().equals(name))
+                .findFirst();
     }
 
     /// Returns all topics of a broker. Adds the static topics, whose queues are mapped to other brokers, to
@@ -185,10 +209,10 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         return groups;
     }
 
-    /// Returns each group's lag for the topic on the old brokers, omitting groups without lag.
-    TreeMap<String, Long> lagOf(String topic) throws Failure {
+    /// Returns each group's lag for the topic on the given masters, omitting groups without lag.
+    TreeMap<String, Long> lagOf(String topic, Collection<Address> masters) throws Failure {
         var missing = new TreeMap<String, Long>();
-        for (var address : oldLeaders().values())
+        for (var address : masters)
             for (var group : groups(address).keySet())
                 missing.merge(group, lag(address, group).getOrDefault(topic, 0L), Long::sum);
         missing.values().removeIf(lag -> lag == 0);

@@ -10,6 +10,7 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -71,6 +72,16 @@ record OrderConfiguration(RemoteCluster cluster, Address nameServer) {
     /// Returns whether a migration currently overrides the topic's `orderTopicConf` on this name server.
     boolean isChanged(String topic) throws Failure {
         return values(NOTES).containsKey(topic);
+    }
+
+    /// Returns the topics whose `orderTopicConf` a migration currently overrides on any responding name server.
+    static Set<String> overriddenTopics(RemoteCluster cluster) throws Failure {
+        var topics = new HashSet<String>();
+        for (var nameServer : cluster.present().nameServers())
+            topics.addAll(
+                    new OrderConfiguration(cluster, nameServer).values(NOTES).keySet());
+        topics.remove(SWITCHED_ON);
+        return topics;
     }
 
     /// Deletes the temporary `orderTopicConf` that a migration set for the topic, so that producers follow the

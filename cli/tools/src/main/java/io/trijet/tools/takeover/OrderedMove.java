@@ -23,6 +23,8 @@ import java.util.stream.Collectors;
 /// switches from all old queues to all new ones with one route update, however late brokers register. What it sends to
 /// this cluster waits until consumers have read everything on the old brokers; only then may they read here. The
 /// topic's permission in this cluster records the progress (0, 2, 6), so an interrupted move resumes where it stopped.
+///
+/// If the old brokers elect their masters, the explicit list stays until they are gone: see decision 122.
 public final class OrderedMove {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -32,10 +34,10 @@ public final class OrderedMove {
     private final String topic;
     private final Duration routeTtl;
     private final Consumer<String> progress;
-    /// The topic's config and the broker's address, for each old broker that has the topic.
+    /// The topic's config and the master's address at the start, for each old broker that has the topic.
     private final SortedMap<String, OldTopic> there = new TreeMap<>();
 
-    private record OldTopic(Address broker, TopicConfig config) {}
+    private record OldTopic(Address master, TopicConfig config, boolean isElected) {}
 
     private interface RouteCheck {
         boolean test(Address nameServer) throws Failure;
@@ -57,22 +59,23 @@ public final class OrderedMove {
     /// which preserves order across producers.
     public void run(Set<String> ignored, boolean pauses) throws Failure, InterruptedException {
         var here = here();
-        for (var broker : old.oldLeaders().entrySet())
-            for (var known : old.topics(broker.getValue()))
-                if (known.name().equals(topic)) there.put(broker.getKey(), new OldTopic(broker.getValue(), known));
-        if (there.isEmpty())
+        boolean hasMoved = Permission.isReadable(here.permission());
+        findOldTopic();
+        if (there.isEmpty() && !(hasMoved && isOverridden())) {
+            old.requireBrokers();
             throw new Failure(ExitCode.USAGE, "no old broker has topic " + topic, "see trijet takeover plan");
-        if (Permission.isReadable(here.permission())) {
-            release();
+        }
+        if (hasMoved) {
+            finish(here);
             progress.accept(topic + " has already moved");
             return;
         }
-        boolean isPaused = pauses && !Permission.isWritable(here.permission());
+        boolean isPaused = false;
         if (!Permission.isWritable(here.permission())) {
             var queues = oldQueues();
             for (var nameServer : present())
                 if (!queues.isEmpty()) configuration(nameServer).hold(topic, queues);
-            if (pauses) pause(here);
+            if (pauses) isPaused = pause(here);
             put(here, Permission.WRITE);
         }
         for (var nameServer : present()) awaitBrokers(nameServer, this::isOpenHere);
@@ -80,12 +83,26 @@ public final class OrderedMove {
             changeOver(here);
             awaitProducers(here);
         }
-        for (var known : there.entrySet()) closeAtBroker(known.getKey(), known.getValue());
         awaitConsumers(ignored);
         put(here, Permission.READ_WRITE);
-        release();
+        finish(here);
         progress.accept(
                 "consumers will read " + topic + " from this cluster after their next route update, within 50 s");
+    }
+
+    private void findOldTopic() throws Failure {
+        var masters = old.masters();
+        for (var broker : masters.names()) {
+            var master = masters.of(broker);
+            var config = old.topic(master, topic);
+            if (config.isPresent())
+                there.put(
+                        broker, new OldTopic(master, config.get(), old.cluster().isElected(master)));
+        }
+    }
+
+    private boolean isOverridden() throws Failure {
+        return OrderConfiguration.overriddenTopics(old.cluster()).contains(topic);
     }
 
     private TopicConfig here() throws Failure {
@@ -99,12 +116,21 @@ public final class OrderedMove {
                                 "trijet takeover copy creates it, closed: --ordered " + topic));
     }
 
-    private void pause(TopicConfig here) throws Failure, InterruptedException {
+    /// Directs producers to this cluster while it still rejects their sends, and returns whether all have switched.
+    /// A Trijet name server directs no producer to queues that are not writable.
+    private boolean pause(TopicConfig here) throws Failure, InterruptedException {
         for (var nameServer : present()) awaitBrokers(nameServer, this::isKnownHere);
         progress.accept("sends to " + topic + " will fail for up to " + routeTtl.toSeconds()
                 + " s. If this command is interrupted, they fail until it is run again");
         changeOver(here);
+        for (var nameServer : present()) {
+            if (old.cluster().route(nameServer, topic).orderedQueues().isPresent()) continue;
+            progress.accept("warning: name server " + nameServer
+                    + " cannot pause producers, so order is preserved only if each key has one producer");
+            return false;
+        }
         awaitProducers(here);
+        return true;
     }
 
     private boolean isKnownHere(Address nameServer) throws Failure {
@@ -177,6 +203,17 @@ public final class OrderedMove {
             if (configuration.isChanged(topic)) awaitBrokers(nameServer, one -> !isOpenThere(one) && isOpenHere(one));
             configuration.release(topic);
         }
+    }
+
+    /// Removes the route override, unless an old broker can still elect a master on which the topic is writable.
+    private void finish(TopicConfig here) throws Failure, InterruptedException {
+        if (there.values().stream().noneMatch(OldTopic::isElected)) release();
+        else if (isOverridden()) {
+            for (var nameServer : present()) configuration(nameServer).put(topic, queues(here));
+            progress.accept(
+                    "the orderTopicConf of " + topic + " stays, because a new master could reopen the old queues:"
+                            + " run this again to remove it once the old brokers are shut down");
+        }
         var absent = old.cluster().absent();
         if (!absent.isEmpty())
             progress.accept("run this again once these name servers respond, because they may direct producers of "
@@ -209,26 +246,18 @@ public final class OrderedMove {
                 .containsAll(old.ours());
     }
 
-    /// Removes the topic's write permission on an old broker, so that the broker no longer registers it as
-    /// writable. Call this only after all producers have switched routes, or their sends will fail.
-    private void closeAtBroker(String name, OldTopic known) throws Failure {
-        var close = Permissions.edit(known.config().permission() & ~Permission.WRITE, known.config(), Edit.Mode.ALTER);
-        old.cluster().admin().editor().applyOn(name, known.broker(), close);
-    }
-
+    /// Closes the topic on the old brokers, and waits until it is drained. Call this only after all producers have
+    /// switched routes.
     private void awaitConsumers(Set<String> ignored) throws Failure, InterruptedException {
-        var reported = new TreeMap<String, Long>();
+        var masters = new TreeMap<String, Address>();
+        there.forEach((broker, known) -> masters.put(broker, known.master()));
+        var drain = new TopicDrain(old, topic, masters, routeTtl, System::nanoTime);
+        var reported = "";
         while (true) {
-            try {
-                var left = old.lagOf(topic);
-                left.keySet().removeAll(ignored);
-                if (left.isEmpty()) return;
-                if (!left.equals(reported)) progress.accept("backlog on the old brokers, by group: " + left);
-                reported = left;
-            } catch (Failure e) {
-                if (e.code() != ExitCode.TRY_AGAIN) throw e;
-                progress.accept("the remaining backlog is not known yet: " + e.getMessage());
-            }
+            var obstacle = drain.obstacle(ignored);
+            if (obstacle.isEmpty()) return;
+            if (!obstacle.get().equals(reported)) progress.accept(obstacle.get());
+            reported = obstacle.get();
             Thread.sleep(POLL_INTERVAL);
         }
     }

@@ -104,10 +104,21 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
         return absent;
     }
 
-    /// Returns the leader's address (broker id 0) for each registered broker name that has one, including those of
-    /// other clusters.
-    SortedMap<String, Address> leaders() throws Failure {
-        return leaders(info().brokers());
+    /// Returns the broker entries of every responding name server, including those of other clusters. One name
+    /// server alone may have just restarted, or have missed an election.
+    List<BrokerAddresses> registrations() throws Failure {
+        var entries = new ArrayList<BrokerAddresses>();
+        var failures = new ArrayList<Failure>();
+        for (var nameServer : nameServers) {
+            try {
+                entries.addAll(info(nameServer).brokers());
+            } catch (Failure e) {
+                if (e.code() != ExitCode.UNREACHABLE) throw e;
+                failures.add(e);
+            }
+        }
+        if (failures.size() == nameServers.size()) throw failures.getLast();
+        return entries;
     }
 
     /// Returns the leader's address by broker name, excluding other clusters' brokers that register with these name
@@ -154,6 +165,13 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
     /// Returns the configuration of a broker.
     Map<String, String> settings(Address broker) throws Failure {
         return settings(broker, RequestCode.GET_BROKER_CONFIG);
+    }
+
+    /// Returns whether a slave can replace this RocketMQ master automatically, with DLedger or a controller.
+    boolean isElected(Address master) throws Failure {
+        var settings = settings(master);
+        return Boolean.parseBoolean(settings.get("enableDLegerCommitLog"))
+                || Boolean.parseBoolean(settings.get("enableControllerMode"));
     }
 
     /// Returns the broker configuration of a Trijet cluster, which all its shards share.

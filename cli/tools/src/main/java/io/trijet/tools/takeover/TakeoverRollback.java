@@ -26,6 +26,8 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
     /// routes on the old name servers and waits for producers to follow, so that no send fails.
     public List<String> begin() throws Failure, InterruptedException {
         var there = openThere();
+        // A master that was elected with stale settings reports a moved topic as writable.
+        there.removeAll(OrderConfiguration.overriddenTopics(old.cluster()));
         var open = topics(Permission.READ_WRITE, there);
         if (!open.isEmpty() && closeRoutes(open)) {
             Thread.sleep(routeTtl);
@@ -79,8 +81,11 @@ public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration 
     /// Trijet cluster. Returns the names of those topics.
     public List<String> undo() throws Failure, InterruptedException {
         var there = new HashSet<String>();
-        for (var broker : old.oldLeaders().values())
-            for (var topic : old.topics(broker)) if (Permission.isWritable(topic.permission())) there.add(topic.name());
+        // Producers need this cluster most while an old broker has no master, so a slave's topics suffice.
+        var masters = old.requireBrokers();
+        for (var broker : masters.names())
+            for (var topic : old.topics(masters.anyReplica(broker)))
+                if (Permission.isWritable(topic.permission())) there.add(topic.name());
         var closed = topics(Permission.READ, there);
         change(Permission.READ_WRITE, closed);
         return closed.stream().map(TopicConfig::name).toList();

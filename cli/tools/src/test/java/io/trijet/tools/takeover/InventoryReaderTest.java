@@ -72,6 +72,10 @@ final class InventoryReaderTest {
         };
     }
 
+    private static Map<String, Long> lag(AnsweringBroker broker) throws Failure {
+        return reader(broker).lagOf("T", List.of(Address.parse(broker.address())));
+    }
+
     private static InventoryReader reader(AnsweringBroker broker) {
         return new InventoryReader(
                 new RemoteCluster(List.of(Address.parse(broker.address())), CallerIdentity.ANONYMOUS), Set.of());
@@ -81,11 +85,9 @@ final class InventoryReaderTest {
     @ValueSource(ints = {ResponseCode.SYSTEM_BUSY, ResponseCode.NO_PERMISSION, ResponseCode.SYSTEM_ERROR})
     void a_rejection_is_not_read_as_nothing_left(int code) throws Exception {
         try (var broker = new AnsweringBroker(this::answer)) {
-            assertThat(reader(broker).lagOf("T")).isEmpty();
+            assertThat(lag(broker)).isEmpty();
             statsCode = code;
-            assertThatThrownBy(() -> reader(broker).lagOf("T"))
-                    .isInstanceOf(Failure.class)
-                    .hasMessageContaining("no progress");
+            assertThatThrownBy(() -> lag(broker)).isInstanceOf(Failure.class).hasMessageContaining("no progress");
         }
     }
 
@@ -124,7 +126,7 @@ final class InventoryReaderTest {
         var stats = new ConsumeStats(new TreeMap<>(queues), 0);
         try (var broker = new AnsweringBroker(request ->
                 request.code() == RequestCode.GET_CONSUME_STATS ? Response.ok(stats.encode()) : answer(request))) {
-            long ofTopic = reader(broker).lagOf("T").getOrDefault("g", 0L);
+            long ofTopic = lag(broker).getOrDefault("g", 0L);
             long ofGroup = reader(broker).read().consumers().getFirst().totalLag();
 
             assertThat(List.of(ofTopic, ofGroup)).containsOnly(left);

@@ -76,7 +76,7 @@ final class NameServerValues {
         return Objects.requireNonNullElse(request.fields().get(name), "");
     }
 
-    private static Response text(String text) {
+    static Response text(String text) {
         return Response.ok(MemorySegment.ofArray(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -67,6 +67,7 @@ final class OrderedMoveTest {
             case RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_BROKER ->
                 Response.ok(NameList.topics(List.of()).encode());
             case RequestCode.GET_ALL_TOPIC_CONFIG -> topic(there);
+            case RequestCode.GET_BROKER_CONFIG -> Response.ok();
             case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG ->
                 Response.ok(new GroupConfigs(List.of(), new DataVersion(0, 0, 0)).encode());
             case RequestCode.GET_ROUTEINFO_BY_TOPIC ->

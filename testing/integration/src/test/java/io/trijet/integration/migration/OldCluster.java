@@ -40,8 +40,9 @@ final class OldCluster implements AutoCloseable {
 
     private static final String HOST = "127.0.0.1";
     private static final int BROKER_PORT = 20;
+    private static final int PORTS_PER_BROKER = 6;
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(10);
-    private static final Duration STARTS_WITHIN = Duration.ofMinutes(3);
+    static final Duration STARTS_WITHIN = Duration.ofMinutes(3);
 
     /// These programs are short-lived, and version 4 was written for earlier versions of Java.
     private static final List<String> OPTIONS = List.of(
@@ -85,7 +86,8 @@ final class OldCluster implements AutoCloseable {
         }
     }
 
-    private OldCluster(Options wanted) throws Exception {
+    /// Claims ports and a directory, but starts no process.
+    OldCluster(Options wanted) throws Exception {
         this.wanted = wanted;
         jars = wanted.version().jars();
         ports = PortBlock.claim();
@@ -99,8 +101,8 @@ final class OldCluster implements AutoCloseable {
     static OldCluster start(Options wanted) throws Exception {
         var cluster = new OldCluster(wanted);
         try {
-            for (int number = 0; number < wanted.nameServers(); number++) cluster.startNameServer(number);
-            cluster.startBroker();
+            for (int number = 0; number < wanted.nameServers(); number++) cluster.startNameServer(number, Map.of());
+            cluster.startBroker("broker", 0, Map.of());
             cluster.awaitBrokers(List.of(BROKER));
             return cluster;
         } catch (Exception e) {
@@ -109,15 +111,16 @@ final class OldCluster implements AutoCloseable {
         }
     }
 
-    private void startNameServer(int number) throws Exception {
-        var settings = new LinkedHashMap<String, String>();
+    void startNameServer(int number, Map<String, String> further) throws Exception {
+        var settings = new LinkedHashMap<>(further);
         settings.put("listenPort", Integer.toString(ports.first() + number));
         settings.put("bindAddress", HOST);
         launch("namesrv" + number, "org.apache.rocketmq.namesrv.NamesrvStartup", settings);
     }
 
-    private void startBroker() throws Exception {
-        var store = directory.resolve("store");
+    /// Starts a replica of the broker name, with the data of any earlier process of this `name`.
+    void startBroker(String name, int number, Map<String, String> further) throws Exception {
+        var store = directory.resolve(name + "-store");
         var settings = new LinkedHashMap<String, String>();
         settings.put("brokerClusterName", "DefaultCluster");
         settings.put("brokerName", BROKER);
@@ -126,8 +129,8 @@ final class OldCluster implements AutoCloseable {
         settings.put("brokerIP1", HOST);
         settings.put("brokerIP2", HOST);
         settings.put("bindAddress", HOST);
-        settings.put("listenPort", Integer.toString(broker().port()));
-        settings.put("haListenPort", Integer.toString(broker().port() + 2));
+        settings.put("listenPort", Integer.toString(broker(number).port()));
+        settings.put("haListenPort", Integer.toString(broker(number).port() + 2));
         settings.put("storePathRootDir", store.toString());
         settings.put("storePathCommitLog", store.resolve("commitlog").toString());
         settings.put("mappedFileSizeCommitLog", Integer.toString(64 << 20));
@@ -137,7 +140,8 @@ final class OldCluster implements AutoCloseable {
         settings.put("waitTimeMillsInSendQueue", "5000");
         settings.put("osPageCacheBusyTimeOutMills", "5000");
         settings.putAll(wanted.broker());
-        launch("broker", "org.apache.rocketmq.broker.BrokerStartup", settings);
+        settings.putAll(further);
+        launch(name, "org.apache.rocketmq.broker.BrokerStartup", settings);
     }
 
     private void launch(String name, String program, Map<String, String> settings) throws Exception {
@@ -179,14 +183,31 @@ final class OldCluster implements AutoCloseable {
 
     /// Where clients reach its broker.
     Address broker() {
-        return new Address(HOST, ports.first() + BROKER_PORT);
+        return broker(0);
+    }
+
+    Address broker(int number) {
+        return address(BROKER_PORT + PORTS_PER_BROKER * number);
+    }
+
+    /// Returns the address at this offset in the cluster's block of ports.
+    Address address(int offset) {
+        return new Address(HOST, ports.first() + offset);
     }
 
     /// As an operator stops one of its programs: `broker`, `namesrv0`, ...
     void stop(String name) throws InterruptedException {
+        remove(name).stop();
+    }
+
+    void kill(String name) throws InterruptedException {
+        remove(name).kill();
+    }
+
+    private PeerProcess remove(String name) {
         var process = processes.remove(name);
         if (process == null) throw new IllegalArgumentException(name + " does not run");
-        process.stop();
+        return process;
     }
 
     /// Asks and changes what its name server names.
@@ -212,7 +233,7 @@ final class OldCluster implements AutoCloseable {
         ask(broker(), wanted.caller(), RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", topic));
     }
 
-    private static Frame ask(Address server, CallerIdentity caller, int code, Fields fields) throws IOException {
+    static Frame ask(Address server, CallerIdentity caller, int code, Fields fields) throws IOException {
         try (var client = RemotingClient.connect(server, ANSWERS_WITHIN, caller)) {
             var answer = client.call(code, fields);
             if (answer.code() != ResponseCode.SUCCESS) throw new IOException(server + ": " + answer.remark());
