@@ -50,13 +50,15 @@
   </modules>
 
   <properties>
-    <!-- The version of everything: the launcher and the packages read it here. -->
+    <!-- The version of everything: the launcher and the packages read it here. Change it with package/set-version. -->
     <revision>0.2.0</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- Only the two shipped programs need a bill of materials. -->
     <cyclonedx.skip>true</cyclonedx.skip>
+    <!-- The tags of the tests that Surefire leaves out. -->
+    <excludedGroups>long</excludedGroups>
 
     <netty.version>4.2.18.Final</netty.version>
     <grpc.version>1.86.0</grpc.version>
@@ -180,6 +182,7 @@
           <configuration>
             <!-- The launcher assembles a program from this list. -->
             <includeScope>runtime</includeScope>
+            <excludeTypes>pom</excludeTypes>
             <outputFile>${project.build.directory}/class-path</outputFile>
           </configuration>
         </plugin>
@@ -241,14 +244,30 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- For IDEs and plain `mvn test`. -->
+        <!-- For IDEs and `mvn verify`, with the collector and the compiler that ./trijet test uses. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.5</version>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
-          <excludedGroups>long</excludedGroups>
+          <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- Writes the version into the POMs that are installed or deployed. The launcher stops at `package`, so it never loads this plugin. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.8.0</version>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals><goal>flatten</goal></goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -86,12 +86,15 @@ stage_long-clusters() {
 }
 
 stage_long-packages() {
-  in_part long-packages 20 || return 0
+  in_part long-packages 30 || return 0
   job packages ./trijet package --deb --image
-  job size package/test/size target/trijet-*.tar.gz
+  job size package/test/size "target/trijet-$version"-*.tar.gz
   job pages package/test/pages
-  job image package/test/image target/trijet-*-image.tar
-  job rehearse package/test/rehearse target/trijet-*.tar.gz
+  job tutorial-package package/test/tutorial "target/trijet-$version"-*.tar.gz
+  job tutorial-git package/test/tutorial "file://$root"
+  job maven env "JAVA_HOME=$jdk" package/test/maven
+  job image package/test/image "target/trijet-$version-image.tar"
+  job rehearse package/test/rehearse "target/trijet-$version"-*.tar.gz
   when_idle reproducible package/test/reproducible
 }
 

@@ -6,6 +6,12 @@
   <parent><groupId>io.trijet</groupId><artifactId>trijet</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>grpc</artifactId>
   <description>Classes generated from the contract of RocketMQ's version 5 clients.</description>
+  <properties>
+    <!-- The compiler protoc is a native program. The profiles select it for the machine that builds. -->
+    <protoc.system>linux</protoc.system>
+    <protoc.processor>x86_64</protoc.processor>
+    <protoc.platform>${protoc.system}-${protoc.processor}</protoc.platform>
+  </properties>
   <dependencies>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
   </dependencies>
@@ -29,16 +35,21 @@
   </build>
 
   <profiles>
-    <!-- The compiler is a program for the machine that builds. -->
-    <profile>
-      <id>x86-64</id>
-      <activation><os><arch>amd64</arch></os></activation>
-      <properties><protoc.platform>linux-x86_64</protoc.platform></properties>
-    </profile>
     <profile>
       <id>arm-64</id>
       <activation><os><arch>aarch64</arch></os></activation>
-      <properties><protoc.platform>linux-aarch_64</protoc.platform></properties>
+      <properties><protoc.processor>aarch_64</protoc.processor></properties>
+    </profile>
+    <profile>
+      <id>macos</id>
+      <activation><os><family>mac</family></os></activation>
+      <properties><protoc.system>osx</protoc.system></properties>
+    </profile>
+    <profile>
+      <!-- For IDEs. Windows on ARM emulates x86-64. -->
+      <id>windows</id>
+      <activation><os><family>windows</family></os></activation>
+      <properties><protoc.platform>windows-x86_64</protoc.platform></properties>
     </profile>
   </profiles>
 </project>

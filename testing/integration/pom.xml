@@ -7,6 +7,11 @@
   <artifactId>integration</artifactId>
   <dependencies>
     <dependency>
+      <!-- Makes Maven build the server first, and adds nothing to the class path. -->
+      <groupId>io.trijet</groupId><artifactId>server</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
       <!-- For issuing certificates. Nodes run as processes on a class path of their own: none of it belongs on ours. -->
       <groupId>io.trijet</groupId><artifactId>runtime</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
@@ -44,4 +49,16 @@
     <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-xml</artifactId><version>${jackson.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>1.65.0</version><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <!-- These tests start the packaged programs, so `mvn verify` runs them, and `mvn test` does not. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution><id>default-test</id><phase>integration-test</phase></execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,19 +24,28 @@ public final class Programs {
     private static final List<String> SHORT_LIVED =
             List.of("-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
 
+    /// The launcher uses no CPU while it waits for Maven, so its idle time-out must cover a whole build.
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
+
     private static final Path BUILD = build();
 
     private Programs() {}
 
-    /// `./trijet test` names it. Under an IDE the launcher is asked, which builds if it must.
+    /// Returns the directory of the programs. `./trijet test` names it. Under Maven it is assembled from the jars
+    /// that Maven has just packaged, and under an IDE the launcher builds it.
     private static Path build() {
         var named = System.getProperty("trijet.build");
         if (named != null) return Path.of(named);
+        boolean isUnderMaven = System.getProperty("surefire.test.class.path") != null;
+        var line = isUnderMaven
+                ? List.of(SourceTree.root().resolve("testing/assemble").toString())
+                : List.of(SourceTree.root().resolve("trijet").toString(), "build", "--where");
         try {
-            var said = ShortProcess.require(SourceTree.root().resolve("trijet").toString(), "build", "--where");
-            return Path.of(said.lines().toList().getLast());
+            var built = ShortProcess.run(line, BUILD_TIMEOUT);
+            if (!built.succeeded()) throw new IOException(built.output());
+            return Path.of(built.output().lines().toList().getLast());
         } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException("./trijet build failed", e);
+            throw new IllegalStateException(String.join(" ", line) + " failed", e);
         }
     }
 
