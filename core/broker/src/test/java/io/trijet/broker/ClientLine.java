@@ -29,6 +29,7 @@ public final class ClientLine implements Connection {
     private final List<Runnable> whenClosed = new ArrayList<>();
     private String closedBecause = "";
     private int lastOpaque;
+    public long spareBytes = Long.MAX_VALUE;
 
     ClientLine(World world, Address remote) {
         this.world = world;
@@ -80,6 +81,11 @@ public final class ClientLine implements Connection {
         if (ByteBuffer.wrap(frame).getInt() != frame.length - Integer.BYTES)
             throw new AssertionError("the broker pushed something other than one whole frame");
         take(MemorySegment.ofArray(frame));
+    }
+
+    @Override
+    public long spareBytes() {
+        return spareBytes;
     }
 
     @Override

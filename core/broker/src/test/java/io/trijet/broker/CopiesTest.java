@@ -156,6 +156,28 @@ final class CopiesTest {
     }
 
     @Test
+    void a_forwarded_pull_gets_a_raised_count_but_only_the_default_bytes() {
+        var forwarded = new TestClient(cluster, nodeWithoutReplica(), SHARD);
+        var direct = new TestClient(cluster, leader(), SHARD);
+        for (int i = 0; i < 30; i++) direct.sendMessage("T", "x".repeat(20_000));
+        var raised = TestClient.bytes("max-pull-messages=1000\nmax-pull-bytes=1000000");
+        assertThat(new TestClient(cluster, cluster.node(0))
+                        .ask(RequestCode.UPDATE_BROKER_CONFIG, Fields.NONE, raised)
+                        .code())
+                .isZero();
+        cluster.pass(Duration.ofSeconds(1));
+        var pull = Fields.builder()
+                .addAll(pullThatCommits(0))
+                .add("maxMsgNums", 1000)
+                .build();
+
+        assertThat(ConsumerWorld.messages(direct.ask(RequestCode.PULL_MESSAGE, pull)))
+                .hasSize(130);
+        assertThat(ConsumerWorld.messages(forwarded.ask(RequestCode.PULL_MESSAGE, pull)))
+                .hasSize(112);
+    }
+
+    @Test
     void a_pull_that_waited_for_the_leader_does_not_move_the_group_back() {
         var without = nodeWithoutReplica();
         var consumer = new TestClient(cluster, without, SHARD);

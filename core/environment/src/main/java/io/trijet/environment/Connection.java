@@ -26,6 +26,12 @@ public interface Connection {
         push(whole);
     }
 
+    /// Returns how many more bytes can be pushed without risking that the client is disconnected for unread
+    /// responses. Returns 0 if that is unknown, as for a client of another node.
+    default long spareBytes() {
+        return 0;
+    }
+
     /// Closes the connection and logs the reason. A producer with a send in flight then retries on another broker
     /// name immediately.
     void close(String why);

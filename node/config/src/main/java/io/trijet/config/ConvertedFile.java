@@ -5,32 +5,42 @@ import io.trijet.config.RocketKeys.Treatment;
 import io.trijet.protocol.config.ConfigText;
 import io.trijet.protocol.config.ConfigText.Comment;
 import io.trijet.protocol.config.ConfigText.Setting;
+import io.trijet.protocol.config.WrittenValue;
+import io.trijet.protocol.text.BooleanWords;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// A node's configuration file, converted from that of a RocketMQ broker or name server.
+/// A node's configuration file, converted from that of a RocketMQ broker or name server. Owned by one conversion.
 ///
 /// Each line that applies is rewritten in place with the node's own key. The others become comments with the reason;
-/// those that need a decision begin with `TO_DO`.
+/// those that need a decision begin with `TO_DO`. Secrets are omitted.
 final class ConvertedFile {
     static final String TO_DO = "# To do: ";
+    private static final String OMITTED = "(omitted)";
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\\t]]");
 
     private final KeyNames names = new KeyNames();
     private final Map<String, Key<?>> keys = new HashMap<>();
     private final Map<String, Key.Alias> aliases = new HashMap<>();
-    /// The settings of the RocketMQ file, by case-insensitive name.
-    private final Map<String, String> old = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final RocketFile old;
+    /// The reasons why a node would reject converted values, by key.
+    private final Map<String, String> rejected;
 
-    private final Map<String, String> written = new HashMap<>();
+    private final Map<String, String> written = new LinkedHashMap<>();
     private final List<String> lines = new ArrayList<>();
+    /// Whether the current line is between `<!--` and `-->`, like the licence in some of RocketMQ's examples.
+    private boolean isInXmlComment;
 
-    private ConvertedFile(ConfigText text) {
+    private ConvertedFile(ConfigText text, Map<String, String> rejected) {
+        this.rejected = rejected;
+        old = new RocketFile(text);
         for (var key : Keys.all()) {
             keys.put(key.name(), key);
             for (var alias : key.aliases()) {
@@ -38,52 +48,128 @@ final class ConvertedFile {
                 aliases.put(alias.name(), alias);
             }
         }
-        text.settings().forEach(setting -> old.put(setting.name(), setting.value()));
+        for (var line : text.lines()) {
+            switch (line) {
+                case Comment(var remark) ->
+                    lines.add(RocketSecrets.mayBeIn(line) ? "# (omitted: this comment may contain a secret)" : remark);
+                case Setting setting -> add(setting);
+            }
+        }
     }
 
     static String of(ConfigText text) {
-        var file = new ConvertedFile(text);
-        for (var line : text.lines()) {
-            switch (line) {
-                case Comment(var remark) -> file.lines.add(remark);
-                case Setting setting -> file.add(setting);
-            }
-        }
-        file.addAddresses();
+        var draft = new ConvertedFile(text, Map.of());
+        var file = new ConvertedFile(text, RejectedValues.among(draft.written));
+        file.lines.addAll(MissingKeys.lines(file.old, file.written));
         return file.lines.stream().collect(Collectors.joining("\n", "", "\n"));
     }
 
     private void add(Setting setting) {
-        var spelled = names.canonical(setting.name());
-        if (spelled.isEmpty()) {
-            toDo(setting, names.unknown(setting.name()));
-            return;
-        }
-        var treatment = RocketKeys.treatment(spelled.get(), setting.value());
-        if (treatment.isEmpty()) {
-            translate(setting, spelled.get());
-            return;
-        }
-        switch (treatment.get()) {
+        var name = names.canonical(setting.name());
+        var value = WrittenValue.plain(setting.value());
+        if (name.isEmpty()) addUnknown(setting);
+        else if (!value.equals(old.value(name.get()))) comment(setting, "a later line overrides it");
+        else if (value.isEmpty()) comment(setting, "it has no value");
+        else
+            treatment(name.get(), value)
+                    .ifPresentOrElse(
+                            treatment -> apply(treatment, setting, name.get()),
+                            () -> translate(setting, name.get(), setting.value()));
+    }
+
+    /// Reports an unknown key without its value, which may be the secret of a plug-in or of a mistyped key. A line
+    /// that does not look like a setting may be the rest of a secret, so it is not shown at all.
+    private void addUnknown(Setting setting) {
+        var name = setting.name();
+        boolean isSetting = name.matches("[A-Za-z][\\w.-]*") && !setting.value().matches("=*");
+        if (isInXmlComment || name.startsWith("<!--")) isInXmlComment = !(name + setting.value()).endsWith("-->");
+        else if (isSetting) toDo(new Setting(name, OMITTED), names.unknown(name));
+        else lines.add(TO_DO + "check the original line here, which is not a known key with a value");
+    }
+
+    /// Returns how a setting is converted in view of the whole file; empty if its key is a node's, or an alias.
+    private Optional<Treatment> treatment(String name, String value) {
+        boolean isBoolean = BooleanWords.read(value).isPresent();
+        return switch (name) {
+            case "brokerRole" -> role();
+            case "enableDLegerCommitLog", "enableControllerMode" -> {
+                if (!isBoolean) yield Optional.of(new Treatment.Rejected("expected true or false"));
+                yield old.isOn(name)
+                        ? replaced(Keys.MODE, "raft")
+                        : ignored("brokerRole or another key determines the mode");
+            }
+            case "dLegerGroup", "dLegerPeers", "dLegerSelfId" -> {
+                if (!old.isOn("enableDLegerCommitLog") && !old.has(Keys.MODE.name()))
+                    yield ignored("enableDLegerCommitLog is not true");
+                yield name.equals("dLegerGroup") && old.has("brokerName")
+                        ? ignored("brokerName names the log")
+                        : RocketKeys.treatment(name, value);
+            }
+            case "controllerAddr" -> ignored("in mode raft the nodes elect their own leader");
+            case "enableControllerInNamesrv",
+                    "controllerDLegerGroup",
+                    "controllerDLegerPeers",
+                    "controllerDLegerSelfId",
+                    "controllerStorePath" ->
+                value.equalsIgnoreCase("false") || old.failoverKey().isPresent()
+                        ? ignored("nodes need no controller")
+                        : Optional.of(
+                                new Treatment.Rejected("nodes need no controller: convert the brokers' files instead"));
+            case "authenticationEnabled", "authorizationEnabled" ->
+                !old.isOn(name) && (old.isOn("authenticationEnabled") || old.isOn("authorizationEnabled"))
+                        ? Optional.of(
+                                new Treatment.Rejected("a node checks both users and their permissions, or neither"))
+                        : Optional.empty();
+            case "listenPort" -> {
+                if (value.equals("0")) yield ignored("a node needs a fixed port, and uses its default");
+                yield old.isOfBroker()
+                        ? Optional.empty()
+                        : replaced(
+                                Keys.NAMESRV_LISTEN,
+                                (old.has("bindAddress") ? old.value("bindAddress") : "0.0.0.0") + ":" + value);
+            }
+            default -> RocketKeys.treatment(name, value);
+        };
+    }
+
+    /// Converts the role. RocketMQ also uses `ASYNC_MASTER` for a broker without slaves, and a slave's file does
+    /// not say whether its master waits for it; `MissingKeys` asks about both.
+    private Optional<Treatment> role() {
+        if (old.failoverKey().isPresent()) return ignored(old.failoverKey().get() + " determines the mode");
+        if (old.hasRole("SLAVE")) return replaced(Keys.MODE, "sync");
+        boolean isAlone = old.hasRole("ASYNC_MASTER") && !old.has(Keys.MEMBERS.name());
+        return isAlone ? replaced(Keys.MODE, "single") : Optional.empty();
+    }
+
+    private static Optional<Treatment> ignored(String reason) {
+        return Optional.of(new Treatment.Ignored(reason));
+    }
+
+    private static Optional<Treatment> replaced(Key<?> key, String value) {
+        return Optional.of(new Treatment.Replaced(key.name(), value, ""));
+    }
+
+    private void apply(Treatment treatment, Setting setting, String name) {
+        switch (treatment) {
             case Treatment.Ignored(var reason) -> comment(setting, reason);
+            case Treatment.Differing(var _, var advice) -> toDo(setting, advice);
             case Treatment.Rejected(var advice) -> toDo(setting, advice);
-            case Treatment.Replaced(var key, var value, var _) -> translate(new Setting(key, value), key);
+            case Treatment.Replaced(var key, var value, var _) -> translate(setting, key, value);
+            case Treatment.Capped(var max) -> {
+                toDo(setting, "the maximum is " + max + "; check that it is enough");
+                translate(setting, name, max);
+            }
         }
     }
 
-    private void translate(Setting setting, String name) {
+    private void translate(Setting setting, String name, String text) {
         var key = Objects.requireNonNull(keys.get(name));
-        boolean isOfNameServer = name.equals("listenPort") && !isOfBroker();
-        if (isOfNameServer) write(setting, Keys.NAMESRV_LISTEN, "0.0.0.0:" + setting.value());
-        else if (name.equals("brokerRole") && old.containsKey("enableDLegerCommitLog"))
-            comment(setting, "enableDLegerCommitLog determines the mode");
-        else if (isAlone(name, setting)) write(setting, key, "single");
-        else translate(setting, key, name);
-    }
-
-    private void translate(Setting setting, Key<?> key, String name) {
+        if (CONTROL.matcher(text).find() || RocketSecrets.areInValue(WrittenValue.plain(text))) {
+            toDo(setting, "a backslash or a missing line break has damaged this value: set " + key + " yourself");
+            return;
+        }
         try {
-            var normalized = key.normalize(setting.value());
+            var normalized = key.normalize(text);
             var alias = aliases.get(name);
             var value = alias == null ? normalized : alias.translation().apply(normalized);
             key.read(value);
@@ -95,54 +181,34 @@ final class ConvertedFile {
         }
     }
 
-    /// Returns whether the setting describes a standalone broker. RocketMQ also uses the role `ASYNC_MASTER` for a
-    /// broker without slaves.
-    private boolean isAlone(String name, Setting setting) {
-        return name.equals("brokerRole")
-                && setting.value().toUpperCase(Locale.ROOT).contains("ASYNC_MASTER")
-                && !old.containsKey("members");
-    }
-
-    private boolean isOfBroker() {
-        return old.keySet().stream()
-                .map(name -> name.toLowerCase(Locale.ROOT))
-                .anyMatch(name -> name.startsWith("broker") || name.startsWith("storepath"));
-    }
-
     private void write(Setting setting, Key<?> key, String value) {
+        var reason = rejected.get(key.name());
+        if (reason != null) {
+            toDo(setting, "choose a value for " + key + ", or keep its default: " + reason);
+            return;
+        }
         var before = written.putIfAbsent(key.name(), value);
-        if (before == null) lines.add(key.name() + " = " + quoted(value));
+        if (before == null) lines.add(key.name() + " = " + quoted(value.replace("\\", "\\\\")));
         else if (before.equals(value)) comment(setting, "said above");
         else toDo(setting, key.name() + " is already set to " + before + " above: keep only one");
     }
 
-    /// Quotes a value that contains a `#` that would start a comment; otherwise escapes its backslashes.
+    /// Quotes a value that contains a `#` that would start a comment.
     private static String quoted(String value) {
-        return value.matches("(?s).*(^|\\s)#.*") ? "\"" + value + "\"" : value.replace("\\", "\\\\");
+        return value.matches("(?s).*(^|\\s)#.*") ? "\"" + value + "\"" : value;
     }
 
     private void comment(Setting setting, String reason) {
-        lines.add("# " + setting.name() + " = " + setting.value() + ": " + reason);
+        lines.add("# " + shown(setting) + ": " + reason);
     }
 
     private void toDo(Setting setting, String what) {
-        lines.add(TO_DO + setting.name() + " = " + setting.value() + ": " + what);
+        lines.add(TO_DO + shown(setting) + ": " + what);
     }
 
-    /// Adds listen addresses, or a comment on how to set them. RocketMQ listens on all interfaces, whereas a
-    /// standalone node listens only on loopback by default.
-    private void addAddresses() {
-        if (written.containsKey(Keys.MEMBERS.name()) || written.containsKey(Keys.BROKER_LISTEN.name())) return;
-        var port = written.getOrDefault(Keys.LISTEN_PORT.name(), "10911");
-        lines.add("");
-        if (written.containsKey(Keys.BROKER_HOST.name())) {
-            lines.add("# Listen on all addresses of this machine, as RocketMQ does.");
-            lines.add("broker-listen = 0.0.0.0:" + port);
-            if (!written.containsKey(Keys.NAMESRV_LISTEN.name())) lines.add("namesrv-listen = 0.0.0.0:9876");
-        } else {
-            lines.add("# Only local programs can reach the node. For remote clients, set its address:");
-            lines.add("# broker-listen = HOST:" + port);
-            lines.add("# namesrv-listen = HOST:9876");
-        }
+    /// Returns a setting as text for a comment, which an escaped line break in the value must not end.
+    private static String shown(Setting setting) {
+        var value = RocketSecrets.mayBeIn(setting) ? OMITTED : WrittenValue.plain(setting.value());
+        return setting.name() + " = " + CONTROL.matcher(value).replaceAll("?");
     }
 }

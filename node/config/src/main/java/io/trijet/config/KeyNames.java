@@ -44,6 +44,12 @@ final class KeyNames {
             if (treatment.isPresent()) {
                 switch (treatment.get()) {
                     case Treatment.Ignored(var reason) -> notes.add(where + ": " + name + " is ignored: " + reason);
+                    case Treatment.Differing(var reason, var _) ->
+                        notes.add(where + ": " + name + " is ignored: " + reason);
+                    case Treatment.Capped(var max) -> {
+                        notes.add(where + ": " + name + " is limited to " + max);
+                        effective.put(name, max);
+                    }
                     case Treatment.Rejected(var advice) -> problems.add(where + ": " + name + ": " + advice);
                     case Treatment.Replaced replaced -> problems.add(where + ": " + name + ": " + replaced.advice());
                 }

@@ -67,12 +67,12 @@ public final class Keys {
     public static final Key<Duration> ELECTION_TIMEOUT_MAX = key(
             "election-timeout-max",
             "1200ms",
-            "raft: maximum of that random timeout; at least 1.5 times the minimum",
+            "raft: maximum time a follower waits for its leader; at least 1.5 times the minimum",
             Units::duration);
     public static final Key<FlushMode> FLUSH = key(
                     "flush",
                     "sync",
-                    "sync or async: whether a write counts after or before its fsync",
+                    "sync or async: whether a write is acknowledged after or before its fsync",
                     text -> choice(FlushMode.class, text))
             .alias("flushDiskType", Keys::flushOfType);
     public static final Key<Path> DATA = key("data", "data", "data directory", text -> Path.of(required(text)))
@@ -102,7 +102,7 @@ public final class Keys {
     public static final Key<Boolean> VIP_CHANNEL = key(
             "vip-channel",
             "true",
-            "also listen 2 below each client port, for RocketMQ's Dashboard",
+            "also listen 2 ports below each client port, for RocketMQ's Dashboard",
             BooleanWords::parse);
     public static final Key<Optional<Address>> NAMESRV_LISTEN =
             key("namesrv-listen", "127.0.0.1:9876", "name server address, or none", Keys::address);
@@ -124,12 +124,12 @@ public final class Keys {
             "manual",
             "auto: a node not in members joins without trijet node add",
             text -> choice(Joining.class, text));
-    public static final Key<Address> HTTP_LISTEN =
-            key("http-listen", "127.0.0.1:8071", "control API, health and metrics", Address::parse);
+    public static final Key<Address> HTTP_LISTEN = key(
+            "http-listen", "127.0.0.1:8071", "address of the control API, console, health and metrics", Address::parse);
     public static final Key<Optional<Address>> HEALTH_LISTEN = key(
             "health-listen",
             "",
-            "health checks, or none; default: port 8079 if free, beside an http-listen on 8071",
+            "address for health checks, or none; default: port 8079 if it is free and http-listen uses 8071",
             Keys::address);
     public static final Key<String> BROKER_HOST = key(
                     "broker-host", "", "host advertised to clients; default: broker-listen's host", String::strip)
@@ -195,7 +195,10 @@ public final class Keys {
             .alias("transactionTimeOut", millis -> millis + "ms")
             .live();
     public static final Key<Duration> TRANSACTION_CHECK_INTERVAL = key(
-                    "transaction-check-interval", "30s", "interval between checks", Units::duration)
+                    "transaction-check-interval",
+                    "30s",
+                    "interval between the checks of an undecided transaction",
+                    Units::duration)
             .alias("transactionCheckInterval", millis -> millis + "ms")
             .live();
     public static final Key<Integer> TRANSACTION_CHECK_MAX = key(

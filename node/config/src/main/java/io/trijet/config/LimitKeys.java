@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Keys for the limits that error messages name, most of them from the table `Limit`. `docs/limits.md` explains them.
@@ -26,6 +27,13 @@ final class LimitKeys {
             Limit.MAX_FORWARDED_BYTES,
             Limit.MAX_PARKED,
             Limit.MAX_PARKED_BYTES);
+
+    /// The limits that RocketMQ has too, by its names.
+    static final Map<String, Limit> ALIASES = Map.of(
+            "maxTransferCountOnMessageInMemory",
+            Limit.MAX_PULL_MESSAGES,
+            "maxTransferBytesOnMessageInMemory",
+            Limit.MAX_PULL_BYTES);
 
     private static final List<LimitKey> OF_BROKER = Arrays.stream(Limit.values())
             .filter(limit -> !limit.meaning().isEmpty())
@@ -81,6 +89,7 @@ final class LimitKeys {
                 isCount ? Long.toString(limit.standard()) : Units.BYTES.format(limit.standard()),
                 limit.meaning(),
                 isCount ? text -> (long) Integer.parseInt(text) : Units::bytes);
+        for (var alias : ALIASES.entrySet()) if (alias.getValue() == limit) key.alias(alias.getKey());
         return new LimitKey(limit, READ_AT_START.contains(limit) ? key : key.live());
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.config.WrittenValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,15 +16,22 @@ import java.util.function.Function;
 /// Table of the configuration keys of RocketMQ's brokers and name servers, 4 and 5, that have no counterpart here.
 final class RocketKeys {
     private static final String IGNORED_KEYS = "ignored-rocketmq-keys.txt";
+    private static final String DIFFERING_KEYS = "differing-rocketmq-keys.txt";
     private static final Treatment NOT_NEEDED = new Treatment.Ignored("a node already behaves this way");
     /// For each RocketMQ key, a function that decides from the key's value whether it is ignored, rejected or must
     /// be replaced.
     private static final Map<String, Function<String, Treatment>> TREATMENTS = treatments();
 
-    /// How a RocketMQ setting is handled: it is ignored, is rejected, or must be replaced.
+    /// How a RocketMQ setting is handled.
     sealed interface Treatment {
         /// The key has no effect and may stay in the file.
         record Ignored(String reason) implements Treatment {}
+
+        /// A node ignores the key although its value changes RocketMQ's behaviour. A conversion shows `advice`.
+        record Differing(String reason, String advice) implements Treatment {}
+
+        /// The key is an alias whose value is too large, so `max` applies.
+        record Capped(String max) implements Treatment {}
 
         /// The key is not supported; `advice` says what to do instead.
         record Rejected(String advice) implements Treatment {}
@@ -43,34 +51,65 @@ final class RocketKeys {
         return TREATMENTS.keySet();
     }
 
-    /// Returns whether a RocketMQ setting is ignored, rejected or must be replaced; empty if the key is not
-    /// RocketMQ's, or is an alias of a Trijet key.
+    /// Returns how a RocketMQ setting is handled; empty if the key is not RocketMQ's, or is an alias that applies
+    /// as written.
     static Optional<Treatment> treatment(String name, String value) {
-        return Optional.ofNullable(TREATMENTS.get(name)).map(treatment -> treatment.apply(WrittenValue.plain(value)));
+        var plain = WrittenValue.plain(value);
+        var limit = LimitKeys.ALIASES.get(name);
+        if (limit != null) return outOfRange(limit, plain);
+        return Optional.ofNullable(TREATMENTS.get(name)).map(treatment -> treatment.apply(plain));
+    }
+
+    /// Handles an unusable value of a limit's alias. Released versions ignore these keys, so no value may keep a
+    /// node from starting.
+    private static Optional<Treatment> outOfRange(Limit limit, String value) {
+        var reason = "expected a positive number";
+        if (!value.matches("0*[1-9][0-9]{0,17}"))
+            return Optional.of(new Treatment.Differing(reason, reason + ": set " + limit.key()));
+        return Long.parseLong(value) > limit.max()
+                ? Optional.of(new Treatment.Capped(Long.toString(limit.max())))
+                : Optional.empty();
     }
 
     private static Map<String, Function<String, Treatment>> treatments() {
         var treatments = new LinkedHashMap<String, Function<String, Treatment>>();
-        ignored().forEach((name, treatment) -> treatments.put(name, _ -> treatment));
+        addIgnored(treatments);
         addCluster(treatments);
         addBehaviour(treatments);
         return treatments;
     }
 
-    /// Loads the ignored keys from a resource, in which each reason ends in a colon and is followed by indented
-    /// lines of keys.
-    private static Map<String, Treatment> ignored() {
-        var ignored = new LinkedHashMap<String, Treatment>();
-        try (var stream = Objects.requireNonNull(RocketKeys.class.getResourceAsStream(IGNORED_KEYS), IGNORED_KEYS)) {
-            var reason = "";
-            for (var line : new String(stream.readAllBytes(), StandardCharsets.UTF_8).split("\n", -1)) {
+    private static void addIgnored(Map<String, Function<String, Treatment>> treatments) {
+        var reasons = headings(IGNORED_KEYS);
+        reasons.forEach((name, reason) -> treatments.put(name, _ -> new Treatment.Ignored(reason)));
+        headings(DIFFERING_KEYS).forEach((entry, advice) -> {
+            var parts = entry.split("=", 2);
+            var reason = Objects.requireNonNull(reasons.get(parts[0]), entry);
+            var harmless = List.of(parts[1].split("\\|", -1));
+            treatments.put(
+                    parts[0],
+                    value -> harmless.stream().anyMatch(value::equalsIgnoreCase)
+                            ? new Treatment.Ignored(reason)
+                            : new Treatment.Differing(reason, advice));
+        });
+    }
+
+    /// Returns the heading of each entry in a resource. A heading ends in a colon, and is followed by indented
+    /// lines of entries.
+    private static Map<String, String> headings(String resource) {
+        var headings = new LinkedHashMap<String, String>();
+        try (var stream = Objects.requireNonNull(RocketKeys.class.getResourceAsStream(resource), resource)) {
+            var heading = "";
+            for (var line : new String(stream.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList()) {
                 if (line.isBlank() || line.startsWith("#")) continue;
-                if (!line.startsWith(" ")) reason = line.substring(0, line.length() - 1);
-                else for (var name : line.strip().split(" ", -1)) ignored.put(name, new Treatment.Ignored(reason));
+                if (!line.startsWith(" ")) heading = line.substring(0, line.length() - 1);
+                else for (var entry : line.strip().split(" ", -1)) headings.put(entry, heading);
             }
-            return ignored;
+            return headings;
         } catch (IOException e) {
-            throw new UncheckedIOException(IGNORED_KEYS, e);
+            throw new UncheckedIOException(resource, e);
         }
     }
 
@@ -182,6 +221,6 @@ final class RocketKeys {
 
     /// Converts `n0-host:port;n1-host:port` to `n0@host:port,n1@host:port`.
     private static String members(String peers) {
-        return peers.replaceAll("(^|;)([^-;]*)-", "$1$2@").replace(';', ',');
+        return peers.replaceAll(";+$", "").replaceAll("(^|;)([^-;]*)-", "$1$2@").replace(';', ',');
     }
 }

@@ -42,7 +42,7 @@ public record ServerConfig(
         ChangedConfiguration configuration) {
     private static final int DEFAULT_MEMBER_PORT = 10_912;
     private static final int DEFAULT_GRPC_PORT = 8081;
-    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]");
+    static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]");
 
     /// The addresses on which this node listens for clients and HTTP requests. `openPages` are the HTTP routes that
     /// need no authentication. `publicUrl` is the console's URL behind a reverse proxy.

@@ -46,12 +46,12 @@ public final class TlsKeys {
     static final Key<Optional<ClientAuth>> GRPC_CLIENT_AUTH = key(
             "grpc-tls-client-auth",
             "",
-            "the same for the gRPC port alone, which none exempts; default: as tls-client-auth",
+            "overrides tls-client-auth on the gRPC port: none, optional or require",
             text -> text.isBlank() ? Optional.empty() : Optional.of(Keys.choice(ClientAuth.class, text)));
     static final Key<ClientAuth> HTTP_CLIENT_AUTH = key(
             "http-tls-client-auth",
             "none",
-            "the same for the control API, including probes and Prometheus",
+            "client certificates for the control API, probes and Prometheus: none, optional or require",
             text -> Keys.choice(ClientAuth.class, text));
     static final Key<Optional<Path>> TRUST =
             path("tls-trust", "PEM file with the CAs of client certificates").alias("tls.server.trustCertPath");

@@ -2,8 +2,10 @@
 package io.trijet.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Address;
 import io.trijet.protocol.config.ConfigText;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,9 +102,16 @@ class RocketFilesTest {
                 # enablePropertyFilter = true: SQL filters are always enabled
                 message-delay-level = 1s 5s 10s 30s 1m
 
-                # Only local programs can reach the node. For remote clients, set its address:
-                # broker-listen = HOST:10911
-                # namesrv-listen = HOST:9876
+                # To do: if this master has slaves, change mode to async and set these keys, which a slave's converted file explains
+                #   members = n0@HOST0:10912,n1@HOST1:10912
+                #   node = NAME
+                #   secret-file = SECRET_FILE
+
+                # To do: if RocketMQ uses the directory in data, choose another: a node cannot read RocketMQ's store
+
+                # To do: set the address at which clients reach this node
+                #   broker-listen = HOST:10911
+                #   namesrv-listen = HOST:9876
                 """);
         var values = ServerConfig.of(loaded(file, directory), "c");
         assertThat(values.node().settings().retention().keep()).hasHours(120);
@@ -122,7 +132,8 @@ class RocketFilesTest {
                 .contains("# brokerRole = SYNC_MASTER: enableDLegerCommitLog determines the mode\n")
                 .contains("mode = raft\n")
                 .contains("members = n0@127.0.0.1:24911,n1@127.0.0.1:24912,n2@127.0.0.1:24913\nnode = n1\n")
-                .doesNotContain("To do");
+                .contains("#   brokers = n0@127.0.0.1:PORT0,", "# To do: if nodes share a machine")
+                .doesNotContain("secret-file");
         assertThat(ServerConfig.of(loaded(file, directory), "c").node().members())
                 .hasSize(3);
     }
@@ -136,11 +147,83 @@ class RocketFilesTest {
         assertThat(converted("listenPort = 9888\nkvConfigPath = /x\n")).contains("namesrv-listen = 0.0.0.0:9888");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "1000, 1048576, 1000, 1048576, 0",
+        "1024, 8388608, 1024, 8388608, 0",
+        "1025, 8388609, 1024, 8388608, 2",
+        "0, 1024 * 256, 32, 262144, 2",
+        "-1, 99999999999999999999, 32, 262144, 2"
+    })
+    void a_node_starts_with_any_value_of_rocketmqs_pull_limits(
+            String count, String bytes, long usedCount, long usedBytes, int noteCount, @TempDir Path directory)
+            throws Exception {
+        var original = "maxTransferCountOnMessageInMemory=" + count + "\nmaxTransferBytesOnMessageInMemory=" + bytes;
+
+        for (var text : List.of(original, converted(original))) {
+            var limits = ServerConfig.of(loaded(text, directory), "c").node().limits();
+            assertThat(limits.get(Limit.MAX_PULL_MESSAGES)).isEqualTo(usedCount);
+            assertThat(limits.get(Limit.MAX_PULL_BYTES)).isEqualTo(usedBytes);
+        }
+        assertThat(loaded(original, directory).notes()).hasSize(noteCount);
+        assertThat(converted(original).lines())
+                .filteredOn(line -> line.startsWith(ConvertedFile.TO_DO))
+                .hasSize(noteCount);
+    }
+
+    @Test
+    void a_pull_limit_above_its_maximum_is_rejected_under_its_own_name_and_while_running(@TempDir Path directory)
+            throws Exception {
+        for (var text : List.of("max-pull-messages = 1025", "max-pull-bytes = 8388609"))
+            assertThatThrownBy(() -> ServerConfig.of(loaded(text, directory), "c"))
+                    .hasMessageContaining("must be 1 to");
+        assertThat(LiveKeys.values(Map.of("maxTransferCountOnMessageInMemory", "1024")))
+                .containsEntry("max-pull-messages", "1024");
+        assertThatThrownBy(() -> LiveKeys.values(Map.of("maxTransferCountOnMessageInMemory", "1025")))
+                .hasMessageContaining("limited to 1024");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "defaultMessageRequestMode, PULL, POP",
+        "useServerSideResetOffset, TRUE, false",
+        "priorityOrderAsc, true # as usual, false",
+        "cleanFileForciblyEnable, true, false",
+        "diskSpaceWarningLevelRatio, 95, 80",
+        "authenticationWhitelist, '', 10",
+        "enableLmq, false, true"
+    })
+    void an_ignored_value_that_changes_behaviour_is_a_to_do_and_still_starts_a_node(
+            String key, String harmless, String other, @TempDir Path directory) throws Exception {
+        assertThat(converted(key + "=" + harmless)).doesNotContain("To do");
+        assertThat(converted(key + "=" + other)).startsWith("# To do: " + key + " = " + other + ": ");
+        assertThat(loaded(key + "=" + other, directory).notes())
+                .singleElement()
+                .asString()
+                .contains("is ignored");
+    }
+
+    @Test
+    void an_extreme_value_of_any_key_converts_to_a_file_that_a_node_accepts(@TempDir Path directory) throws Exception {
+        var keys = new TreeSet<>(keysOfRocketMq());
+        keys.removeIf(key -> RocketKeys.treatment(key, "?").orElse(null) instanceof RocketKeys.Treatment.Ignored);
+        // A node would try to resolve these values as host names.
+        keys.removeAll(List.of("brokerIP1", "bindAddress"));
+        for (var key : keys) {
+            for (var value : List.of("", "0", "-1", "false", "2000000000", "a\\nb")) {
+                var file = converted("brokerId=0\n" + key + "=" + value);
+                assertThatCode(() -> ServerConfig.of(loaded(file, directory), "c"))
+                        .as(file)
+                        .doesNotThrowAnyException();
+            }
+        }
+    }
+
     @Test
     void what_cannot_be_read_is_left_to_decide() {
-        assertThat(converted("fileReservedTime = soon\nbrokerNam = x\nretention = 1h\nfileReservedTime = 2\n"))
-                .contains("# To do: fileReservedTime = soon: expected a duration")
-                .contains("# To do: brokerNam = x: unknown key 'brokerNam', did you mean 'brokerName'?")
+        assertThat(converted("timerMaxDelaySec = soon\nbrokerNam = x\nretention = 1h\nfileReservedTime = 2\n"))
+                .contains("# To do: timerMaxDelaySec = soon: expected a duration")
+                .contains("# To do: brokerNam = (omitted): unknown key 'brokerNam', did you mean 'brokerName'?")
                 .contains(
                         "retention = 1h\n# To do: fileReservedTime = 2: retention is already set to 1h above: keep only one");
     }

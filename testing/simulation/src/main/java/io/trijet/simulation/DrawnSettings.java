@@ -84,8 +84,11 @@ record DrawnSettings(DrawnSizes sizes, NodeId machine, Set<Fault> faults) {
     /// here.
     private long value(Limit limit, long usual) {
         return switch (limit) {
-            case MAX_PULL_MESSAGES, MAX_PULL_BYTES, MAX_PULL_SCANNED, FOLLOWER_READ_BYTES ->
-                size(limit.key(), 1, usual);
+            case MAX_PULL_MESSAGES, MAX_PULL_BYTES -> {
+                long reduced = size(limit.key(), 1, usual);
+                yield reduced < usual ? reduced : sizes.raised(machine, limit);
+            }
+            case MAX_PULL_SCANNED, FOLLOWER_READ_BYTES -> size(limit.key(), 1, usual);
             case CHECKPOINT_LOG_BYTES -> size(limit.key(), 4096, usual);
             case OFFSET_BATCH -> size(limit.key(), RunPlan.MILLI, usual);
             case MAX_UNACKNOWLEDGED_COUNT,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
@@ -54,6 +55,13 @@ final class DrawnSizes {
     /// Returns a limit above which requests are rejected, from `min` to `usual`.
     long limit(NodeId machine, String name, long min, long usual) {
         return faults.contains(Fault.LOW_LIMITS) ? draw(machine, name, min, usual) : usual;
+    }
+
+    /// Draws a value from the limit's default up to its maximum. It has its own name, and thus its own random
+    /// stream.
+    int raised(NodeId machine, Limit limit) {
+        long value = size(machine, "raised-" + limit.key(), 2 * limit.standard(), limit.max() + 1);
+        return (int) (value > limit.max() ? limit.standard() : value);
     }
 
     /// Returns the reduced values drawn so far, by name and machine.

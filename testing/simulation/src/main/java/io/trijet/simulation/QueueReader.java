@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
@@ -14,7 +15,6 @@ import java.util.function.Consumer;
 /// Reads one queue of one member from start to end over the network. Skips messages that retention deletes
 /// meanwhile.
 final class QueueReader {
-    private static final int MAX_MESSAGES = 32;
     private static final int MAX_TRIES = 20;
     private static final long TIMEOUT_NANOS = 3_000 * RunPlan.MILLI;
     private static final long RETRY_NANOS = 200 * RunPlan.MILLI;
@@ -45,7 +45,8 @@ final class QueueReader {
     void start() {
         var ofQueue = SimulatedConsumer.queueFields(Names.TOOLS_GROUP, queue);
         int sysFlag = PullSysFlag.SUBSCRIPTION | PullSysFlag.LITE_PULL;
-        var fields = SimulatedConsumer.pull(ofQueue, next, MAX_MESSAGES, sysFlag, 0);
+        int count = caller.cluster().sizes().raised(caller.self(), Limit.MAX_PULL_MESSAGES);
+        var fields = SimulatedConsumer.pull(ofQueue, next, count, sysFlag, 0);
         caller.request(
                 member,
                 new SimulatedClient.RequestSpec(RequestCode.PULL_MESSAGE, fields, Response.NO_BODY, TIMEOUT_NANOS),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.PullSysFlag;
@@ -224,7 +225,9 @@ final class SimulatedConsumer extends SimulatedApplication {
 
     private Fields pullFields() {
         int sysFlag = PullSysFlag.SUBSCRIPTION | PullSysFlag.SUSPEND | PullSysFlag.LITE_PULL;
-        return pull(queueFields(group, queue), nextOffset, 1 + chance.nextInt(32), sysFlag, HOLD_MILLIS);
+        int count = 1 + chance.nextInt(32);
+        if (count == 32) count = caller.cluster().sizes().raised(caller.self(), Limit.MAX_PULL_MESSAGES);
+        return pull(queueFields(group, queue), nextOffset, count, sysFlag, HOLD_MILLIS);
     }
 
     /// Completes the fields of a pull request that subscribes to all messages.

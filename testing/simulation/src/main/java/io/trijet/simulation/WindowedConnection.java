@@ -94,6 +94,11 @@ final class WindowedConnection implements Connection, SendBacklog.Source {
     }
 
     @Override
+    public long spareBytes() {
+        return socket.spareBytes();
+    }
+
+    @Override
     public void close(String why) {
         socket.close(why);
     }

@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.Tunable;
 import io.trijet.world.World;
@@ -31,6 +32,15 @@ final class DrawnSizesTest {
                 .contains(2, 3, 1024)
                 .anyMatch(value -> value > 100 && value < 1024)
                 .allMatch(value -> value >= 2 && value <= 1024);
+    }
+
+    @Test
+    void a_pull_limit_is_raised_within_its_range() {
+        assertThat(seeds(Fault.SMALL_SIZES))
+                .map(sizes -> sizes.raised(NODE, Limit.MAX_PULL_MESSAGES))
+                .contains(32, 64)
+                .anyMatch(value -> value > 200)
+                .allMatch(value -> value >= 32 && value <= 1024);
     }
 
     @Test

@@ -97,6 +97,11 @@ public final class SimulatedConnection implements Connection {
     }
 
     @Override
+    public long spareBytes() {
+        return Long.MAX_VALUE;
+    }
+
+    @Override
     public void push(MemorySegment bytes) {
         if (isClosedAtServer) return;
         byte[] copy = NetworkEndpoint.copy(bytes, MemorySegment.NULL);

@@ -71,6 +71,8 @@ public final class BrokerSettings implements Feature {
         table.put("httpUrl", settings.nameServer().httpUrl());
         table.put("listenPort", address.port());
         table.put("maxMessageSize", settings.protocol().bodyBytes());
+        table.put("maxTransferBytesOnMessageInMemory", settings.limits().get(Limit.MAX_PULL_BYTES));
+        table.put("maxTransferCountOnMessageInMemory", settings.limits().get(Limit.MAX_PULL_MESSAGES));
         table.put(
                 "messageDelayLevel",
                 settings.delays().levels().delays().stream()

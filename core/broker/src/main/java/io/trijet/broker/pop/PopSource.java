@@ -27,7 +27,6 @@ final class PopSource {
     private final PopReader reader;
     private final Redeliveries redeliveries;
     private final RetryIntake retries;
-    private final PopBatch.Room room;
     private int turn;
 
     PopSource(ShardContext context, PopParts parts, PopOffsets offsets, DeadDeliveries dead, WaitingPops waiting) {
@@ -39,8 +38,6 @@ final class PopSource {
         reader = new PopReader(context, queues, parts.log(), new PopLoads(context, parts.log(), waiting::wake));
         redeliveries = new Redeliveries(context, parts, reader, dead);
         retries = new RetryIntake(parts, offsets, reader, waiting::wake);
-        var limits = context.config().limits();
-        room = new PopBatch.Room(limits.count(Limit.MAX_PULL_MESSAGES), limits.count(Limit.MAX_PULL_BYTES));
     }
 
     PopSearch search(PendingPop pop, GroupConfig group) {
@@ -63,7 +60,8 @@ final class PopSource {
     Outcome step(PopSearch search, boolean mayTakeNew, long nowMillis) {
         var pop = search.pop();
         var request = pop.request();
-        var answer = new PopBatch.Room(Math.clamp(request.maxMessages(), 1, room.messages()), room.bytes());
+        var answer = new PopBatch.Room(
+                Math.clamp(request.maxMessages(), 1, limit(Limit.MAX_PULL_MESSAGES)), limit(Limit.MAX_PULL_BYTES));
         var step = new Step(
                 search,
                 new PopBatch(request, answer, nowMillis, search.isByPriority()),
@@ -89,6 +87,12 @@ final class PopSource {
             search.visited(visit == Visit.HAS_MORE);
         }
         return step.foundOr(search.isExhausted(count) ? search.emptyOutcome() : new Outcome.Unfinished());
+    }
+
+    /// Returns a pull limit as it applies to pops, for which it can only be lowered. RocketMQ pops at most 32
+    /// messages too, and a node that forwards a pop must be able to decode the response within its own limits.
+    private int limit(Limit limit) {
+        return (int) Math.min(context.config().limits().get(limit), limit.standard());
     }
 
     /// Returns the queue at `index` in the search order: first the topic's queues, then the group's retry queues.

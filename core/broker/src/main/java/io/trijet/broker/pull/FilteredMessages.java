@@ -17,7 +17,7 @@ import java.util.Optional;
 /// Reads a queue's messages from the log for an SQL filter, in short steps, because their properties are not
 /// indexed. Owned by the shard's lane.
 final class FilteredMessages {
-    /// The maximum number of messages that are filtered in one step. A step also ends after `STEP_BYTES`, but
+    /// The usual number of messages that are filtered in one step. A step also ends after `STEP_BYTES`, but
     /// always examines at least one message.
     static final Tunable STEP_MESSAGES = new Tunable("FilteredMessages.STEP_MESSAGES", 64, 1);
 
@@ -41,7 +41,9 @@ final class FilteredMessages {
     /// matched before it, the result is what must be loaded. Throws if the consume queue is cold.
     Optional<ColdBatch> scanStep(PendingPull pulling, SqlFilter filter, long visible, PullScan scan)
             throws ColdReadException {
-        var entries = queues.entries(pulling.queue, scan.nextOffset(), visible, stepMessages);
+        // The first step with a match ends the pull, so a pull for more than the default needs a longer one.
+        int count = stepMessages + Math.max(0, scan.maxMessages() - PullSizes.DEFAULT_MESSAGES);
+        var entries = queues.entries(pulling.queue, scan.nextOffset(), visible, count);
         long left = stepBytes;
         for (int from = 0; from < entries.size() && left > 0 && !scan.isFull(); ) {
             int to = from + 1;

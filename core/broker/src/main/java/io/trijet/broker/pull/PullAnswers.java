@@ -56,8 +56,7 @@ final class PullAnswers {
     private final FilteredMessages filtered;
     private final ReplicaAdvice advice;
     private final StaleOffsets stale;
-    private final int maxMessages;
-    private final int maxBytes;
+    private final PullSizes sizes;
     private final int maxScanned;
     private final TrafficCounters traffic;
     private final Clock clock;
@@ -81,10 +80,8 @@ final class PullAnswers {
         this.advice = advice;
         tuning = context.tuning();
         filtered = new FilteredMessages(log, queues, tuning);
-        var limits = context.config().limits();
-        maxMessages = limits.count(Limit.MAX_PULL_MESSAGES);
-        maxBytes = limits.count(Limit.MAX_PULL_BYTES);
-        maxScanned = limits.count(Limit.MAX_PULL_SCANNED);
+        sizes = new PullSizes(context);
+        maxScanned = context.config().limits().count(Limit.MAX_PULL_SCANNED);
         clock = context.clock();
         meter = context.meter();
     }
@@ -95,8 +92,16 @@ final class PullAnswers {
 
     /// Responds with the matching messages, if there are any and the first is readable.
     Found tryMessages(PendingPull pulling) {
+        try {
+            return scanAndAnswer(
+                    pulling, new PullScan(pulling.scanFrom, pulling.rules.wanted(), sizes.reserve(pulling)));
+        } finally {
+            sizes.release();
+        }
+    }
+
+    private Found scanAndAnswer(PendingPull pulling, PullScan scan) {
         long begunNanos = clock.nanos();
-        var scan = new PullScan(pulling.scanFrom, pulling.rules.wanted(), room(pulling));
         var cold = scan(pulling, scan);
         if (scan.chosen().isEmpty()) {
             if (cold.isEmpty() && scan.nextOffset() == pulling.scanFrom) return new Found.Unreadable();
@@ -199,12 +204,6 @@ final class PullAnswers {
                 ReplicaAdvice.LEADER));
     }
 
-    private PullScan.Room room(PendingPull pulling) {
-        return new PullScan.Room(
-                Math.clamp(pulling.pull.maxMessages(), 1, maxMessages),
-                Math.clamp(pulling.pull.maxBytes(), 1, maxBytes));
-    }
-
     /// Selects the messages for a response. If a cold read ends the scan, returns what it needs to continue.
     private Optional<ColdBatch> scan(PendingPull pulling, PullScan scan) {
         long visible = queues.range(pulling.queue).visible();
@@ -221,7 +220,7 @@ final class PullAnswers {
     /// Reads as many index entries as the response can hold, and doubles that number while too few match.
     private void scanTags(PendingPull pulling, long visible, PullScan scan) throws ColdReadException {
         int left = maxScanned;
-        int batchSize = room(pulling).messages();
+        int batchSize = scan.maxMessages();
         while (!scan.isFull() && left > 0) {
             var entries = queues.entries(pulling.queue, scan.nextOffset(), visible, Math.min(batchSize, left));
             if (entries.isEmpty()) break;

@@ -12,7 +12,6 @@ import java.util.List;
 /// Selects at least one message if one matches, however large it is. Everything before `nextOffset` has been
 /// checked.
 final class PullScan {
-    private static final int USUAL_MESSAGES = 32;
 
     /// The limits of one response.
     record Room(int messages, int bytes) {}
@@ -29,11 +28,16 @@ final class PullScan {
     private final Room room;
     private final List<QueueEntry> chosen = new ArrayList<>();
     /// The queue offset of each chosen message.
-    private long[] chosenOffsets = new long[USUAL_MESSAGES];
+    private long[] chosenOffsets = new long[PullSizes.DEFAULT_MESSAGES];
 
     private long chosenBytes;
     private long nextOffset;
     private boolean full;
+
+    private long lastRecord = -1;
+    private boolean isLastChosen;
+    /// The number of places inside records at which a run of chosen messages begins or ends.
+    private int cutCount;
 
     PullScan(long offset, Subscription wanted, Room room) {
         nextOffset = offset;
@@ -44,14 +48,29 @@ final class PullScan {
     /// Examines consecutive entries starting at `nextOffset`, and selects those whose tag hash matches.
     void examine(List<QueueEntry> entries) {
         for (var entry : entries) {
-            if (wanted.matches(entry.tagHash())) {
-                full = !chosen.isEmpty() && (chosen.size() == room.messages || chosenBytes + entry.size() > room.bytes);
+            boolean matches = wanted.matches(entry.tagHash());
+            if (matches) {
+                full = !chosen.isEmpty() && (hasEnoughMessages() || chosenBytes + entry.size() > room.bytes);
                 if (full) return;
                 choose(entry);
             }
-            nextOffset++;
+            advance(entry, matches);
         }
-        full = chosen.size() == room.messages || chosenBytes >= room.bytes;
+        full = hasEnoughMessages() || chosenBytes >= room.bytes;
+    }
+
+    /// Returns whether the response takes no further message. Each stretch verifies its whole record, which may
+    /// have megabytes, so a filter that picks from within batches gets no more stretches than the default limit
+    /// allows.
+    private boolean hasEnoughMessages() {
+        return chosen.size() == room.messages || Math.min(chosen.size(), cutCount) >= PullSizes.DEFAULT_MESSAGES;
+    }
+
+    private void advance(QueueEntry entry, boolean isChosen) {
+        if (entry.record() == lastRecord && isChosen != isLastChosen) cutCount++;
+        lastRecord = entry.record();
+        isLastChosen = isChosen;
+        nextOffset++;
     }
 
     private void choose(QueueEntry entry) {
@@ -70,12 +89,16 @@ final class PullScan {
     /// Examines the entry at `nextOffset`, whose message an SQL filter has already evaluated.
     void examine(QueueEntry entry, boolean matches) {
         if (matches) examine(List.of(entry));
-        else nextOffset++;
+        else advance(entry, false);
     }
 
     /// Returns true if no more messages fit into the response.
     boolean isFull() {
         return full;
+    }
+
+    int maxMessages() {
+        return room.messages;
     }
 
     List<QueueEntry> chosen() {

@@ -130,6 +130,18 @@ final class ArchivedTopicsTest {
     }
 
     @Test
+    void a_large_pull_spans_archived_and_kept_messages() {
+        for (int number = 0; number < NODES; number++)
+            world.node(number)
+                    .restartWith(settings -> settings.with(settings.limits().with(Limit.MAX_PULL_BYTES, 1 << 20)));
+        world.world.runFor(10 * SECOND);
+        archive(3);
+
+        assertAllIsRead();
+        assertThat(ConsumerWorld.bodies(pull(world.leader(), 0))).isEqualTo(audit);
+    }
+
+    @Test
     void consumers_load_cold_kept_files_and_archive_blocks_off_the_lane() {
         archive(3);
         var leader = world.leader();

@@ -40,10 +40,10 @@ public enum Limit {
             4L << 30,
             "kept messages on a node's disk, per broker name,"
                     + " above which the oldest are stored only in the archive, if there is one"),
-    /// The maximum number of messages in a pull response.
-    MAX_PULL_MESSAGES(32, 10_000, ""),
-    /// The maximum size of a pull response; a single message may exceed it.
-    MAX_PULL_BYTES(256 << 10, 8 << 20, ""),
+    /// The maximum is the largest `pullBatchSize` of the official push consumer. A response is read in one task.
+    MAX_PULL_MESSAGES(32, 1024, "messages in one pull response, at most 1024"),
+    /// The maximum is half of the largest frame that official clients accept.
+    MAX_PULL_BYTES(Unit.BYTES, 256 << 10, 8 << 20, "size of one pull response, at most 8MiB"),
     /// The maximum number of messages that a filter scans for one response.
     MAX_PULL_SCANNED(16_384, 1 << 20, ""),
     /// The lag behind the log end at which a consumer is redirected to a follower.
@@ -128,6 +128,10 @@ public enum Limit {
     /// Returns the default value.
     public long standard() {
         return standard;
+    }
+
+    public long max() {
+        return max;
     }
 
     /// Returns a human-readable description, or an empty string if the limit has no configuration key.

@@ -21,6 +21,11 @@ abstract class QuotaConnection implements Connection {
     }
 
     @Override
+    public long spareBytes() {
+        return client.spareBytes();
+    }
+
+    @Override
     public void close(String why) {
         client.close(why);
     }

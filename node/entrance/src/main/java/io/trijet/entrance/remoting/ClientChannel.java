@@ -93,6 +93,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         context = ctx;
         clients.opened(this);
         connection.limitWith(this::hasRoom);
+        connection.spareWithin(limits.outboundBytes());
         super.channelActive(ctx);
     }
 

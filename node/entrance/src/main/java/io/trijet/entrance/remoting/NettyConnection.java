@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,11 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     private final SendBacklog backlog = new SendBacklog();
     private final ClientWindow window;
     private LongPredicate hasRoom = _ -> true;
+
+    /// The size of the large responses that other threads have pushed, and that the loop has not queued yet.
+    private final AtomicLong inTransitBytes = new AtomicLong();
+    /// The unsent bytes up to which the connection has room to spare.
+    private volatile long ampleBytes;
 
     NettyConnection(Channel channel, SocketWriter outbox, ClientWindow window) {
         this.window = window;
@@ -76,22 +82,21 @@ final class NettyConnection implements Connection, SendBacklog.Source {
             whenDone.run();
         } else {
             var copy = copyOf(head);
-            outbox.onLoop(() -> pushHere(copy, body, whenDone));
+            queueOnLoop(sizeOf(head, body), () -> pushHere(copy, body, whenDone));
         }
     }
 
     /// Passes a response from another thread to the socket's event loop. The copy counts towards the connection's
     /// memory limit while in transit, because the other thread may produce thousands of responses in a burst.
     private void handOver(MemorySegment head, List<MemorySegment> body) {
-        int size = Math.toIntExact(head.byteSize()
-                + body.stream().mapToLong(MemorySegment::byteSize).sum());
+        int size = sizeOf(head, body);
         if (!memory.addBuffers(size)) {
             memory.addBuffers(-size);
             return;
         }
         var copy = channel.alloc().ioBuffer(size).writeBytes(head.asByteBuffer());
         for (var part : body) copy.writeBytes(part.asByteBuffer());
-        outbox.onLoop(() -> {
+        queueOnLoop(size, () -> {
             memory.addBuffers(-size);
             try {
                 add(MemorySegment.ofBuffer(copy.nioBuffer()));
@@ -99,6 +104,19 @@ final class NettyConnection implements Connection, SendBacklog.Source {
                 copy.release();
             }
         });
+    }
+
+    private void queueOnLoop(int size, Runnable queue) {
+        inTransitBytes.addAndGet(size);
+        outbox.onLoop(() -> {
+            queue.run();
+            inTransitBytes.addAndGet(-size);
+        });
+    }
+
+    private static int sizeOf(MemorySegment head, List<MemorySegment> body) {
+        return Math.toIntExact(head.byteSize()
+                + body.stream().mapToLong(MemorySegment::byteSize).sum());
     }
 
     private void pushHere(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
@@ -125,9 +143,19 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         hasRoom = room;
     }
 
+    /// Offers a quarter of the limit for unsent bytes as `spareBytes`. The rest is for ordinary responses.
+    void spareWithin(long outboundLimitBytes) {
+        ampleBytes = outboundLimitBytes / 4;
+    }
+
     private static MemorySegment copyOf(MemorySegment bytes) {
         var copy = MemorySegment.ofArray(new byte[Math.toIntExact(bytes.byteSize())]);
         return copy.copyFrom(bytes);
+    }
+
+    @Override
+    public long spareBytes() {
+        return Math.max(0, ampleBytes - inTransitBytes.get() - outbox.queuedBytes());
     }
 
     @Override

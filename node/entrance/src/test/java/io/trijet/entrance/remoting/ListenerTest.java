@@ -138,6 +138,29 @@ class ListenerTest {
     }
 
     @Test
+    void responses_from_any_thread_use_up_the_spare_room_until_they_are_sent() throws Exception {
+        var response = MemorySegment.ofArray(frame("x".repeat(9_996)));
+        var mapped = Arena.ofAuto().allocate(10_000).copyFrom(response);
+        var spare = new LinkedBlockingQueue<Long>();
+        handler = (_, from) -> {
+            from.push(response);
+            CompletableFuture.runAsync(() -> {
+                        from.push(response);
+                        from.push(mapped.asSlice(0, 4), List.of(mapped.asSlice(4)), () -> {});
+                    })
+                    .join();
+            spare.add(from.spareBytes());
+        };
+        var socket = connect();
+
+        for (int round = 0; round < 2; round++) {
+            socket.getOutputStream().write(frame("pull a batch"));
+            for (int i = 0; i < 3; i++) assertThat(readFrame(socket)).hasSize(9_996);
+            assertThat(spare.take()).isEqualTo(limits().outboundBytes() / 4 - 30_000);
+        }
+    }
+
+    @Test
     void frames_arrive_whole_however_they_are_cut() throws Exception {
         var socket = connect();
         for (byte each : frame("one byte at a time")) {
