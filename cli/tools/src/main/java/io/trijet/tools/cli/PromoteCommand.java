@@ -55,8 +55,7 @@ public final class PromoteCommand implements Callable<Integer> {
 
         private String loss() {
             if (lostBytes < 0 || lostMessages < 0)
-                return "the loss of acknowledged messages is unknown while the"
-                        + " former leader is unreachable: trijet verify counts it";
+                return "the loss of acknowledged messages is unknown: trijet verify counts it";
             if (lostBytes == 0 && lostMessages == 0) return "nothing was lost";
             return "lost: " + lostMessages + " messages, " + lostBytes + " bytes";
         }
