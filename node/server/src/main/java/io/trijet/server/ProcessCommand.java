@@ -18,7 +18,20 @@ final class ProcessCommand {
     private ProcessCommand() {}
 
     private static List<String> own() throws IOException {
-        return Arrays.asList(Files.readString(OWN).split("\0", -1));
+        if (Files.exists(OWN)) return Arrays.asList(Files.readString(OWN).split("\0", -1));
+        return reportedBy(ProcessHandle.current().info());
+    }
+
+    /// Returns a command line in the form of `/proc/self/cmdline`, for systems without that file. The JDK's report
+    /// is only a fallback, because it has no arguments if one is empty, or on Linux if they are long.
+    static List<String> reportedBy(ProcessHandle.Info process) throws IOException {
+        var arguments = process.arguments()
+                .orElseThrow(() -> new IOException(WATCHDOG
+                        + " cannot read the command line on this system: remove empty arguments, or that option"));
+        var line = new ArrayList<>(List.of(process.command().orElse("java")));
+        line.addAll(List.of(arguments));
+        line.add("");
+        return line;
     }
 
     /// Returns whether the option is on the command line itself, and not only in an argument file.

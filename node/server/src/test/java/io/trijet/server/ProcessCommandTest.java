@@ -2,6 +2,7 @@
 package io.trijet.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,20 @@ final class ProcessCommandTest {
         var own = List.of("java", "Main", "server", "-c", "", "--watchdog", "");
         assertThat(ProcessCommand.asChild("java", own))
                 .containsExactly("java", "Main", "server", "-c", "", "--stop-with-parent");
+    }
+
+    @Test
+    void without_proc_the_jdk_reports_the_command() throws Exception {
+        var process = new ProcessBuilder("sh", "-c", "echo; read line", "--watchdog", "a b.conf").start();
+        try {
+            assertThat(process.inputReader().readLine()).isEmpty();
+            assertThat(ProcessCommand.asChild("java", ProcessCommand.reportedBy(process.info())))
+                    .containsExactly("java", "-c", "echo; read line", "a b.conf", "--stop-with-parent");
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+        assertThatThrownBy(() -> ProcessCommand.reportedBy(process.info()))
+                .hasMessageContaining("--watchdog cannot read");
     }
 
     @Test

@@ -41,8 +41,8 @@ public final class FreePorts {
         } catch (IOException e) {
             throw new ClusterException(
                     "port " + port + " (" + purpose + ") is in use",
-                    "stop the process that listens on it (`ss -ltnp 'sport = :" + port
-                            + "'` shows it), or use other ports: --first-port 20000",
+                    "stop the process that listens on it (`ss -ltnp 'sport = :" + port + "'` or `lsof -i :" + port
+                            + "` shows it), or use other ports: --first-port 20000",
                     e);
         }
     }

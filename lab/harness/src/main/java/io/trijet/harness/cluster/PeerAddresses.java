@@ -9,6 +9,11 @@ public interface PeerAddresses {
     /// Returns the address at which `from` reaches `to`. Called whenever the configuration files are written.
     String address(NodePlan from, NodePlan to) throws IOException;
 
+    /// Returns whether `addressForAll` works on this operating system.
+    default boolean supportsJoining() {
+        return true;
+    }
+
     /// Returns the address to advertise for a node that joins a running cluster. All existing members connect to
     /// this one address.
     default String addressForAll(NodePlan to, NodeProcesses running) throws IOException {

@@ -9,6 +9,7 @@ import java.util.Optional;
 
 /// What a fault or a benchmark requires of the machine.
 public enum Prerequisite {
+    LINUX("Linux"),
     STRACE("strace (apt-get install strace), and root or a kernel that allows tracing child processes"),
     VOLUME("root, mkfs.ext4 (apt-get install e2fsprogs), and a kernel with loop devices"),
     SLOW_DISK("root, mkfs.ext4 and losetup (apt-get install e2fsprogs mount), and a kernel with loop devices and FUSE"),
@@ -37,13 +38,15 @@ public enum Prerequisite {
         this.text = text;
     }
 
-    /// Describes the prerequisite and how to install it.
+    /// Describes the prerequisite and how to install it. All of them include Linux.
     public String text() {
-        return text;
+        return LINUX.isMet() ? text : LINUX.text;
     }
 
     public boolean isMet() {
+        if (!"Linux".equals(System.getProperty("os.name"))) return false;
         return switch (this) {
+            case LINUX -> true;
             case STRACE -> isRoot() && isOnPath("strace");
             case VOLUME -> isRoot() && isOnPath("mkfs.ext4") && Files.exists(LOOP_DEVICES);
             case SLOW_DISK -> VOLUME.isMet() && isOnPath("losetup") && Files.exists(Path.of("/dev/fuse"));

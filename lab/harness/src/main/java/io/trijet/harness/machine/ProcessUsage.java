@@ -15,6 +15,8 @@ public final class ProcessUsage {
 
     /// Returns the user and system CPU time that the process has used.
     public static OptionalLong cpuNanos(long pid) {
+        // On macOS, the JDK reports the CPU time of its own process only.
+        if (!Prerequisite.LINUX.isMet()) return ProcessTable.cpuNanos(pid);
         return ProcessHandle.of(pid)
                 .flatMap(process -> process.info().totalCpuDuration())
                 .map(Duration::toNanos)
@@ -25,6 +27,7 @@ public final class ProcessUsage {
     /// Returns whether the process is stopped by SIGSTOP. Its state is field 3 of `/proc/PID/stat`, after the name
     /// in parentheses.
     public static boolean isStopped(long pid) throws IOException {
+        if (!Prerequisite.LINUX.isMet()) return ProcessTable.isStopped(pid);
         var stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
         return stat.substring(stat.lastIndexOf(')') + 1).strip().startsWith("T");
     }
@@ -37,7 +40,7 @@ public final class ProcessUsage {
         throw new IOException(file + " has no read_bytes");
     }
 
-    /// Returns the process's resident memory, from `/proc/PID/status`.
+    /// Returns the process's resident memory, from `/proc/PID/status`; empty on other systems than Linux.
     public static OptionalLong residentBytes(long pid) {
         try {
             return residentBytes(Files.readString(Path.of("/proc", Long.toString(pid), "status")));

@@ -4,6 +4,7 @@ package io.trijet.harness.relay;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.cluster.NodeProcesses;
 import io.trijet.harness.cluster.PeerAddresses;
+import io.trijet.harness.machine.Prerequisite;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
@@ -65,6 +66,12 @@ public final class Relays implements PeerAddresses, AutoCloseable {
             relays.put(direction, relay);
         }
         return address(relay);
+    }
+
+    /// Returns true only on Linux, because a shared relay looks up the connecting member in `/proc`.
+    @Override
+    public boolean supportsJoining() {
+        return Prerequisite.LINUX.isMet();
     }
 
     @Override

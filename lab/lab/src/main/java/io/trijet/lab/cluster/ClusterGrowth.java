@@ -114,6 +114,10 @@ public final class ClusterGrowth {
                     "nodes cannot be added to a cluster in mode " + plan.mode().word(),
                     "adding nodes requires mode raft: ./trijet up --mode"
                             + " raft --fresh, which discards this cluster's data");
+        if (!peerAddresses.supportsJoining())
+            throw LabProblem.conflict(
+                    "adding nodes needs Linux while network faults are enabled",
+                    "restart the lab with ./trijet up --no-faults");
         int size = plan.nodes().size();
         int max = ClusterShape.maximumNodes(plan.shape().shardCount());
         if (size + count > max)
