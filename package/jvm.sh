@@ -4,6 +4,8 @@
 
 say() { printf '%s\n' "trijet: $*" >&2; }
 
+is_linux() { [[ $OSTYPE = [Ll]inux* ]]; }
+
 # program_of TABLE COMMAND ARGUMENT...: prints the program that implements the command; fails if there is none.
 program_of() {
   local program name
@@ -46,9 +48,10 @@ jvm_options() {
 # Selects a UTF-8 locale if needed; call it before starting Java. Java assumes ASCII if the locale is unset (cron,
 # containers) or not installed (forwarded by ssh), and would store the message 'größe' as 'gr????e'.
 speak_utf8() {
-  local letter=$'\xc3\xb6'
+  local letter=$'\xc3\xb6' locale=C.UTF-8
+  is_linux || locale=en_US.UTF-8 # Not every macOS has C.UTF-8.
   # The length is 1 in a UTF-8 locale. If byte E4 is a letter, the user chose a legacy character set: keep it.
-  [ ${#letter} = 1 ] || [[ $'\xe4' == [[:alpha:]] ]] || { export LC_ALL=C.UTF-8; } 2>/dev/null
+  [ ${#letter} = 1 ] || [[ $'\xe4' == [[:alpha:]] ]] || { export LC_ALL=$locale; } 2>/dev/null
 }
 
 # Warns that nodes ignore the heap and collector options in JAVA_TOOL_OPTIONS and JDK_JAVA_OPTIONS.
@@ -97,6 +100,12 @@ choose_node_options() {
 # Prints the memory in MiB that this process may use: the machine's, or its container's or service's lower limit.
 machine_mebibytes() {
   local line kib=0 limit controllers group
+  if ! is_linux; then
+    # If the size is unknown, assume 2 GiB, which selects the smallest heap.
+    limit=$(sysctl -n hw.memsize 2>/dev/null) || limit=$((2 << 30))
+    printf '%s' $((limit >> 20))
+    return
+  fi
   while read -r line limit _; do [ "$line" != MemTotal: ] || kib=$limit; done </proc/meminfo
   while IFS=: read -r _ controllers group; do
     case ,$controllers, in

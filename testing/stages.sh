@@ -151,7 +151,7 @@ briefly() { export JDK_JAVA_OPTIONS=$short_lived && "$@"; }
 # optimized junit ...: for tests that compute long enough for that compiler.
 optimized() { compiler_options='' "$@"; }
 
-format() { JAVA_HOME=$jdk mvn -B -ntp -q -Dstyle.color=never spotless:check; }
+format() { JAVA_HOME=$jdk "$root/package/launcher/maven" -B -ntp -q -Dstyle.color=never spotless:check; }
 
 # ---- What there is to run
 

@@ -6,6 +6,11 @@
 # build does not disturb a running cluster; unused builds are deleted. The files that contain the build's path are
 # rewritten if the checkout has moved.
 
+# shellcheck source=package/launcher/processes.sh
+. "$root/package/launcher/processes.sh"
+# shellcheck source=package/launcher/locks.sh
+. "$root/package/launcher/locks.sh"
+
 readonly builds=$root/.trijet
 [[ $(<"$root/pom.xml") =~ \<revision\>([^<]+) ]]
 readonly version=${BASH_REMATCH[1]}
@@ -29,87 +34,71 @@ is_jdk() {
   return 1
 }
 
-# Sets jdk to the first JDK that is new enough.
+# Sets jdk to the first JDK that is new enough. It runs no java, because on macOS /usr/bin/java is a stub that may
+# open a dialog.
 find_jdk() {
-  local java house=${HOME:-/nonexistent} # A service has no HOME.
-  for jdk in "${TRIJET_JDK:-}" "${JAVA_HOME:-}" "${JDK_HOME:-}" /usr/lib/jvm/* /opt/*jdk* /opt/java/* \
-    "$house"/.jdks/* "$house"/.sdkman/candidates/java/*; do
-    ! is_jdk "$jdk" || return 0
+  local place java link house=${HOME:-/nonexistent} # A service has no HOME.
+  for place in "${TRIJET_JDK:-}" "${JAVA_HOME:-}" "${JDK_HOME:-}" /usr/lib/jvm/* /opt/*jdk* /opt/java/* \
+    "$house"/.jdks/* "$house"/.sdkman/candidates/java/* "$house"/Library/Java/JavaVirtualMachines/* \
+    /Library/Java/JavaVirtualMachines/* {/opt/homebrew,/usr/local}/opt/openjdk*/libexec/openjdk.jdk; do
+    for jdk in "$place" "$place/Contents/Home"; do ! is_jdk "$jdk" || return 0; done
   done
   if java=$(command -v java); then
-    java=$(readlink -f "$java")
-    jdk=${java%/bin/java}
+    while [ -L "$java" ] && link=$(readlink "$java"); do
+      if [[ $link = /* ]]; then java=$link; else java=${java%/*}/$link; fi
+    done
+    jdk=$(CDPATH='' cd -P "${java%/*}/.." && pwd)
     ! is_jdk "$jdk" || return 0
   fi
   say "no JDK $needed or newer found: install one (for example Temurin from https://adoptium.net) or point JAVA_HOME at it."
   exit 78
 }
 
-# Prints a hash of the names, modification times and sizes of all build inputs. It does not depend on the JDK.
-source_stamp() {
-  { printf '%s\n' "$version"
-    cd "$root"
-    find pom.xml package/jvm.sh package/launcher ./*/*/pom.xml ./*/*/src/main -type f -printf '%p %T@ %s\n' | LC_ALL=C sort
-  } | sha256sum | cut -c1-16
-}
+# Prints a line for each build input, which changes when the file does. GNU find prints modification times and sizes;
+# POSIX tools have no exact times, so they read the contents, which is slower.
+list_sources() (
+  cd "$root" || exit
+  set -- pom.xml package/jvm.sh package/launcher ./*/*/pom.xml ./*/*/src/main -type f ! -name .DS_Store
+  { is_linux && find "$@" -printf '%p %T@ %s\n' 2>/dev/null; } || find "$@" -exec cksum {} +
+)
 
+# Sets home to the directory for a build of the current sources. It does not depend on the JDK.
 locate_build() {
   local stamp
-  if ! stamp=$(source_stamp); then
-    say "the sources cannot be listed; if find does not know -printf (BusyBox), install findutils."
+  if ! stamp=$(list_sources | LC_ALL=C sort | cksum); then
+    say "the sources in $root cannot be read."
     exit 78
   fi
-  home=$builds/$stamp
-}
-
-# Makes SIGINT and SIGTERM terminate the script and its descendants. Bash defers a trap while a foreground command
-# runs, so long commands are run through `await`.
-end_all_on_signal() {
-  trap 'end_tree $$; exit 130' INT
-  trap 'end_tree $$; exit 143' TERM
-}
-
-# Terminates all descendants of process $1.
-end_tree() {
-  local child
-  for child in $(cat /proc/"$1"/task/*/children 2>/dev/null); do
-    end_tree "$child"
-    kill "$child" 2>/dev/null || true
-  done
-}
-
-await() {
-  "$@" &
-  wait $!
+  home=$builds/${stamp//[[:space:]]/-}
 }
 
 lock_builds() {
   mkdir -p "$builds"
-  exec 8>"$builds/lock"
-  if ! flock -n 8; then
+  if ! try_lock "$builds/lock"; then
     say "another start is building, waiting for it ..."
-    await flock 8
+    await_lock "$builds/lock"
   fi
 }
+
+unlock_builds() { unlock "$builds/lock"; }
 
 has() { [ -e "$home/complete" ] && [ -e "$home/$1.args" ]; }
 
 # Sets home to a complete build of the current sources that includes program $1, building it if necessary.
 ensure_built() {
-  local place= programs=("${usual_programs[@]}")
+  local place= modules programs=("${usual_programs[@]}")
   [[ " ${programs[*]} " = *" $1 "* ]] || programs+=("$1")
   locate_build
   if ! has "$1"; then
     lock_builds
     if ! has "$1"; then
-      maven -pl "$(IFS=, && echo "${programs[*]/#/:}")" -am -Dmaven.test.skip=true package
+      printf -v modules ',:%s' "${programs[@]}"
+      maven -pl "${modules#,}" -am -Dmaven.test.skip=true package
       assemble "${programs[@]}"
     fi
-    exec 8>&-
+    unlock_builds
   fi
-  # This shared lock survives exec and lasts while the program runs, so later builds do not delete this one.
-  exec 9<"$home/complete"
-  flock -s 9
+  mark_in_use "$home"
   IFS= read -r place <"$home/place" || true
   [ "$place" = "$home" ] || write_arguments
 }
@@ -117,10 +106,6 @@ ensure_built() {
 # Runs Maven with the given arguments and shows its progress. The caller must hold the build lock.
 maven() {
   local log=$builds/build.log began=$SECONDS
-  if ! command -v mvn >/dev/null; then
-    say "Maven 3.8.7 or newer is needed to build: install it (for example: apt-get install maven)."
-    exit 78
-  fi
   say "building ..."
   if ! await logged_maven "$log" "$@"; then
     say "the build failed; what $log says about it:"
@@ -131,13 +116,17 @@ maven() {
   say "built in $((SECONDS - began)) s"
 }
 
-logged_maven() { (cd "$root" && JAVA_HOME=$jdk mvn -B -T 2 -Dstyle.color=never "${@:2}") 2>&1 | tee "$1" | show_progress; }
+logged_maven() {
+  inherit_lock "$builds/lock"
+  (cd "$root" && JAVA_HOME=$jdk package/launcher/maven -B -T 2 -Dstyle.color=never "${@:2}") 2>&1 | tee "$1" | show_progress
+}
 
 # Prints progress from Maven's output: one updating line on a terminal, otherwise a line per module.
 show_progress() {
   local line step= downloads=0 began=$SECONDS
+  local building='^\[INFO] Building ([^ ]+) .*\[([0-9]+)/([0-9]+)]'
   while IFS= read -r line; do
-    if [[ $line =~ ^'[INFO] Building '([^ ]+)' '.*\[([0-9]+)/([0-9]+)\] ]]; then
+    if [[ $line =~ $building ]]; then
       step="module ${BASH_REMATCH[2]} of ${BASH_REMATCH[3]}, ${BASH_REMATCH[1]}"
     elif [[ $line = *'Downloaded from '* ]]; then
       downloads=$((downloads + 1))
@@ -156,9 +145,7 @@ discard_unused_builds() {
   local old
   for old in "$builds"/*/; do
     [ -d "$old" ] && [ "$old" != "$builds/fuzz-corpus/" ] || continue
-    if [ -e "$old/complete" ]; then
-      (exec 7<"$old/complete" && flock -n -x 7) || continue
-    fi
+    if [ -e "$old/complete" ] && is_in_use "${old%/}"; then continue; fi
     rm -rf "$old"
   done
 }
@@ -210,7 +197,8 @@ write_arguments() {
       fuzz) options=(-XX:TieredStopAtLevel=1) ;;
       simulation)
         # Simulations spread their time over thousands of methods; less inlining halves the compilation time.
-        options=(-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:NewSize=128m -XX:+UseTransparentHugePages -Xlog:pagesize=off:stderr)
+        options=(-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:NewSize=128m)
+        ! is_linux || options+=(-XX:+UseTransparentHugePages -Xlog:pagesize=off:stderr)
         options+=(-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dslf4j.internal.verbosity=ERROR)
         ;;
       *) options=() ;;
@@ -233,6 +221,6 @@ is_trained() { [ "$(<"$jdk/release")" = "$(cat "$home/trained" 2>/dev/null)" ]; 
 # Creates the build's AOT caches, unless they exist or another process is creating them.
 train() {
   ! is_trained && [ -w "$home" ] || return 0
-  await flock -n "$home/lib" "$root/package/launcher/train" "$jdk" "$home" || true
+  await "$root/package/launcher/train" "$jdk" "$home" || true
   write_arguments
 }

@@ -31,7 +31,8 @@ record Checkout(Path directory, Path tools) {
 
     private static final String MAVEN = """
             #!/bin/sh
-            echo "$*" >>"$(dirname "$0")/builds"
+            [ "$1" != --version ] || { echo 'Apache Maven 3.8.7'; exit; }
+            echo "$*" >>"${0%/*}/builds"
             echo '[INFO] Building storage 7.8.9     [3/21]'
             for module in server tools harness lab simulation; do
               mkdir -p node/$module/target
@@ -45,9 +46,8 @@ record Checkout(Path directory, Path tools) {
         Files.createDirectories(checkout.directory.resolve("node/server/src/main/java"));
         Files.createDirectories(checkout.jdk().resolve("bin"));
         Files.createDirectories(checkout.directory.resolve("package/launcher"));
-        for (var script : List.of(
-                "trijet", "package/jvm.sh", "package/commands", "package/launcher/build.sh", "package/launcher/train"))
-            Files.copy(SourceTree.root().resolve(script), checkout.directory.resolve(script));
+        for (var script : scripts()) Files.copy(SourceTree.root().resolve(script), checkout.directory.resolve(script));
+        Files.copy(SourceTree.root().resolve("package/commands"), checkout.directory.resolve("package/commands"));
         Files.writeString(checkout.directory.resolve("pom.xml"), "<revision>7.8.9</revision>");
         for (var module : List.of("server", "tools", "harness", "lab", "simulation"))
             Files.createFile(
@@ -58,6 +58,32 @@ record Checkout(Path directory, Path tools) {
         program(checkout.jdk().resolve("bin/javac"), "#!/bin/sh\n");
         program(checkout.tools.resolve("mvn"), MAVEN);
         return checkout;
+    }
+
+    /// Returns the launcher's scripts, relative to the project's root.
+    static List<String> scripts() throws IOException {
+        var scripts = new ArrayList<>(List.of("trijet", "package/jvm.sh"));
+        try (var files = Files.list(SourceTree.root().resolve("package/launcher"))) {
+            files.forEach(file -> scripts.add("package/launcher/" + file.getFileName()));
+        }
+        return scripts;
+    }
+
+    /// Returns the arguments of each Maven build so far.
+    List<String> builds() throws IOException {
+        return Files.readAllLines(tools.resolve("builds"));
+    }
+
+    /// Makes Maven run these shell commands at the end of each build.
+    void endBuildsWith(String commands) throws IOException {
+        program(tools.resolve("mvn"), MAVEN + commands);
+    }
+
+    /// Returns the program of that name on this process's path.
+    static Path where(String tool) {
+        for (var directory : System.getenv("PATH").split(":", -1))
+            if (Files.isExecutable(Path.of(directory, tool))) return Path.of(directory, tool);
+        throw new IllegalStateException("no " + tool + " on the path");
     }
 
     Path jdk() {

@@ -33,10 +33,6 @@ final class FinishedBuildTest {
         return Files.readAllLines(Path.of(file.orElseThrow().substring(1)));
     }
 
-    private long builds() throws IOException {
-        return Files.readAllLines(checkout.tools().resolve("builds")).size();
-    }
-
     @Test
     void a_moved_checkout_runs_its_build_from_where_it_is_now() throws Exception {
         var moved = new Checkout(temporary.resolve("elsewhere"), checkout.tools());
@@ -47,7 +43,7 @@ final class FinishedBuildTest {
                 .noneMatch(argument -> argument.contains(checkout.directory().toString()));
         var classPath = arguments.get(arguments.indexOf("-cp") + 1).replace("\"", "");
         assertThat(classPath.split(":", -1)).isNotEmpty().allMatch(jar -> Files.exists(Path.of(jar)));
-        assertThat(builds()).isEqualTo(1);
+        assertThat(checkout.builds()).hasSize(1);
     }
 
     @Test
@@ -74,7 +70,7 @@ final class FinishedBuildTest {
         assertThat(checkout.run("sim").output()).contains("module 3 of 21, storage", "simulation.args");
         checkout.run("sim");
 
-        var builds = Files.readAllLines(checkout.tools().resolve("builds"));
+        var builds = checkout.builds();
         assertThat(builds).hasSize(2);
         assertThat(builds.getFirst()).doesNotContain("simulation");
         assertThat(builds.getLast()).contains("simulation");
@@ -95,7 +91,7 @@ final class FinishedBuildTest {
     @Test
     void a_start_that_is_terminated_ends_its_build() throws Exception {
         Files.writeString(checkout.directory().resolve("node/server/pom.xml"), "changed");
-        Checkout.program(checkout.tools().resolve("mvn"), "#!/bin/sh\necho $$ >\"$0.pid\"\nexec sleep 600\n");
+        checkout.endBuildsWith("echo $$ >\"$0.pid\"\nexec sleep 600\n");
         var pid = checkout.tools().resolve("mvn.pid");
         var start = checkout.start(Map.of(), temporary.resolve("output"), "up");
         TestCluster.await("the build").until(() -> Files.readString(pid).endsWith("\n"));
@@ -153,25 +149,18 @@ final class FinishedBuildTest {
     @Test
     void a_missing_tool_is_named() throws Exception {
         var few = Files.createDirectories(temporary.resolve("few"));
-        for (var tool : List.of("bash", "readlink", "sort", "sha256sum", "cut", "flock"))
-            Checkout.program(few.resolve(tool), "#!/bin/sh\nexec " + where(tool) + " \"$@\"\n");
+        for (var tool : List.of("bash", "sort", "cksum"))
+            Checkout.program(few.resolve(tool), "#!/bin/sh\nexec " + Checkout.where(tool) + " \"$@\"\n");
         var run = checkout.run(Map.of("PATH", few.toString()), "server");
         assertThat(run.code()).isEqualTo(78);
         assertThat(run.output()).startsWith("trijet: there is no 'find' here").contains("install");
     }
 
     @Test
-    void a_find_that_cannot_list_the_sources_is_named() throws Exception {
-        Checkout.program(
-                checkout.tools().resolve("find"), "#!/bin/sh\necho 'find: unrecognized: -printf' >&2\nexit 1\n");
+    void sources_that_cannot_be_listed_start_nothing() throws Exception {
+        Checkout.program(checkout.tools().resolve("find"), "#!/bin/sh\necho 'find: Permission denied' >&2\nexit 1\n");
         var run = checkout.run("server");
         assertThat(run.code()).isEqualTo(78);
-        assertThat(run.output()).contains("BusyBox").contains("install findutils");
-    }
-
-    private static Path where(String tool) {
-        for (var directory : System.getenv("PATH").split(":", -1))
-            if (Files.isExecutable(Path.of(directory, tool))) return Path.of(directory, tool);
-        throw new IllegalStateException("no " + tool + " on the path");
+        assertThat(run.output()).contains("Permission denied", "cannot be read");
     }
 }
