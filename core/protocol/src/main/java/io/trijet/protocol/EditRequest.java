@@ -133,7 +133,7 @@ public sealed interface EditRequest extends Request.Encodable, JsonBody {
     }
 
     /// Returns the permissions that RocketMQ's request for the same change needs.
-    private static List<RequiredAccess> needs(Edit edit, Resource cluster) {
+    static List<RequiredAccess> needs(Edit edit, Resource cluster) {
         return switch (edit) {
             case Edit.PutTopic put -> List.of(toTopic(put.name(), Action.CREATE));
             case Edit.DeleteTopic delete -> List.of(toTopic(delete.name(), Action.DELETE));

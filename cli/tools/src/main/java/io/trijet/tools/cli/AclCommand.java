@@ -103,14 +103,14 @@ public final class AclCommand {
             @Parameters(paramLabel = "USER") String user,
             @Parameters(arity = "0..1", paramLabel = "RESOURCE", description = "default: all")
                     Optional<String> resource,
-            @Option(names = "--if-exists", description = "do not fail if the policy does not exist") boolean mayLack)
+            @Mixin IfExistsOption ifExists)
             throws Failure {
         var name = resource.orElse("");
-        if (!mayLack && KnownNames.lacksPolicy(context.users(), user, resource))
+        if (!ifExists.isSet() && KnownNames.lacksPolicy(context.users(), user, resource))
             throw new Failure(
                     ExitCode.NO,
                     user + " has no policy" + resource.map(one -> " for " + one).orElse(""),
-                    "trijet acl list");
+                    "trijet acl list shows the policies; " + IfExistsOption.HINT);
         context.users().removeAcl(user, name);
         return UserCommand.printUserState(
                 context, user, name.isEmpty() ? "without policies" : "without the policy for " + name);

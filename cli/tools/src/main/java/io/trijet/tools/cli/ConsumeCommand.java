@@ -39,7 +39,10 @@ public final class ConsumeCommand implements Callable<Integer> {
     @Mixin
     private TopicArgument topic = new TopicArgument();
 
-    @Option(names = "--wait-for-topic", description = "wait for the topic if it does not exist yet")
+    @Option(
+            names = "--wait-for-topic",
+            description = "treat a missing topic as empty (default: fail if it is still missing after the idle time;"
+                    + " without --idle, after 30s, or at once on a terminal)")
     private boolean waitsForTopic;
 
     @Option(names = "--group", paramLabel = "GROUP", description = "default: ${DEFAULT-VALUE}")
@@ -78,21 +81,23 @@ public final class ConsumeCommand implements Callable<Integer> {
             String body) {}
 
     @Override
-    public Integer call() throws Failure {
+    public Integer call() throws Failure, InterruptedException {
         var name = topic.name();
         var fault = NameRules.validateGroup(group, Limits.DEFAULT);
         if (fault.isPresent()) throw new Failure(ExitCode.USAGE, fault.get(), "");
         var nameServers =
                 reachable(Connections.parseNameServers(context.cluster().nameServers()));
-        if (!waitsForTopic && KnownNames.lacksTopic(Connections.admin(nameServers), name))
-            throw new Failure(
-                    ExitCode.NO,
-                    "topic " + name + " does not exist",
-                    "trijet topic list shows the topics; --wait-for-topic waits until it is created");
+        var cluster = Connections.admin(nameServers);
+        boolean isNew = KnownNames.lacksTopic(cluster, name);
+        if (isNew && !waitsForTopic && !IfExistsOption.isSetIn(System.getenv()))
+            TopicWait.of(idle, Output.isTerminal()).await(cluster, name, context.output::report);
         var consumer = new DefaultLitePullConsumer(group, OwnCredentials.hook());
         consumer.setNamesrvAddr(nameServers);
+        // All messages of a new topic were sent after this command started, so --from-last must not skip them.
         consumer.setConsumeFromWhere(
-                fromLast ? ConsumeFromWhere.CONSUME_FROM_LAST_OFFSET : ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+                fromLast && !isNew
+                        ? ConsumeFromWhere.CONSUME_FROM_LAST_OFFSET
+                        : ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
         try {
             subscribe(consumer, name);
             consumer.start();

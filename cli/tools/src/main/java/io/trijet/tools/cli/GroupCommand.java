@@ -133,13 +133,13 @@ public final class GroupCommand {
             @Mixin CommandContext context,
             @Parameters(paramLabel = GROUP) String group,
             @Option(names = "--with-offsets", description = "also delete its offsets") boolean withOffsets,
-            @Option(names = "--if-exists", description = "do not fail if the group does not exist") boolean mayLack,
+            @Mixin IfExistsOption ifExists,
             @Mixin Confirmation confirmation)
             throws Failure {
         var cluster = context.admin();
         if (KnownNames.lacksGroup(cluster, group) && (!withOffsets || KnownNames.lacksOffsets(cluster, group))) {
             context.done(new Deletion(group, false), "group " + group + " does not exist; nothing was deleted");
-            return mayLack ? ExitCode.DONE : ExitCode.NO;
+            return ifExists.exitCode(context.output);
         }
         confirmation.ask(GroupWarnings.ofDeletion(List.of(group), cluster), context.output::report);
         cluster.editor().apply(new Edit.DeleteGroup(group, withOffsets, BrokerSelection.ALL));
@@ -196,14 +196,20 @@ public final class GroupCommand {
             long last) {}
 
     @Command(description = "Shows a group's offsets and lag for each queue.")
-    int status(@Mixin CommandContext context, @Parameters(paramLabel = GROUP) String group) throws Failure {
+    int status(
+            @Mixin CommandContext context, @Parameters(paramLabel = GROUP) String group, @Mixin IfExistsOption ifExists)
+            throws Failure {
         var admin = context.admin();
         var queues = admin.consumeStats(group);
         if (KnownNames.lacksGroup(admin, group)) {
-            if (KnownNames.lacksOffsets(admin, group))
-                throw new Failure(ExitCode.NO, "unknown consumer group " + group, "trijet group list");
-            context.output.report("group " + group + " does not exist; these offsets remain until"
-                    + " 'trijet group delete " + group + " --with-offsets'");
+            if (!KnownNames.lacksOffsets(admin, group))
+                context.output.report("group " + group + " does not exist; these offsets remain until"
+                        + " 'trijet group delete " + group + " --with-offsets'");
+            else if (!ifExists.isSet())
+                throw new Failure(
+                        ExitCode.NO,
+                        "unknown consumer group " + group,
+                        "trijet group list shows the groups; " + IfExistsOption.HINT);
         }
         if (admin.broadcasts(group)) {
             context.output.report("group " + group + " is in broadcast mode: only its clients know their offsets");

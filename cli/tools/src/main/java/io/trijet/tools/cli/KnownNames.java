@@ -23,8 +23,12 @@ final class KnownNames {
             var _ = cluster.route(topic);
             return false;
         } catch (Failure e) {
-            return e instanceof ErrorResponse rejection && rejection.responseCode() == ResponseCode.TOPIC_NOT_EXIST;
+            return isUnknownTopic(e);
         }
+    }
+
+    static boolean isUnknownTopic(Failure failure) {
+        return failure instanceof ErrorResponse rejection && rejection.responseCode() == ResponseCode.TOPIC_NOT_EXIST;
     }
 
     static boolean lacksGroup(ClusterAdmin cluster, String group) {

@@ -176,7 +176,7 @@ public final class TopicCommand {
     int delete(
             @Mixin CommandContext context,
             @Parameters(paramLabel = TOPIC) String topic,
-            @Option(names = "--if-exists", description = "do not fail if the topic does not exist") boolean mayLack,
+            @Mixin IfExistsOption ifExists,
             @Mixin Confirmation confirmation)
             throws Failure {
         var cluster = context.admin();
@@ -188,7 +188,7 @@ public final class TopicCommand {
             // The controller rejects a reserved name whether or not its topic exists.
             if (e.responseCode() != ResponseCode.INVALID_PARAMETER
                     || !TopicAdmin.onEach(topic, cluster.topicsByBroker()).isEmpty()) throw e;
-            return reportMissing(context, topic, mayLack);
+            return reportMissing(context, topic, ifExists);
         }
         if (preview.differences().stream().noneMatch(Difference::isChange)) {
             cluster.editor()
@@ -196,16 +196,16 @@ public final class TopicCommand {
                     .ifPresent(
                             rejection -> context.output.report("warning: if an earlier deletion left messages behind,"
                                     + " their cleanup was rejected: " + rejection.remark()));
-            return reportMissing(context, topic, mayLack);
+            return reportMissing(context, topic, ifExists);
         }
         confirmation.ask(TopicWarnings.of(preview, cluster), context.output::report);
         cluster.editor().apply(List.of(edit), preview.expected());
         return context.done(new Deletion(topic, true), "topic " + topic + " deleted");
     }
 
-    private static int reportMissing(CommandContext context, String topic, boolean mayLack) {
+    private static int reportMissing(CommandContext context, String topic, IfExistsOption ifExists) throws Failure {
         context.done(new Deletion(topic, false), "topic " + topic + " does not exist; nothing was deleted");
-        return mayLack ? ExitCode.DONE : ExitCode.NO;
+        return ifExists.exitCode(context.output);
     }
 
     /// The result of `delete`.

@@ -243,12 +243,13 @@ public final class UserCommand {
 
     @Command(description = "Deletes a user and its policies.")
     int delete(
-            @Mixin CommandContext context,
-            @Parameters(paramLabel = USER) String user,
-            @Option(names = "--if-exists", description = "do not fail if the user does not exist") boolean mayLack)
+            @Mixin CommandContext context, @Parameters(paramLabel = USER) String user, @Mixin IfExistsOption ifExists)
             throws Failure {
-        if (!mayLack && KnownNames.lacksUser(context.users(), user))
-            throw new Failure(ExitCode.NO, "user " + user + " does not exist", "trijet user list");
+        if (!ifExists.isSet() && KnownNames.lacksUser(context.users(), user))
+            throw new Failure(
+                    ExitCode.NO,
+                    "user " + user + " does not exist",
+                    "trijet user list shows the users; " + IfExistsOption.HINT);
         context.users().delete(user);
         return printUserState(context, user, "deleted");
     }

@@ -153,7 +153,10 @@ final class TopicCommandTest {
         assertThat(cluster.onEach).isEmpty();
 
         assertThat(cluster.run(new TopicCommand(), "delete", "t"))
-                .isEqualTo(new Run(ExitCode.NO, "topic t does not exist; nothing was deleted\n", ""));
+                .isEqualTo(new Run(
+                        ExitCode.NO,
+                        "topic t does not exist; nothing was deleted\n",
+                        "trijet: " + IfExistsOption.HINT + "\n"));
         assertThat(topic("delete", "t", "--if-exists").out()).contains("does not exist");
     }
 

@@ -380,7 +380,7 @@ public final class AccessControl implements MessageAccess {
         if (user.isSuper() && !isAudited) return Optional.empty();
         var needed = request.command().needs(request.content(), cluster);
         var why = rejection(users, user, needed, request.remote().host());
-        if (why.isEmpty() && isAudited) log.admitted(user, request, needed);
+        if (why.isEmpty() && isAudited) log.admitted(user, request, needed, cluster);
         return why;
     }
 

@@ -6,8 +6,11 @@ import io.trijet.environment.Clock;
 import io.trijet.protocol.Command;
 import io.trijet.protocol.EditRequest;
 import io.trijet.protocol.Request;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.RequiredAccess;
+import io.trijet.protocol.access.Resource;
+import io.trijet.protocol.edit.Edit;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.state.User;
 import java.util.Collections;
@@ -16,7 +19,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,25 +74,44 @@ final class AccessLog {
         return inPeriod.getAndIncrement() < MAX_IN_A_PERIOD;
     }
 
-    void admitted(User user, ArrivedRequest request, List<RequiredAccess> needed) {
+    /// Writes an authorized request to the audit log, if it is administrative. `needed` is the access that it
+    /// needs.
+    void admitted(User user, ArrivedRequest request, List<RequiredAccess> needed, Resource cluster) {
         if (needed.stream().noneMatch(AccessLog::isAdministration)) return;
-        AUDIT.info(
-                "user={} request={} on={} remote={}{}",
-                user.name(),
-                request.command(),
-                needed,
-                request.remote(),
-                editTypes(request.content()));
+        for (var change : changes(request.command(), request.content(), cluster))
+            AUDIT.info("user={} {} remote={}", user.name(), change, request.remote());
     }
 
-    /// Formats the types of a request's edits for the audit log, or returns an empty string if it has no edits.
-    /// Values are omitted, because they may be secret.
-    static String editTypes(Request request) {
-        if (!(request instanceof EditRequest.ApplyEdits apply)) return "";
+    /// Describes each change that a request makes. Values are omitted, because they may be secret.
+    ///
+    /// An edit has the name of the single request for the same change, so that one filter finds the change
+    /// whichever tool or version made it.
+    static List<String> changes(Command command, Request request, Resource cluster) {
+        if (!(request instanceof EditRequest.ApplyEdits apply))
+            return List.of(change(command, command.needs(request, cluster)));
         return apply.edits().stream()
-                .map(edit -> edit.getClass().getSimpleName())
-                .distinct()
-                .collect(Collectors.joining(",", " edits=", ""));
+                .map(edit -> change(Command.of(equivalentCode(edit)).orElseThrow(), EditRequest.needs(edit, cluster)))
+                .toList();
+    }
+
+    private static String change(Command command, List<RequiredAccess> needed) {
+        return "request=" + command + " on=" + needed;
+    }
+
+    private static int equivalentCode(Edit edit) {
+        return switch (edit) {
+            case Edit.PutTopic _ -> RequestCode.UPDATE_AND_CREATE_TOPIC;
+            case Edit.DeleteTopic _ -> RequestCode.DELETE_TOPIC_IN_BROKER;
+            case Edit.PutGroup _ -> RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP;
+            case Edit.DeleteGroup _ -> RequestCode.DELETE_SUBSCRIPTIONGROUP;
+            case Edit.CreateUser _ -> RequestCode.AUTH_CREATE_USER;
+            case Edit.AlterUser _ -> RequestCode.AUTH_UPDATE_USER;
+            case Edit.DeleteUser _ -> RequestCode.AUTH_DELETE_USER;
+            case Edit.SetRoles _ -> RequestCode.AUTH_GIVE_ROLES;
+            case Edit.PutAcl _ -> RequestCode.AUTH_CREATE_ACL;
+            case Edit.DeleteAcl _ -> RequestCode.AUTH_DELETE_ACL;
+            case Edit.AlterSettings _ -> RequestCode.CHANGE_SETTINGS;
+        };
     }
 
     /// Writes an authorized HTTP request to the audit log.

@@ -3,23 +3,94 @@ package io.trijet.dispatch.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.protocol.Command;
 import io.trijet.protocol.EditRequest;
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.UserRequest;
+import io.trijet.protocol.access.Acl;
+import io.trijet.protocol.access.Resource;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.UserInfo;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.protocol.edit.ExpectedState;
+import io.trijet.protocol.name.SettingScope;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class AccessLogTest {
-    @Test
-    void the_audit_log_has_the_types_of_edits_and_none_of_their_values() {
-        var user = new UserInfo("ann", Optional.of("secret"), Optional.empty(), Optional.empty());
-        var request = new EditRequest.ApplyEdits(
-                List.of(new Edit.CreateUser(user), new Edit.DeleteUser("bob")), ExpectedState.ANY);
+    private static final UserInfo ANN = new UserInfo("ann", Optional.of("secret"), Optional.empty(), Optional.empty());
 
-        assertThat(AccessLog.editTypes(request)).isEqualTo(" edits=CreateUser,DeleteUser");
-        assertThat(AccessLog.editTypes(new UserRequest.CreateUser(user))).isEmpty();
+    private static List<String> changes(int code, Request request) {
+        return AccessLog.changes(Command.of(code).orElseThrow(), request, Resource.ofCluster("shop"));
+    }
+
+    private static List<String> changes(Edit... edits) {
+        var request = new EditRequest.ApplyEdits(List.of(edits), ExpectedState.ANY);
+        return changes(request.code(), request);
+    }
+
+    @Test
+    void an_edit_is_audited_like_the_request_of_rocketmq_and_without_its_values() {
+        assertThat(changes(new Edit.CreateUser(ANN)))
+                .isEqualTo(changes(RequestCode.AUTH_CREATE_USER, new UserRequest.CreateUser(ANN)))
+                .singleElement()
+                .asString()
+                .contains("ann")
+                .doesNotContain("secret");
+    }
+
+    @Test
+    void each_edit_has_a_line_with_only_its_own_resource() {
+        var lines = changes(
+                new Edit.DeleteTopic("orders", BrokerSelection.ALL),
+                new Edit.DeleteGroup("billing", true, BrokerSelection.ALL));
+
+        assertThat(lines).hasSize(2);
+        assertThat(lines.getFirst())
+                .startsWith("request=DELETE_TOPIC_IN_BROKER on=")
+                .contains("orders")
+                .doesNotContain("billing");
+        assertThat(lines.getLast())
+                .startsWith("request=DELETE_SUBSCRIPTIONGROUP on=")
+                .contains("billing")
+                .doesNotContain("orders");
+    }
+
+    @Test
+    void edits_have_the_names_that_released_versions_logged() {
+        var lines = changes(
+                new Edit.PutTopic(
+                        TopicConfig.of("orders", 1, Permission.READ_WRITE),
+                        ConfigPatch.NONE,
+                        Edit.Mode.ALTER,
+                        BrokerSelection.ALL),
+                new Edit.PutGroup(GroupConfig.named("billing"), ConfigPatch.NONE, Edit.Mode.ALTER, BrokerSelection.ALL),
+                new Edit.AlterUser(ANN),
+                new Edit.DeleteUser("ann"),
+                new Edit.SetRoles("ann", List.of()),
+                new Edit.PutAcl(Acl.none("ann")),
+                new Edit.DeleteAcl("ann", Optional.empty(), false),
+                new Edit.AlterSettings(
+                        SettingScope.CLUSTER, new SettingsChange(new TreeMap<>(), List.of("retention"))));
+
+        assertThat(lines)
+                .map(line -> line.split("[= ]", -1)[1])
+                .containsExactly(
+                        "UPDATE_AND_CREATE_TOPIC",
+                        "UPDATE_AND_CREATE_SUBSCRIPTIONGROUP",
+                        "AUTH_UPDATE_USER",
+                        "AUTH_DELETE_USER",
+                        "AUTH_GIVE_ROLES",
+                        "AUTH_CREATE_ACL",
+                        "AUTH_DELETE_ACL",
+                        "CHANGE_SETTINGS");
     }
 }

@@ -66,6 +66,21 @@ final class CommandsTest {
                         .toList());
     }
 
+    @Test
+    void every_option_of_a_released_version_exists() throws Exception {
+        var options = new HashMap<String, List<String>>();
+        for (var program : List.of("lab", "tools", "server", "harness"))
+            cells(program)
+                    .forEach(cells ->
+                            options.put(cells[0].replaceFirst("^bug", "lab bug"), List.of(cells[2].split(" ", -1))));
+        var released = SourceTree.root().resolve("testing/integration/src/test/released/scripts/options.txt");
+
+        assertThat(Files.readAllLines(released)).isNotEmpty().allSatisfy(line -> {
+            var parts = line.split(": ", 2);
+            assertThat(options.get(parts[0])).as(parts[0]).contains(parts[1].split(" ", -1));
+        });
+    }
+
     /// The list of sub-commands shows only the first line of each description.
     @ParameterizedTest
     @ValueSource(strings = {"tools", "server"})
