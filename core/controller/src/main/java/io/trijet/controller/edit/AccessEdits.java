@@ -15,6 +15,7 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.state.AccessTable;
 import io.trijet.shard.state.RolesOfUser;
 import io.trijet.shard.state.StateChange;
+import io.trijet.shard.state.StateSizes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +103,12 @@ record AccessEdits(EditContext context, PlanDraft draft) {
         if (count > UserRules.MAX_POLICY_ENTRIES)
             return Optional.of(Rejections.invalid(AclInfo.subjectOf(after.user()) + " would have " + count
                     + " policy entries; the maximum is " + UserRules.MAX_POLICY_ENTRIES + ": use prefixes"));
-        if (after.equals(table().acl(after.user()))) return Optional.empty();
+        var before = table().acl(after.user());
+        if (after.equals(before)) return Optional.empty();
+        // A follower holds the old and the new policies at once, and the memory budget counts only one of them.
+        if (StateSizes.acl(after) > Math.max(MAX_ACL_BYTES, StateSizes.acl(before)))
+            return Optional.of(Rejections.invalid("the policies of " + AclInfo.subjectOf(after.user())
+                    + " would exceed " + MAX_ACL_BYTES + " bytes: use address ranges"));
         if (draft.aclBytes() > MAX_ACL_BYTES)
             return Optional.of(Rejections.invalid(
                     "the edits rewrite more than " + MAX_ACL_BYTES + " bytes of policies: split the request"));

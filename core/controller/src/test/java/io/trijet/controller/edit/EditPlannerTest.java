@@ -244,6 +244,18 @@ final class EditPlannerTest {
     }
 
     @Test
+    void separate_edits_cannot_grow_an_acl_without_limit() {
+        var sources = Collections.nCopies(100_000, "10.0.0.1");
+        var edits = IntStream.range(0, 2)
+                .mapToObj(i -> AclInfo.entry("Topic:t" + i, List.of("Pub"), sources, "Allow"))
+                .map(entry -> new Edit.PutAcl(new Acl(RoleName.asUser("dev"), List.of(entry), List.of())))
+                .toList();
+
+        assertThat(apply(edits.getFirst()).size()).isOne();
+        assertThat(plan(ExpectedState.ANY, edits.getLast()).getClass()).isEqualTo(EditPlan.Rejected.class);
+    }
+
+    @Test
     void small_edits_cannot_rewrite_a_large_acl_without_limit() {
         var sources = Collections.nCopies(50_000, "10.0.0.1");
         var large = AclInfo.entry("Topic:large", List.of("Pub"), sources, "Allow");

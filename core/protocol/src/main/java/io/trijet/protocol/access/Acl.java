@@ -4,6 +4,7 @@ package io.trijet.protocol.access;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,11 +60,11 @@ public record Acl(String user, List<PolicyEntry> custom, List<PolicyEntry> defau
     }
 
     private static List<PolicyEntry> replaced(List<PolicyEntry> entries, Collection<PolicyEntry> changes) {
+        var latest = new LinkedHashMap<ResourcePattern, PolicyEntry>();
+        for (var change : changes) latest.putLast(change.resource(), change);
         var left = new ArrayList<>(entries);
-        for (var change : changes) {
-            left.removeIf(entry -> entry.resource().equals(change.resource()));
-            left.add(change);
-        }
+        left.removeIf(entry -> latest.containsKey(entry.resource()));
+        left.addAll(latest.values());
         return left;
     }
 
