@@ -22,6 +22,13 @@ public final class NameRules {
         return validate("group", group, limits.groupChars());
     }
 
+    /// Returns an error message if no group or topic can have so long a name, and otherwise empty.
+    public static Optional<String> validateLengths(String group, String topic, Limits limits) {
+        int maxChars = Math.max(limits.groupChars(), limits.derivedTopicChars());
+        if (group.length() > maxChars) return validateGroup(group, limits);
+        return topic.length() > maxChars ? validateTopic(topic, limits) : Optional.empty();
+    }
+
     /// Validates a client id, and returns an error message or empty. Any characters are allowed, but the length is
     /// limited, because ids are stored and displayed.
     public static Optional<String> validateClientId(String clientId) {

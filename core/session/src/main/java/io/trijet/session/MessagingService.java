@@ -31,6 +31,7 @@ import io.trijet.session.call.CallListener;
 import io.trijet.session.call.CallPermissions;
 import io.trijet.session.call.CallService;
 import io.trijet.session.call.Caller;
+import io.trijet.session.call.FilterSizes;
 import io.trijet.session.call.Method;
 import io.trijet.session.call.RequestParser;
 import io.trijet.session.call.Responder;
@@ -124,7 +125,7 @@ public final class MessagingService implements CallService {
         sends = new SendQueues(lane, node.environment());
         recalling = new Recalling(broker);
         receiving = new Receiving(lane, broker, sessions, renewals, catalog, memory);
-        consuming = new Consuming(broker, renewals);
+        consuming = new Consuming(broker, renewals, limits);
         unordered = new UnorderedGroups(catalog, node.clients().memberships());
         health = new GrpcHealth(isReady);
         lane.post(() -> {
@@ -173,6 +174,10 @@ public final class MessagingService implements CallService {
     }
 
     private void serve(Message request, Call call) {
+        if (FilterSizes.isExceededBy(request)) {
+            call.reject(Code.ILLEGAL_FILTER_EXPRESSION, "the filter is too large: use fewer or shorter tags");
+            return;
+        }
         switch (call.method()) {
             case QUERY_ROUTE -> routes.query((QueryRouteRequest) request, call);
             case QUERY_ASSIGNMENT -> routes.assign((QueryAssignmentRequest) request, call);

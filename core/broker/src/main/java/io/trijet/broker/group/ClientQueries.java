@@ -9,14 +9,18 @@ import io.trijet.environment.Connection;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.ConsumerRequest;
+import io.trijet.protocol.Limits;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ClientConnection;
 import io.trijet.protocol.body.ConsumerConnections;
 import io.trijet.protocol.body.GroupMembers;
+import io.trijet.protocol.body.JsonBody;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.ProducerConnections;
 import io.trijet.protocol.body.ProducerTable;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
@@ -88,7 +92,7 @@ public final class ClientQueries implements Feature {
                         connectionOf(client),
                         Objects.requireNonNull(client.memberships().get(group))))
                 .toList();
-        exchange.answer(Response.ok(new GroupMembers(members).encode()));
+        exchange.answer(limited(new GroupMembers(members), Json.MAX_BYTES, "use mqadmin consumerConnection"));
     }
 
     private void producers(AdminRequest.ProducerConnectionsOf request, Exchange exchange) {
@@ -119,7 +123,17 @@ public final class ClientQueries implements Feature {
             }
             table.put(group, members);
         }
-        exchange.answer(Response.ok(new ProducerTable(table).encode()));
+        exchange.answer(
+                limited(new ProducerTable(table), Limits.DEFAULT.frameBytes(), "query one producer group at a time"));
+    }
+
+    /// Encodes a list, or rejects it if it exceeds what its reader accepts. It repeats ids and subscriptions that
+    /// are stored once, so it can be larger than the heap.
+    private static Response limited(JsonBody list, int maxBytes, String remedy) {
+        return StepwiseEncoder.encodeUpTo(list.toJson(), maxBytes)
+                .map(Response::ok)
+                .orElseGet(() -> Response.reject(
+                        ResponseCode.SYSTEM_ERROR, "the list of clients exceeds " + maxBytes + " bytes: " + remedy));
     }
 
     private static List<ClientConnection> connections(Collection<Client> found) {

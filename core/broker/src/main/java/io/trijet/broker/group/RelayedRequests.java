@@ -6,6 +6,7 @@ import io.trijet.dispatch.client.ClientLocation;
 import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.Limits;
 import io.trijet.protocol.Push;
 import io.trijet.protocol.PushToClient;
 import io.trijet.protocol.Request;
@@ -124,9 +125,13 @@ public final class RelayedRequests implements Feature {
 
     /// Collects the responses of several clients, and responds to the request once all have arrived.
     private static final class Gathering {
+        /// The largest frame that clients accept. Each broadcasting consumer reports every queue of the topic.
+        private static final int MAX_BYTES = Limits.DEFAULT.frameBytes();
+
         private final SortedMap<String, SortedMap<MessageQueue, Long>> known = new TreeMap<>();
         private final Exchange exchange;
         private int missing;
+        private long bytes;
 
         Gathering(int missing, Exchange exchange) {
             this.missing = missing;
@@ -134,6 +139,15 @@ public final class RelayedRequests implements Feature {
         }
 
         void received(String client, Response answer) {
+            if (exchange.isAnswered()) return;
+            bytes += answer.body().byteSize();
+            if (bytes > MAX_BYTES) {
+                known.clear();
+                exchange.reject(
+                        ResponseCode.SYSTEM_ERROR,
+                        "the consumers' offsets exceed " + MAX_BYTES + " bytes: query one client at a time");
+                return;
+            }
             try {
                 if (answer.code() == ResponseCode.SUCCESS) {
                     known.put(client, ConsumerStatus.readOne(Json.read(answer.body())));

@@ -2,6 +2,7 @@
 package io.trijet.broker.pop;
 
 import io.trijet.environment.Tunable;
+import io.trijet.protocol.NameRules;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -118,6 +119,10 @@ public final class AckHandler implements Feature {
         if (!parts.leadership().isHere()) return parts.leadership().notLeader();
         if (poppedMillis.isEmpty())
             return Response.reject(ResponseCode.INVALID_PARAMETER, "extraInfo is not a valid receipt handle");
+        // A repeated acknowledgement is logged with its names, even if no such group or topic exists.
+        var limits = context.config().settings().protocol();
+        var tooLong = NameRules.validateLengths(message.group(), message.queue().topic(), limits);
+        if (tooLong.isPresent()) return Response.reject(ResponseCode.INVALID_PARAMETER, tooLong.get());
         var delivery =
                 machine.state().deliveries(message.group(), message.queue()).of(message.queueOffset());
         long next = machine.offset(message.group(), RetryQueues.stored(message.group(), message.queue()))
@@ -141,9 +146,12 @@ public final class AckHandler implements Feature {
         for (var message : messages) parts.traffic().statistics().acknowledged(message.group());
         done.addAll(messages);
         waiting.add(request);
+        // One bit of a request becomes an entry here, and no limit counts it until it is appended.
+        if (done.size() >= MAX_BATCH_MESSAGES) write();
     }
 
     private void write() {
+        if (waiting.isEmpty()) return;
         var messages = List.copyOf(done);
         var requests = List.copyOf(waiting);
         done.clear();

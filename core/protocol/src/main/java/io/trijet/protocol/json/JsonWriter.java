@@ -16,10 +16,12 @@ final class JsonWriter {
 
     private final List<byte[]> pieces = new ArrayList<>();
     private final StringBuilder out = new StringBuilder();
+    private long pieceBytes;
 
     void write(JsonValue value) {
         if (out.length() >= PIECE_CHARS) {
             pieces.add(lastPiece());
+            pieceBytes += pieces.getLast().length;
             out.setLength(0);
         }
         switch (value) {
@@ -40,6 +42,11 @@ final class JsonWriter {
 
     void punctuate(String punctuation) {
         out.append(punctuation);
+    }
+
+    /// Returns a lower bound on the output's size, which counts the latest characters as one byte each.
+    long minBytes() {
+        return pieceBytes + out.length();
     }
 
     MemorySegment toSegment() {

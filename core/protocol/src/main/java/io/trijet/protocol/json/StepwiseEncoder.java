@@ -3,6 +3,7 @@ package io.trijet.protocol.json;
 
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /// Encodes a large JSON value in steps. The result equals `Json.writeBytes`.
@@ -26,6 +27,13 @@ public final class StepwiseEncoder {
 
     public StepwiseEncoder(JsonValue body) {
         begin(body);
+    }
+
+    /// Encodes the value at once. Gives up and returns empty when the text has grown beyond about `maxBytes`.
+    public static Optional<MemorySegment> encodeUpTo(JsonValue body, int maxBytes) {
+        var encoder = new StepwiseEncoder(body);
+        while (!encoder.writeValues(1)) if (encoder.writer.minBytes() > maxBytes) return Optional.empty();
+        return Optional.of(encoder.finish());
     }
 
     /// Writes at most `maxCount` members and elements, at any depth. Returns true once everything is written.

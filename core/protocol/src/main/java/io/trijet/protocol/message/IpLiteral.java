@@ -32,7 +32,7 @@ public final class IpLiteral {
     }
 
     private static byte[] parseIpv4(String text) {
-        var parts = text.split("\\.", -1);
+        var parts = text.split("\\.", WireHost.IPV4_BYTES + 1);
         if (parts.length != WireHost.IPV4_BYTES) throw notAnAddress(text);
         var ip = new byte[WireHost.IPV4_BYTES];
         for (int i = 0; i < ip.length; i++) ip[i] = (byte) parsePart(text, parts[i], 10, 0xff);
@@ -55,7 +55,7 @@ public final class IpLiteral {
     private static List<Integer> groups(String part, String whole) {
         var groups = new ArrayList<Integer>();
         if (part.isEmpty()) return groups;
-        for (var group : part.split(":", -1)) {
+        for (var group : part.split(":", GROUPS + 1)) {
             if (group.indexOf('.') >= 0) {
                 var ip = parseIpv4(group);
                 groups.add((ip[0] & 0xff) << 8 | (ip[1] & 0xff));

@@ -18,7 +18,8 @@ public record RecallHandle(String topic, String brokerName, long dueMillis, Stri
     /// Decodes a handle. Returns empty if it is malformed.
     public static Optional<RecallHandle> decode(String encoded) {
         try {
-            var parts = new String(Base64.getUrlDecoder().decode(encoded), StandardCharsets.UTF_8).split(" ", -1);
+            var parts =
+                    new String(Base64.getUrlDecoder().decode(encoded), StandardCharsets.UTF_8).split(" ", PARTS + 1);
             if (parts.length < PARTS || !parts[0].equals(VERSION)) return Optional.empty();
             return Optional.of(new RecallHandle(parts[1], parts[2], Long.parseLong(parts[3]), parts[4]));
         } catch (IllegalArgumentException _) {

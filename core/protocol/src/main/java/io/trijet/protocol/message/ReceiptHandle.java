@@ -22,7 +22,7 @@ public record ReceiptHandle(
 
     /// Parses a handle. Returns empty if it is malformed.
     public static Optional<ReceiptHandle> read(String text) {
-        var parts = text.split(" ", -1);
+        var parts = text.split(" ", PARTS + 1);
         if (parts.length < PARTS) return Optional.empty();
         try {
             return Optional.of(new ReceiptHandle(

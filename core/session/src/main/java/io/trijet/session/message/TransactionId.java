@@ -13,7 +13,7 @@ public record TransactionId(String broker, long queueOffset, long physicalOffset
 
     /// Parses a transaction id; returns empty if the text is malformed.
     public static Optional<TransactionId> read(String text) {
-        var parts = text.split(" ", -1);
+        var parts = text.split(" ", PARTS + 1);
         if (parts.length != PARTS) return Optional.empty();
         try {
             return Optional.of(new TransactionId(parts[0], Long.parseLong(parts[1]), Long.parseLong(parts[2])));

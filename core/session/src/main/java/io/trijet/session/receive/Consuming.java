@@ -10,6 +10,8 @@ import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.ForwardMessageToDeadLetterQueueRequest;
 import io.trijet.grpc.wire.ForwardMessageToDeadLetterQueueResponse;
 import io.trijet.grpc.wire.Status;
+import io.trijet.protocol.Limits;
+import io.trijet.protocol.NameRules;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
@@ -28,7 +30,7 @@ import java.util.OptionalInt;
 
 /// Handles consumers' calls about received messages: acknowledge, change the invisible time, or dead-letter. Owned by
 /// the session lane.
-public record Consuming(BrokerRequests broker, Renewals renewals) {
+public record Consuming(BrokerRequests broker, Renewals renewals, Limits limits) {
     /// The delay level that sends a message straight to the dead-letter queue.
     private static final int DEAD_LETTER_LEVEL = -1;
 
@@ -37,7 +39,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
 
     /// Acknowledges the call's messages, with one request and one log record per shard.
     public void acknowledge(AckMessageRequest request, Call call) {
-        var fault = Entries.fault(request.getEntriesCount());
+        var fault = Entries.fault(request.getEntriesCount()).or(() -> nameFault(request));
         if (fault.isPresent()) {
             call.reject(fault.get());
             return;
@@ -60,6 +62,13 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
             byBroker.remove(name);
             if (byBroker.isEmpty()) answer(response, call);
         }));
+    }
+
+    /// Limits the names, because the request to the leader repeats them for each entry.
+    private Optional<Status> nameFault(AckMessageRequest request) {
+        return NameRules.validateLengths(
+                        request.getGroup().getName(), request.getTopic().getName(), limits)
+                .map(why -> Statuses.of(Code.BAD_REQUEST, why));
     }
 
     private void acknowledge(String brokerName, List<Entry> entries, Call call, Runnable then) {
