@@ -27,10 +27,7 @@ final class ConsumerCallSizesTest {
                         .getCode())
                 .isEqualTo(Code.ILLEGAL_FILTER_EXPRESSION);
         var settings = Settings.newBuilder();
-        settings
-                .getSubscriptionBuilder()
-                .addSubscriptionsBuilder()
-                .setExpression(request.getFilterExpression());
+        settings.getSubscriptionBuilder().addSubscriptionsBuilder().setExpression(request.getFilterExpression());
         assertThat(client.stream(settings).failure().orElseThrow()).contains("too large");
     }
 
