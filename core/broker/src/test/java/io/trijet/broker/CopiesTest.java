@@ -160,6 +160,12 @@ final class CopiesTest {
         var forwarded = new TestClient(cluster, nodeWithoutReplica(), SHARD);
         var direct = new TestClient(cluster, leader(), SHARD);
         for (int i = 0; i < 30; i++) direct.sendMessage("T", "x".repeat(20_000));
+        // A quota wraps the client's connection, which must not hide its spare room.
+        var quota = new SettingsChange(new TreeMap<>(Map.of(QuotaKind.MESSAGES_OUT.key(), "9000/s")), List.of());
+        assertThat(new TestClient(cluster, cluster.node(0))
+                        .ask(RequestCode.CHANGE_SETTINGS, Fields.of("scope", "topic:T"), quota.encode())
+                        .code())
+                .isZero();
         var raised = TestClient.bytes("max-pull-messages=1000\nmax-pull-bytes=1000000");
         assertThat(new TestClient(cluster, cluster.node(0))
                         .ask(RequestCode.UPDATE_BROKER_CONFIG, Fields.NONE, raised)

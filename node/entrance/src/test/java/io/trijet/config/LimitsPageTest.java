@@ -58,6 +58,7 @@ class LimitsPageTest {
         var set = new HashMap<String, String>();
         for (var key : LimitKeys.all()) set.put(key.name(), Integer.toString(1000 + set.size()));
         set.put("max-queues-per-topic", "999");
+        set.put("max-pull-messages", "998");
 
         var settings = ServerConfig.of(Configuration.of("", Map.of(), Map.of(), set), "c1")
                 .node()
