@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.bench.TurnsCommand;
 import io.trijet.integration.cluster.Programs;
+import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.tree.SourceTree;
 import io.trijet.tools.cli.CommandLineProgram;
 import io.trijet.tools.exit.ExitCode;
@@ -74,7 +75,8 @@ final class TurnsBenchTest {
         var before = ProcessHandle.current().children().toList();
         var run = new FutureTask<>(() -> run("floor", "floor:broker-names=2", "--turns=100000"));
         Thread.ofPlatform().start(run);
-        while (!run.isDone() && !err.toString().contains("round 2 of")) Thread.sleep(20);
+        TestCluster.await("the second round")
+                .until(() -> run.isDone() || err.toString().contains("round 2 of"));
 
         ProcessHandle.current()
                 .children()
