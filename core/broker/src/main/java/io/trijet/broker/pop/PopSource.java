@@ -51,8 +51,9 @@ final class PopSource {
         var given = machine.state()
                 .deliveriesOf(request.group())
                 .subMap(new QueueKey(topic.name(), 0), new QueueKey(topic.name(), Integer.MAX_VALUE));
-        boolean isOverdue =
-                PriorityRule.isOverdue(given.values(), parts.timers().clock().wallMillis());
+        long nowMillis = parts.timers().clock().wallMillis();
+        // A lasting backlog would otherwise keep the search from ever reaching the retry queues.
+        boolean isOverdue = PriorityRule.isOverdue(given.values(), nowMillis) || retries.hasAnyWork(request, nowMillis);
         return new PopSearch(pop, isOverdue ? topic.readQueues() : 0, true);
     }
 
@@ -182,7 +183,7 @@ final class PopSource {
         if (offsets.isReset(pop.group(), queue)) return true;
         var given = machine.state().deliveries(pop.group(), queue);
         boolean hasNew = RetryQueues.isAlias(queue)
-                ? retries.hasWork(step, queue)
+                ? retries.hasWork(pop.group(), queue, step.nowMillis)
                 : queues.maxOffset(queue) > offsets.next(pop.group(), queue).orElse(0);
         if (!pop.ordered()) return hasNew || PopRules.isAnyExpired(given, step.nowMillis);
         return switch (PopRules.turn(given, pop.attemptId(), step.nowMillis)) {

@@ -55,22 +55,27 @@ final class RetryIntake {
     ///
     /// The queue is left alone if a consumer pulls the retry topic itself, as remoting push consumers do. It is
     /// also left alone during an upgrade, because an older leader would not deliver these messages to pops.
-    boolean hasWork(Step step, QueueKey alias) {
-        var group = step.pop().request().group();
+    boolean hasWork(String group, QueueKey alias, long nowMillis) {
         var queue = RetryQueues.stored(group, alias);
         return (from(group, queue) < parts.queues().maxOffset(queue) || offsets.isReset(group, queue))
                 && parts.level().current() >= FeatureLevel.OWNERSHIP
                 && !parts.memberships().subscriptions(group).containsKey(queue.topic())
-                && !PopRules.isAnyExpired(parts.machine().state().deliveries(group, alias), step.nowMillis())
+                && !PopRules.isAnyExpired(parts.machine().state().deliveries(group, alias), nowMillis)
                 && parts.machine().fault(group, List.of(queue)).isEmpty();
+    }
+
+    boolean hasAnyWork(Request.Pop pop, long nowMillis) {
+        for (int id = 0; id < queueCount(pop); id++)
+            if (hasWork(pop.group(), RetryQueues.alias(pop.topic(), id), nowMillis)) return true;
+        return false;
     }
 
     /// Makes the next messages of a retry queue available to pops, by recording them as due for redelivery. Does
     /// nothing while earlier ones are still due. `alias` identifies the retry queue as a virtual queue of the
     /// popped topic.
     Visit takeIn(Step step, QueueKey alias) {
-        if (!hasWork(step, alias)) return Visit.IDLE;
         var group = step.pop().request().group();
+        if (!hasWork(group, alias, step.nowMillis())) return Visit.IDLE;
         var queue = RetryQueues.stored(group, alias);
         long from = from(group, queue);
         long end = parts.queues().maxOffset(queue);

@@ -19,6 +19,7 @@ import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.replication.ReplicationMode;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -229,6 +230,25 @@ final class RedriveTest {
         }
         assertThat(consumer.lag("U")).isZero();
         assertThat(consumer.lag("%DLQ%g")).isEqualTo(32L * batchCount);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NORMAL", "PRIORITY"})
+    void a_lasting_backlog_does_not_starve_them(String type) {
+        deadLetter("T", "a");
+        world.createTopic("T", 2, "+message.type=" + type);
+        redriveAll();
+
+        var received = new ArrayList<String>();
+        for (int i = 0; i < 6; i++) {
+            world.send("T", 0, "new");
+            var popped = consumer.pop(consumer.request("T").add("maxMsgNums", 1));
+            received.addAll(bodies(popped));
+            consumer.acknowledgeAll(popped);
+            world.world.runFor(10 * SECOND);
+        }
+
+        assertThat(received).hasSize(6).containsOnlyOnce("a");
     }
 
     @Test
