@@ -261,8 +261,8 @@ final class SettingsTest {
         for (var node : cluster.nodes) FeatureLevel.begin(node.machine.disk(), FeatureLevel.ACCOUNTS - 1);
         cluster.start();
 
-        for (var key : List.of("max-delayed-bytes", "validate-offsets-for"))
-            assertThat(change(client(0), "cluster", Map.of(key, "1000000000")).remark())
+        for (var key : List.of("max-delayed-bytes", "validate-offsets-for", "max-pull-messages", "max-pull-bytes"))
+            assertThat(change(client(0), "cluster", Map.of(key, "1000")).remark())
                     .contains(key, "trijet upgrade --finish");
     }
 }

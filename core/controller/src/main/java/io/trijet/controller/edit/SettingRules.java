@@ -148,7 +148,8 @@ public final class SettingRules {
     private void checkLevel(SettingScope scope, Set<String> keys) {
         if (!Collections.disjoint(keys, SiteSettings.LIVE_KEYS))
             require(FeatureLevel.SITES, "the settings " + SiteSettings.LIVE_KEYS);
-        for (var limit : List.of(Limit.MAX_DELAYED_BYTES, Limit.VALIDATE_OFFSETS_FOR))
+        for (var limit : List.of(
+                Limit.MAX_DELAYED_BYTES, Limit.VALIDATE_OFFSETS_FOR, Limit.MAX_PULL_MESSAGES, Limit.MAX_PULL_BYTES))
             if (keys.contains(limit.key())) require(FeatureLevel.ACCOUNTS, "changes of " + limit.key());
         if (scope.kind() == SettingScope.Kind.GROUP && !keys.isEmpty())
             require(FeatureLevel.GROUP_QUOTAS, "consumer group quotas");
