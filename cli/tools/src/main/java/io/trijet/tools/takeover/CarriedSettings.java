@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// The broker settings that affect applications, compared under RocketMQ's names. Pure.
 final class CarriedSettings {
     /// A RocketMQ setting's name, its Trijet key, and its default value. `isLive` is true if it can be changed
-    /// without restarting the nodes.
+    /// without restarting the nodes, in every released version.
     private record Known(String name, String key, String usual, boolean isLive) {}
 
     private static final String RETENTION = "fileReservedTime";
@@ -23,6 +23,8 @@ final class CarriedSettings {
             new Known("autoCreateTopicEnable", "auto-create-topics", "true", true),
             new Known(RETENTION, "retention", "72", true),
             new Known("maxMessageSize", "max-message", "4194304", false),
+            new Known("maxTransferBytesOnMessageInMemory", "max-pull-bytes", "262144", false),
+            new Known("maxTransferCountOnMessageInMemory", "max-pull-messages", "32", false),
             new Known(
                     LEVELS, "message-delay-level", "1s 5s 10s 30s 1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 20m 30m 1h 2h", false),
             new Known("timerMaxDelaySec", "max-delay", "259200", true),

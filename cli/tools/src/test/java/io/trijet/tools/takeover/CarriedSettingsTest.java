@@ -17,6 +17,7 @@ final class CarriedSettingsTest {
         "transactionCheckMax, 5, 30, IF_REPLACING",
         "fileReservedTime, 168, 72, CARRIED",
         "fileReservedTime, 48, 72, BY_HAND",
+        "maxTransferCountOnMessageInMemory, 1000, 32, BY_HAND",
         "maxMessageSize, 8388608, 4194304, BY_HAND",
         "messageDelayLevel, 1s 1m, 1s 61s, BY_HAND",
         "messageDelayLevel, nonsense, 1s, BY_HAND"
