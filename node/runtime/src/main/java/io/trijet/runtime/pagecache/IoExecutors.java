@@ -17,9 +17,6 @@ final class IoExecutors {
     private static final Logger LOG = LoggerFactory.getLogger(IoExecutors.class);
     private static final int SCHED_BATCH = 3;
 
-    /// This gives a third of the normal CPU share. With much less, a thread would hold up locks and safepoints.
-    private static final int NICE_INCREMENT = 5;
-
     private IoExecutors() {}
 
     /// Returns a pool whose threads start on demand and never end. It cannot be shut down, because
@@ -27,7 +24,7 @@ final class IoExecutors {
     static ThreadPoolExecutor pool(String name, int threadCount) {
         var threads = Thread.ofPlatform().name(name + "-", 0).daemon(true).factory();
         ThreadFactory yielding = work -> threads.newThread(() -> {
-            lowerOwnPriority();
+            stopPreempting();
             work.run();
         });
         return new ThreadPoolExecutor(
@@ -35,13 +32,15 @@ final class IoExecutors {
     }
 
     /// Keeps the calling thread from preempting event loops, which would otherwise queue for a core behind dozens
-    /// of I/O threads. The JVM ignores `Thread.setPriority` on Linux.
-    private static void lowerOwnPriority() {
+    /// of I/O threads.
+    ///
+    /// The thread must keep its nice value. The last thread of a killed process frees its memory before the sockets
+    /// close, and that is usually the one with the smallest CPU share. So a smaller share delays failover.
+    private static void stopPreempting() {
         try (var arena = Arena.ofConfined()) {
             var parameters = arena.allocate(ValueLayout.JAVA_INT);
             LinuxCall.SCHED_SETSCHEDULER.callInt(0, SCHED_BATCH, parameters.address());
         }
-        LinuxCall.NICE.callInt(NICE_INCREMENT);
     }
 
     /// Posts a callback, unless the event loop has shut down.

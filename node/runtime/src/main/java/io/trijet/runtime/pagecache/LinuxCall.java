@@ -22,7 +22,6 @@ enum LinuxCall {
     MINCORE("mincore"),
     MMAP("mmap"),
     MUNMAP("munmap"),
-    NICE("nice"),
     OPEN("open"),
     PREADV2("preadv2"),
     SCHED_SETSCHEDULER("sched_setscheduler"),

@@ -12,19 +12,23 @@ import org.junit.jupiter.api.condition.OS;
 
 @EnabledOnOs(OS.LINUX)
 final class IoExecutorsTest {
-    private static final int MAX_NICE = 19;
+    private static final int SCHED_BATCH = 3;
 
-    private static int ownNice() throws IOException {
+    private record Scheduling(int policy, int nice) {}
+
+    private static Scheduling ownScheduling() throws IOException {
         var stat = Files.readString(Path.of("/proc/thread-self/stat"));
-        return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[16]);
+        var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return new Scheduling(Integer.parseInt(fields[38]), Integer.parseInt(fields[16]));
     }
 
     @Test
-    void only_the_io_thread_gets_a_lower_priority() throws Exception {
-        int before = ownNice();
+    void an_io_thread_preempts_no_other_but_keeps_its_cpu_share() throws Exception {
+        var before = ownScheduling();
         try (var pool = IoExecutors.pool("test", 1)) {
-            assertThat(pool.submit(IoExecutorsTest::ownNice).get()).isEqualTo(Math.min(before + 5, MAX_NICE));
+            assertThat(pool.submit(IoExecutorsTest::ownScheduling).get())
+                    .isEqualTo(new Scheduling(SCHED_BATCH, before.nice()));
         }
-        assertThat(ownNice()).isEqualTo(before);
+        assertThat(ownScheduling()).isEqualTo(before);
     }
 }
