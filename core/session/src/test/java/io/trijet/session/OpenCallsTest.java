@@ -16,7 +16,12 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.assertj.core.api.MapAssert;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.Stream;
 
 /// The memory that calls keep while they stay open.
 final class OpenCallsTest {
@@ -34,6 +39,28 @@ final class OpenCallsTest {
         cluster.pass(Duration.ofSeconds(1));
 
         assertThat(calls).noneMatch(RecordedCall::isEnded).noneMatch(RecordedCall::holdsRequest);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void a_topic_is_no_longer_watched_once_all_waiting_receives_have_messages(int count) {
+        var request = TestClient.receivingSimply(SimulatedGrpcCluster.TOPIC)
+                .setBatchSize(1)
+                .setLongPollingTimeout(Times.duration(20_000))
+                .build();
+        var calls = Stream.generate(() -> client.begin(request, Duration.ofSeconds(30))).limit(count).toList();
+        cluster.pass(Duration.ofSeconds(1));
+        assertThatWatches().hasSize(1);
+
+        client.send(Stream.generate(() -> client.message(SimulatedGrpcCluster.TOPIC, _ -> {})).limit(count).toList());
+        for (var call : calls) assertThat(client.messages(call)).hasSize(1);
+        cluster.pass(Duration.ofSeconds(5));
+
+        assertThatWatches().isEmpty();
+    }
+
+    private MapAssert<Object, Object> assertThatWatches() {
+        return assertThat(cluster.node(1).service()).extracting("receiving.watches", InstanceOfAssertFactories.MAP);
     }
 
     @Test

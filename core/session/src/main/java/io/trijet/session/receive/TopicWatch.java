@@ -40,6 +40,8 @@ final class TopicWatch {
     private final Consumer<TopicWatch> whenEmpty;
     private final Map<String, ShardWatch> places = new LinkedHashMap<>();
     private final SequencedMap<Call, MultiShardReceive> waiting = new LinkedHashMap<>();
+    /// The number of receives that are waiting or popping.
+    private int receiveCount;
 
     TopicWatch(SessionLane lane, BrokerRequests broker, Consumer<TopicWatch> whenEmpty) {
         this.broker = broker;
@@ -51,7 +53,11 @@ final class TopicWatch {
         // A broker name may have been added to the cluster.
         for (var name : broker.brokerNames()) places.computeIfAbsent(name, _ -> new ShardWatch());
         var call = receive.receive().call();
-        call.whenOver(() -> waiting.remove(call));
+        receiveCount++;
+        call.whenOver(() -> {
+            waiting.remove(call);
+            if (--receiveCount == 0) endIfIdle();
+        });
         missed(receive, receive.receive().broker());
     }
 
@@ -121,6 +127,10 @@ final class TopicWatch {
                     name,
                     waiting.firstEntry().getValue());
         }
+        endIfIdle();
+    }
+
+    private void endIfIdle() {
         if (waiting.isEmpty() && places.values().stream().noneMatch(each -> each.isNotificationPending))
             whenEmpty.accept(this);
     }
