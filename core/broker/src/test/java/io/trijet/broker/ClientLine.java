@@ -101,6 +101,10 @@ public final class ClientLine implements Connection {
         else lane.post(task);
     }
 
+    public int closeListenerCount() {
+        return whenClosed.size();
+    }
+
     private void take(MemorySegment bytes) {
         try {
             var frame = FrameCodec.decode(bytes, Limits.DEFAULT);

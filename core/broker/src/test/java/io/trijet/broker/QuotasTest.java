@@ -160,6 +160,21 @@ final class QuotasTest {
     }
 
     @Test
+    void throttled_sends_leave_nothing_behind_on_their_connection() {
+        set(ANN, Map.of(QuotaKind.MESSAGES_IN.key(), "10/s"));
+        for (var user : List.of("bob", "ann")) {
+            var line = world.connect();
+            for (int i = 0; i < 20; i++) assertThat(sendAs(user, line)).isZero();
+            int before = line.closeListenerCount();
+
+            for (int i = 0; i < 20; i++) assertThat(sendAs(user, line)).isZero();
+
+            assertThat(line.closeListenerCount()).as(user).isEqualTo(before);
+        }
+        assertThat(world.leader().count(BrokerMetric.REQUESTS_SLOWED_BY_QUOTA)).isGreaterThan(20);
+    }
+
+    @Test
     void who_does_not_wait_is_rejected_with_the_quotas_name_and_counted() {
         set("user:*", Map.of(QuotaKind.MESSAGES_IN.key(), "10/s"));
         set("user:bob", Map.of(QuotaKind.MESSAGES_IN.key(), "unlimited"));

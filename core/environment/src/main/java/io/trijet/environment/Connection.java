@@ -8,6 +8,8 @@ import java.util.List;
 ///
 /// Thread-safe. Each push is a whole frame, because another thread's may come between two pushes. Frames pushed from
 /// one thread are sent in order; frames pushed during one pass of a lane are sent together.
+///
+/// Compare connections with `equals`, never by identity: each request may have its own wrapper of the connection.
 public interface Connection {
     /// Returns the client's address.
     Address remote();

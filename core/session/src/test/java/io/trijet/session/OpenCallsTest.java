@@ -16,12 +16,12 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.assertj.core.api.MapAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.Stream;
 
 /// The memory that calls keep while they stay open.
 final class OpenCallsTest {
@@ -48,11 +48,15 @@ final class OpenCallsTest {
                 .setBatchSize(1)
                 .setLongPollingTimeout(Times.duration(20_000))
                 .build();
-        var calls = Stream.generate(() -> client.begin(request, Duration.ofSeconds(30))).limit(count).toList();
+        var calls = Stream.generate(() -> client.begin(request, Duration.ofSeconds(30)))
+                .limit(count)
+                .toList();
         cluster.pass(Duration.ofSeconds(1));
         assertThatWatches().hasSize(1);
 
-        client.send(Stream.generate(() -> client.message(SimulatedGrpcCluster.TOPIC, _ -> {})).limit(count).toList());
+        client.send(Stream.generate(() -> client.message(SimulatedGrpcCluster.TOPIC, _ -> {}))
+                .limit(count)
+                .toList());
         for (var call : calls) assertThat(client.messages(call)).hasSize(1);
         cluster.pass(Duration.ofSeconds(5));
 

@@ -10,7 +10,8 @@ import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.UniqueIds;
 import io.trijet.protocol.message.WireHost;
 import java.time.Instant;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
+import java.util.Map;
 
 /// Properties that the broker adds to a message: the host that sent it, and what clients and tools rely on
 /// (RocketMQ: `SendMessageProcessor`).
@@ -29,7 +30,7 @@ public final class BrokerProperties {
     private final UniqueIds ids;
     private final Clock clock;
     private final Lane lane;
-    private final IdentityHashMap<Connection, WireHost> hosts = new IdentityHashMap<>();
+    private final Map<Connection, WireHost> hosts = new HashMap<>();
 
     public BrokerProperties(String cluster, UniqueIds ids, Clock clock, Lane lane) {
         this.constant = MessageProperties.NONE
