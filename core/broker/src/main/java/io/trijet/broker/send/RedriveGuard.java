@@ -3,10 +3,12 @@ package io.trijet.broker.send;
 
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
+import io.trijet.protocol.Limits;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.name.Names;
@@ -34,6 +36,9 @@ public final class RedriveGuard {
     public static final String KNOWN_UNTIL = "trijetRedriveAfter";
 
     private static final int MAX_HITS = 64;
+    /// The largest size of the property that names a dead letter's topic, with its two separators.
+    private static final int MAX_ORIGIN_BYTES =
+            PropertyNames.RETRY_TOPIC.length() + Limits.DEFAULT.derivedTopicChars() + 2;
 
     private record Appended(long term, long end) {}
 
@@ -60,8 +65,12 @@ public final class RedriveGuard {
     }
 
     /// Returns the error response if the redrive must be rejected. Requests from nodes of earlier versions lack
-    /// `KNOWN_UNTIL`, and are not checked.
+    /// `KNOWN_UNTIL`, and are not checked for repetition.
     Optional<Response> rejection(Request.Send redrive, Exchange exchange) throws ColdReadException {
+        if (hasLostOrigin(redrive.properties()))
+            return reject(
+                    ResponseCode.MESSAGE_ILLEGAL,
+                    "the dead letter's properties were too full to name its topic: send the message again yourself");
         var known = exchange.request().fields().get(KNOWN_UNTIL);
         if (known == null) return Optional.empty();
         if (!known.matches("[0-9]{1,18}"))
@@ -74,6 +83,13 @@ public final class RedriveGuard {
         return isRepeated
                 ? reject(ResponseCode.ILLEGAL_OPERATION, "the dead letter has just been redriven")
                 : Optional.empty();
+    }
+
+    /// Returns true if the dead letter's topic may have been omitted for lack of space. No pop would receive its
+    /// copy.
+    private static boolean hasLostOrigin(MessageProperties properties) {
+        return !properties.contains(PropertyNames.RETRY_TOPIC)
+                && properties.encodedBytes() > MessageProperties.MAX_BYTES - MAX_ORIGIN_BYTES;
     }
 
     /// Records that a dead letter was redriven. Must be called right after the redrive's records are appended,

@@ -251,6 +251,25 @@ final class RedriveTest {
         assertThat(received).hasSize(6).containsOnlyOnce("a");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {80, 1000})
+    void a_redrive_with_nearly_full_properties_is_delivered_or_rejected(int freeBytes) {
+        var topic = "T".repeat(100);
+        world.createTopic(topic, 1);
+        world.send("U", 0, "sample", "p\u0001v\u0002");
+        int usedBytes = pull("U").getFirst().properties().encodedBytes() - 1;
+        var value = "v".repeat(MessageProperties.MAX_BYTES - usedBytes - freeBytes);
+        world.send(topic, 0, "full", "p\u0001" + value + "\u0002");
+        failTwice(topic, "full");
+        var letter = pull("%DLQ%g").getFirst();
+
+        int code = redrive(letter, letter.physicalOffset());
+
+        boolean fits = freeBytes > topic.length();
+        assertThat(consumer.popBodies(topic)).hasSize(fits ? 1 : 0);
+        assertThat(code).isEqualTo(fits ? ResponseCode.SUCCESS : ResponseCode.MESSAGE_ILLEGAL);
+    }
+
     @Test
     void a_consumer_that_waits_is_woken_whatever_its_filter() {
         deadLetter("T", "a");
