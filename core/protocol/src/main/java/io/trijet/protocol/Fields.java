@@ -198,6 +198,17 @@ public final class Fields {
             return add(name, value ? "true" : "false");
         }
 
+        /// Appends the fields that have none of the given ASCII names. It copies their bytes, because a name
+        /// that is not UTF-8 could become too long if it were decoded.
+        public Builder addAllExcept(Fields fields, String... names) {
+            for (var field = fields.cursor(); field.next(); ) {
+                if (Arrays.stream(names).anyMatch(field::nameIs)) continue;
+                int from = field.nameAt() - Short.BYTES;
+                block.put(fields.block, from, field.valueAt() + field.valueLength() - from);
+            }
+            return this;
+        }
+
         /// Appends all the given fields unchanged.
         public Builder addAll(Fields fields) {
             block.put(fields.block, fields.start, fields.end - fields.start);

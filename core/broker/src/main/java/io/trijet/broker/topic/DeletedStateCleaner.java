@@ -14,6 +14,7 @@ import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateProposals;
 import io.trijet.shard.topic.BrokerTopics;
+import io.trijet.storage.index.QueueKey;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -53,6 +54,8 @@ public final class DeletedStateCleaner implements Feature {
     private void deleteTopic(CatalogRequest.DeleteTopic request, Exchange exchange) {
         if (topics.isSystem(request.topic())) {
             exchange.reject(ResponseCode.INVALID_PARAMETER, "topic " + request.topic() + " is a system topic");
+        } else if (!QueueKey.isIndexable(request.topic())) {
+            exchange.answer(Response.ok()); // Nothing is stored under such a name.
         } else {
             delete(
                     new StateChange.TopicsDeleted(List.of(request.topic())),

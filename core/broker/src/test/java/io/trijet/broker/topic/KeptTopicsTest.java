@@ -237,6 +237,21 @@ final class KeptTopicsTest {
         assertThat(read(node, 0, "*")).isEqualTo(audit);
     }
 
+    /// The index stores a topic's start under its name with a leading space.
+    @Test
+    void deleting_a_name_with_a_leading_space_deletes_nothing() {
+        createTopic("audit", "+reserve.time=720");
+        createTopic("logs", "");
+        writeForAnHour();
+        writeForAnHour();
+
+        var answer = world.ask(world.leader(), line, RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", " audit"));
+        for (int hour = 0; hour < 3; hour++) writeForAnHour();
+
+        assertThat(answer.code()).isZero();
+        assertAllIsRead();
+    }
+
     @Test
     void a_lost_index_does_not_forget_what_is_kept() {
         createTopic("audit", "+reserve.time=720");

@@ -15,6 +15,7 @@ import io.trijet.shard.state.PerBroker;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.shard.topic.FifoQueues;
+import io.trijet.storage.index.QueueKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,8 @@ final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
         if (topics.isSystem(name)) return Optional.of(Rejections.invalid("topic " + name + " is a system topic"));
         var before = draft.catalog().topicOnEach(context.brokers(), name);
         draft.describe(new Difference.OfTopic(name, before, edit.applyTo(before, context.brokers())));
+        // No topic can have such a name, and a record of its deletion would corrupt the index.
+        if (!QueueKey.isIndexable(name)) return Optional.empty();
         var scope = context.deletionScope(edit.brokers());
         var records = CatalogDeletions.ofTopic(draft.catalog(), config.shards(), name, scope);
         if (before.isEmpty()) draft.appendWithoutEvent(new FifoQueues(config, draft.state()).guarded(records));

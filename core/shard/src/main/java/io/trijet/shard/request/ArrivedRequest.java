@@ -193,11 +193,9 @@ public record ArrivedRequest(
     }
 
     private Fields.Builder fieldsWithCommitOffset(String offset) {
-        var copy = Fields.builder();
-        fields.forEach((name, value) -> {
-            if (!name.equals(COMMIT_OFFSET) && !name.equals(SIGNED_COMMIT_OFFSET)) copy.add(name, value);
-        });
-        return copy.add(COMMIT_OFFSET, offset);
+        return Fields.builder()
+                .addAllExcept(fields, COMMIT_OFFSET, SIGNED_COMMIT_OFFSET)
+                .add(COMMIT_OFFSET, offset);
     }
 
     /// Sends the response directly, for a request that does not reach a handler.

@@ -243,6 +243,12 @@ public final class StateMachine {
 
     private void appendRecord(StateChange change, AppendListener whenKnown) {
         var payload = StateChangeCodec.encode(change);
+        var halves = payload.length > maxChangeBytes ? ChangeSplitter.halves(change) : List.<StateChange>of();
+        if (!halves.isEmpty()) {
+            appendRecord(halves.getFirst(), AppendListener.NOBODY);
+            appendRecord(halves.getLast(), whenKnown);
+            return;
+        }
         long end = appender.append(
                 RecordKind.STATE,
                 payload.length,

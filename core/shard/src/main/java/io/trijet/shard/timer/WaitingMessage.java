@@ -24,6 +24,10 @@ public final class WaitingMessage {
         PropertyNames.TIMER_DELIVER_MILLIS
     };
 
+    /// The part of a message's id that its cancellation marker repeats, for information only. A whole id may not
+    /// fit, because each byte that is not UTF-8 becomes three.
+    private static final int MAX_RECALLED_KEY_CHARS = 255;
+
     private WaitingMessage() {}
 
     /// Returns whether the properties request a delay or a delivery time.
@@ -78,6 +82,7 @@ public final class WaitingMessage {
     public static MessageDraft recalled(StoredMessage waiting, long position) {
         var due = waiting.properties().get(PropertyNames.TIMER_DUE_MILLIS).orElseThrow();
         var key = waiting.properties().get(PropertyNames.UNIQUE_KEY).orElse("");
+        if (key.length() > MAX_RECALLED_KEY_CHARS) key = key.substring(0, MAX_RECALLED_KEY_CHARS);
         var properties = MessageProperties.NONE
                 .edit()
                 .set(PropertyNames.TIMER_DUE_MILLIS, due)
