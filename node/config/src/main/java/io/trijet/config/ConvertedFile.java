@@ -116,20 +116,32 @@ final class ConvertedFile {
                         : Optional.of(
                                 new Treatment.Rejected("nodes need no controller: convert the brokers' files instead"));
             case "authenticationEnabled", "authorizationEnabled" ->
-                !old.isOn(name) && (old.isOn("authenticationEnabled") || old.isOn("authorizationEnabled"))
+                !old.isOn(name) && old.checksUsers()
                         ? Optional.of(
                                 new Treatment.Rejected("a node checks both users and their permissions, or neither"))
                         : Optional.empty();
+            case "initAuthenticationUser" ->
+                old.checksUsers() ? ignored("first-user-file replaces it") : RocketKeys.treatment(name, value);
+            case "bindAddress" -> brokerListen().or(() -> RocketKeys.treatment(name, value));
             case "listenPort" -> {
                 if (value.equals("0")) yield ignored("a node needs a fixed port, and uses its default");
                 yield old.isOfBroker()
-                        ? Optional.empty()
-                        : replaced(
+                        ? brokerListen()
+ : replaced(
                                 Keys.NAMESRV_LISTEN,
                                 (old.has("bindAddress") ? old.value("bindAddress") : "0.0.0.0") + ":" + value);
             }
             default -> RocketKeys.treatment(name, value);
         };
+    }
+
+    /// Converts a broker's host and port to one key, if the file gives both. A separate `broker-port` would
+    /// override any port that the operator later writes in `broker-listen`.
+    private Optional<Treatment> brokerListen() {
+        var port = old.value("listenPort");
+        if (!old.isOfBroker() || !port.matches("[1-9][0-9]*")) return Optional.empty();
+        if (old.has("bindAddress")) return replaced(Keys.BROKER_LISTEN, old.value("bindAddress") + ":" + port);
+        return old.has("brokerIP1") && !old.hasNodeAddress() ? replaced(Keys.BROKER_LISTEN, "0.0.0.0:" + port) : Optional.empty();
     }
 
     /// Converts the role. RocketMQ also uses `ASYNC_MASTER` for a broker without slaves, and a slave's file does
@@ -189,7 +201,7 @@ final class ConvertedFile {
         }
         var before = written.putIfAbsent(key.name(), value);
         if (before == null) lines.add(key.name() + " = " + quoted(value.replace("\\", "\\\\")));
-        else if (before.equals(value)) comment(setting, "said above");
+        else if (before.equals(value)) comment(setting, "already covered by " + key.name() + " above");
         else toDo(setting, key.name() + " is already set to " + before + " above: keep only one");
     }
 

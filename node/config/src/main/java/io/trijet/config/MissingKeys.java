@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.protocol.text.Units;
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMode;
@@ -40,7 +42,8 @@ final class MissingKeys {
         missing.addRole();
         if (missing.mode != ReplicationMode.SINGLE) missing.addCluster();
         missing.addDataAndSecurity();
-        if (!old.has(Keys.MEMBERS.name()) && !old.has(Keys.BROKER_LISTEN.name())) missing.addAddresses();
+        missing.addPullSize();
+if (!old.hasNodeAddress()) missing.addAddresses();
         return missing.lines;
     }
 
@@ -70,7 +73,8 @@ final class MissingKeys {
             toDo("write the output of 'openssl rand -hex 32' to a file of mode 600, and copy it to all nodes", SECRET);
         if (members.isEmpty() || sharesMachine())
             toDo(
-                    "if nodes share a machine, give each its own data, and its own ports in namesrv-listen and http-listen");
+                    "if nodes share a machine, give each its own data, and its own ports in broker-listen"
+ + " (or broker-port; at least 4 apart), namesrv-listen, grpc-listen and http-listen");
     }
 
     private boolean sharesMachine() {
@@ -93,13 +97,22 @@ final class MissingKeys {
     private void addDataAndSecurity() {
         if (old.has("storePathRootDir") && has(Keys.DATA))
             toDo("if RocketMQ uses the directory in data, choose another: a node cannot read RocketMQ's store");
-        boolean hasUsers = old.isOn("authenticationEnabled") || old.isOn("authorizationEnabled");
-        if (hasUsers && !has(AccessKeys.FIRST_USER_FILE))
+        if (old.checksUsers() && !has(AccessKeys.FIRST_USER_FILE))
             toDo(
                     "every client needs a user with permissions; write the first super user to a file of mode 600,"
                             + " as the lines 'accessKey: name' and 'secretKey: secret'",
                     "first-user-file = USER_FILE");
         RejectedValues.tlsProblem(written).ifPresent(this::toDo);
+    }
+
+    private void addPullSize() {
+        var count = written.get(Limit.MAX_PULL_MESSAGES.key());
+        if (count == null || Long.parseLong(count) <= Limit.MAX_PULL_MESSAGES.standard()) return;
+        var size = written.get(Limit.MAX_PULL_BYTES.key());
+        long bytes = size == null ? Limit.MAX_PULL_BYTES.standard() : Units.bytes(size);
+        if (bytes <= Limit.MAX_PULL_BYTES.standard())
+            toDo("max-pull-bytes ends a pull at " + Units.BYTES.format(bytes) + ", whatever max-pull-messages allows:"
+                    + " raise it if " + count + " messages need more");
     }
 
     /// Adds listen addresses, or says how to set them. RocketMQ listens on all interfaces, whereas a node listens
@@ -115,12 +128,16 @@ final class MissingKeys {
             lines.addAll(listeners("0.0.0.0"));
         } else if (mode != ReplicationMode.SINGLE || old.hasRole("ASYNC_MASTER")) {
             toDo(
-                    "set the address at which clients reach this node",
-                    listeners("HOST").toArray(String[]::new));
+                    "set the address at which clients reach this node" + portAdvice(),
+ listeners("HOST").toArray(String[]::new));
         } else {
-            lines.addAll(List.of("", "# Only local programs can reach the node. For remote clients, set its address:"));
+            lines.addAll(List.of("", "# Only local programs can reach the node. For remote clients, set its address" + portAdvice() + ":"));
             listeners("HOST").forEach(line -> lines.add("# " + line));
         }
+    }
+
+    private String portAdvice() {
+        return has(Keys.LISTEN_PORT) ? ", and remove broker-port" : "";
     }
 
     private List<String> listeners(String host) {

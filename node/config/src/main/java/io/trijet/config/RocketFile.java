@@ -39,6 +39,15 @@ final class RocketFile {
         return failoverKey().isEmpty() && value("brokerRole").equalsIgnoreCase(role);
     }
 
+    boolean checksUsers() {
+        return isOn("authenticationEnabled") || isOn("authorizationEnabled");
+    }
+
+    /// Returns whether a node's own keys already determine the listen address.
+    boolean hasNodeAddress() {
+        return has(Keys.MEMBERS.name()) || has(Keys.BROKER_LISTEN.name());
+    }
+
     boolean isOfBroker() {
         return failoverKey().isPresent()
                 || values.keySet().stream()

@@ -132,6 +132,37 @@ final class ConfigCommandTest {
                 .isEqualTo("rw-------");
     }
 
+    @ParameterizedTest
+    @CsvSource({"bindAddress, 192.0.2.11:30911", "brokerIP1, 0.0.0.0:30911"})
+    void one_key_has_the_client_port(String key, String address) throws Exception {
+        assertThat(Files.readAllLines(convert(BROKER + key + "=192.0.2.11")))
+                .filteredOn(line -> line.matches("broker-(listen|port) .*"))
+                .containsExactly("broker-listen = " + address);
+    }
+
+    @Test
+    void nodes_on_one_machine_are_asked_for_their_own_client_ports() throws Exception {
+        assertThat(convert("brokerRole=SLAVE")).content().containsPattern("share a machine.*broker-listen.*broker-port");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_first_user_is_asked_for_once(boolean isEnabled) throws Exception {
+        assertThat(Files.readAllLines(convert("initAuthenticationUser={}\nauthenticationEnabled=" + isEnabled)))
+                .filteredOn(line -> line.startsWith(ConvertedFile.TO_DO))
+                .singleElement()
+                .asString()
+                .contains("accessKey: name");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"32, '', false", "33, '', true", "2000, 262144, true", "1000, 262145, false"})
+    void raising_only_the_count_of_a_pull_is_a_to_do(int count, String bytes, boolean isToDo) throws Exception {
+        var file = convert("maxTransferCountOnMessageInMemory=" + count + "\nmaxTransferBytesOnMessageInMemory=" + bytes);
+
+        assertThat(Files.readString(file).contains("# To do: max-pull-bytes ends a pull at 256KiB")).isEqualTo(isToDo);
+    }
+
     @Test
     void incomplete_security_settings_stay_switched_on() throws Exception {
         assertThat(convert("authorizationEnabled=false\nauthenticationEnabled=true"))

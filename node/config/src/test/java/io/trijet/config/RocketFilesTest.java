@@ -109,7 +109,7 @@ class RocketFilesTest {
 
                 # To do: if RocketMQ uses the directory in data, choose another: a node cannot read RocketMQ's store
 
-                # To do: set the address at which clients reach this node
+                # To do: set the address at which clients reach this node, and remove broker-port
                 #   broker-listen = HOST:10911
                 #   namesrv-listen = HOST:9876
                 """);
