@@ -36,10 +36,12 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
     public static ClusterAddresses of(Map<String, String> written, Map<String, String> environment) {
         var values = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         written.forEach((name, value) -> values.put(name, WrittenValue.plain(value)));
-        for (var key : List.of("members", "brokers", "namesrv-listen", "broker-listen", "http-listen", "http-tls")) {
+        for (var key : List.of("members", "brokers", "namesrv-listen", "broker-listen", "broker-port", "http-listen", "http-tls")) {
             var variable =
                     environment.get("TRIJET_" + key.toUpperCase(Locale.ROOT).replace('-', '_'));
-            if (variable != null) values.put(key, WrittenValue.plain(variable));
+            // For a service called trijet-broker, Kubernetes sets TRIJET_BROKER_PORT to a URL.
+boolean isServiceLink = key.equals("broker-port") && variable != null && variable.contains("://");
+if (variable != null && !isServiceLink) values.put(key, WrittenValue.plain(variable));
         }
         var members = addresses(values.getOrDefault("members", ""));
         boolean areElsewhere = members.values().stream().anyMatch(member -> !isLoopback(member));
@@ -62,7 +64,7 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
         boolean isNone = given.filter(text -> text.equalsIgnoreCase("none")).isPresent();
         // The broker port also serves route requests.
         var listen = isNone
-                ? Address.parse(values.getOrDefault("broker-listen", "127.0.0.1:10911"))
+                ? brokerListen(values)
                 : given.filter(text -> !text.isBlank()).map(Address::parse).orElse(new Address(LOOPBACK, 9876));
         var found = new LinkedHashSet<Address>();
         if (members.isEmpty() || (given.isPresent() && !isNone && !isWildcard(listen))) found.add(localAddress(listen));
@@ -71,6 +73,12 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
             found.add(isNone ? broker : new Address(broker.host(), listen.port()));
         });
         return new ArrayList<>(found);
+    }
+
+    private static Address brokerListen(Map<String, String> values) {
+        var listen = Address.parse(values.getOrDefault("broker-listen", "127.0.0.1:10911"));
+        var port = values.getOrDefault("broker-port", values.getOrDefault("listenPort", ""));
+        return port.isEmpty() ? listen : new Address(listen.host(), Integer.parseInt(port));
     }
 
     /// Parses `n0@host:port,...` into addresses by node name.

@@ -53,6 +53,15 @@ class ClusterAddressesTest {
     }
 
     @Test
+    void broker_port_overrides_the_port_of_a_node_without_a_name_server() {
+        var text = "namesrv-listen = none\nlistenPort = 24911\n";
+
+        assertThat(nameServers(text.replace("listenPort", "broker-port"))).containsExactly("127.0.0.1:24911");
+        assertThat(of(text, Map.of("TRIJET_BROKER_PORT", "24921")).nameServers()).containsExactly(new Address("127.0.0.1", 24_921));
+        assertThat(of(text, Map.of("TRIJET_BROKER_PORT", "tcp://192.0.2.1:1")).nameServers()).containsExactly(new Address("127.0.0.1", 24_911));
+    }
+
+    @Test
     void clients_addresses_win_over_those_of_members() {
         assertThat(nameServers("""
             members = a@10.0.0.1:10912, b@10.0.0.2:10912
