@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.bench;
 
+import io.trijet.harness.peer.PeerProduct;
+import picocli.CommandLine.Command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +28,13 @@ final class TurnsTest {
         assertThat(BenchSubject.parse("rocketmq").shape())
                 .isEqualTo(new ClusterShape(ClusterMode.SINGLE, 1, 1, Flush.ASYNC));
         assertThat(BenchSubject.parse("floor").shape().shardCount()).isEqualTo(1);
+    }
+
+    @Test
+    void the_help_names_the_version_of_each_other_product() {
+        var footer = String.join(" ", TurnsCommand.class.getAnnotation(Command.class).footer());
+
+        for (var product : PeerProduct.values()) assertThat(footer).contains(product.title());
     }
 
     @Test
