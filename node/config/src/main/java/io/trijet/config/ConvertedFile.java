@@ -127,7 +127,7 @@ final class ConvertedFile {
                 if (value.equals("0")) yield ignored("a node needs a fixed port, and uses its default");
                 yield old.isOfBroker()
                         ? brokerListen()
- : replaced(
+                        : replaced(
                                 Keys.NAMESRV_LISTEN,
                                 (old.has("bindAddress") ? old.value("bindAddress") : "0.0.0.0") + ":" + value);
             }
@@ -141,7 +141,9 @@ final class ConvertedFile {
         var port = old.value("listenPort");
         if (!old.isOfBroker() || !port.matches("[1-9][0-9]*")) return Optional.empty();
         if (old.has("bindAddress")) return replaced(Keys.BROKER_LISTEN, old.value("bindAddress") + ":" + port);
-        return old.has("brokerIP1") && !old.hasNodeAddress() ? replaced(Keys.BROKER_LISTEN, "0.0.0.0:" + port) : Optional.empty();
+        return old.has("brokerIP1") && !old.hasNodeAddress()
+                ? replaced(Keys.BROKER_LISTEN, "0.0.0.0:" + port)
+                : Optional.empty();
     }
 
     /// Converts the role. RocketMQ also uses `ASYNC_MASTER` for a broker without slaves, and a slave's file does

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
-import io.trijet.protocol.text.Units;
 import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.text.Units;
 import io.trijet.replication.ReplicationMode;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ final class MissingKeys {
         if (missing.mode != ReplicationMode.SINGLE) missing.addCluster();
         missing.addDataAndSecurity();
         missing.addPullSize();
-if (!old.hasNodeAddress()) missing.addAddresses();
+        if (!old.hasNodeAddress()) missing.addAddresses();
         return missing.lines;
     }
 
@@ -72,9 +72,8 @@ if (!old.hasNodeAddress()) missing.addAddresses();
         if (!isLocal && !has(Keys.SECRET_FILE))
             toDo("write the output of 'openssl rand -hex 32' to a file of mode 600, and copy it to all nodes", SECRET);
         if (members.isEmpty() || sharesMachine())
-            toDo(
-                    "if nodes share a machine, give each its own data, and its own ports in broker-listen"
- + " (or broker-port; at least 4 apart), namesrv-listen, grpc-listen and http-listen");
+            toDo("if nodes share a machine, give each its own data, and its own ports in broker-listen"
+                    + " (or broker-port; at least 4 apart), namesrv-listen, grpc-listen and http-listen");
     }
 
     private boolean sharesMachine() {
@@ -129,9 +128,12 @@ if (!old.hasNodeAddress()) missing.addAddresses();
         } else if (mode != ReplicationMode.SINGLE || old.hasRole("ASYNC_MASTER")) {
             toDo(
                     "set the address at which clients reach this node" + portAdvice(),
- listeners("HOST").toArray(String[]::new));
+                    listeners("HOST").toArray(String[]::new));
         } else {
-            lines.addAll(List.of("", "# Only local programs can reach the node. For remote clients, set its address" + portAdvice() + ":"));
+            lines.addAll(List.of(
+                    "",
+                    "# Only local programs can reach the node. For remote clients, set its address" + portAdvice()
+                            + ":"));
             listeners("HOST").forEach(line -> lines.add("# " + line));
         }
     }

@@ -142,7 +142,9 @@ final class ConfigCommandTest {
 
     @Test
     void nodes_on_one_machine_are_asked_for_their_own_client_ports() throws Exception {
-        assertThat(convert("brokerRole=SLAVE")).content().containsPattern("share a machine.*broker-listen.*broker-port");
+        assertThat(convert("brokerRole=SLAVE"))
+                .content()
+                .containsPattern("share a machine.*broker-listen.*broker-port");
     }
 
     @ParameterizedTest
@@ -158,9 +160,11 @@ final class ConfigCommandTest {
     @ParameterizedTest
     @CsvSource({"32, '', false", "33, '', true", "2000, 262144, true", "1000, 262145, false"})
     void raising_only_the_count_of_a_pull_is_a_to_do(int count, String bytes, boolean isToDo) throws Exception {
-        var file = convert("maxTransferCountOnMessageInMemory=" + count + "\nmaxTransferBytesOnMessageInMemory=" + bytes);
+        var file =
+                convert("maxTransferCountOnMessageInMemory=" + count + "\nmaxTransferBytesOnMessageInMemory=" + bytes);
 
-        assertThat(Files.readString(file).contains("# To do: max-pull-bytes ends a pull at 256KiB")).isEqualTo(isToDo);
+        assertThat(Files.readString(file).contains("# To do: max-pull-bytes ends a pull at 256KiB"))
+                .isEqualTo(isToDo);
     }
 
     @Test

@@ -36,12 +36,13 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
     public static ClusterAddresses of(Map<String, String> written, Map<String, String> environment) {
         var values = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         written.forEach((name, value) -> values.put(name, WrittenValue.plain(value)));
-        for (var key : List.of("members", "brokers", "namesrv-listen", "broker-listen", "broker-port", "http-listen", "http-tls")) {
+        for (var key : List.of(
+                "members", "brokers", "namesrv-listen", "broker-listen", "broker-port", "http-listen", "http-tls")) {
             var variable =
                     environment.get("TRIJET_" + key.toUpperCase(Locale.ROOT).replace('-', '_'));
             // For a service called trijet-broker, Kubernetes sets TRIJET_BROKER_PORT to a URL.
-boolean isServiceLink = key.equals("broker-port") && variable != null && variable.contains("://");
-if (variable != null && !isServiceLink) values.put(key, WrittenValue.plain(variable));
+            boolean isServiceLink = key.equals("broker-port") && variable != null && variable.contains("://");
+            if (variable != null && !isServiceLink) values.put(key, WrittenValue.plain(variable));
         }
         var members = addresses(values.getOrDefault("members", ""));
         boolean areElsewhere = members.values().stream().anyMatch(member -> !isLoopback(member));

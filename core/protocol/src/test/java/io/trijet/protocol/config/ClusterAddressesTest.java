@@ -57,8 +57,10 @@ class ClusterAddressesTest {
         var text = "namesrv-listen = none\nlistenPort = 24911\n";
 
         assertThat(nameServers(text.replace("listenPort", "broker-port"))).containsExactly("127.0.0.1:24911");
-        assertThat(of(text, Map.of("TRIJET_BROKER_PORT", "24921")).nameServers()).containsExactly(new Address("127.0.0.1", 24_921));
-        assertThat(of(text, Map.of("TRIJET_BROKER_PORT", "tcp://192.0.2.1:1")).nameServers()).containsExactly(new Address("127.0.0.1", 24_911));
+        assertThat(of(text, Map.of("TRIJET_BROKER_PORT", "24921")).nameServers())
+                .containsExactly(new Address("127.0.0.1", 24_921));
+        assertThat(of(text, Map.of("TRIJET_BROKER_PORT", "tcp://192.0.2.1:1")).nameServers())
+                .containsExactly(new Address("127.0.0.1", 24_911));
     }
 
     @Test

@@ -29,8 +29,8 @@ import picocli.CommandLine.Spec;
             "Timed loads take about CLUSTERS x LOADS x (WARMUP-SECONDS + 1.25 x TURNS x SECONDS) seconds."
                     + " All messages stay on disk until the end: about 3.6 GB per million of 1 KiB with three replicas."
                     + " Each broker of another product needs up to 1.5 GiB of memory.",
-"Apache RocketMQ 5.5.0 and Apache Kafka 4.0.0 are downloaded on first use, through Maven,"
- + " into ~/.cache/trijet/peers (about 102 and 40 MB; XDG_CACHE_HOME replaces ~/.cache).",
+            "Apache RocketMQ 5.5.0 and Apache Kafka 4.0.0 are downloaded on first use, through Maven,"
+                    + " into ~/.cache/trijet/peers (about 102 and 40 MB; XDG_CACHE_HOME replaces ~/.cache).",
             "Example: trijet bench turns trijet trijet:broker-names=1 rocketmq floor",
             "Example: trijet bench turns trijet trijet:commit=HEAD~1 --loads async,batches"
         })

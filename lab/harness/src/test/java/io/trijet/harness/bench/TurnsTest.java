@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.bench;
 
-import io.trijet.harness.peer.PeerProduct;
-import picocli.CommandLine.Command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +9,7 @@ import io.trijet.harness.bench.TurnsTable.Turn;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.cluster.ClusterShape;
+import io.trijet.harness.peer.PeerProduct;
 import io.trijet.harness.peer.RocketMqMode;
 import io.trijet.harness.rounds.MedianRange;
 import java.util.List;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine.Command;
 
 final class TurnsTest {
     @Test
@@ -32,7 +32,8 @@ final class TurnsTest {
 
     @Test
     void the_help_names_the_version_of_each_other_product() {
-        var footer = String.join(" ", TurnsCommand.class.getAnnotation(Command.class).footer());
+        var footer =
+                String.join(" ", TurnsCommand.class.getAnnotation(Command.class).footer());
 
         for (var product : PeerProduct.values()) assertThat(footer).contains(product.title());
     }

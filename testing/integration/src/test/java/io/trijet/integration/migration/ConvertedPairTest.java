@@ -110,6 +110,7 @@ final class ConvertedPairTest {
     }
 
     private String privateFile(String content) throws IOException {
-        return Files.writeString(Files.createTempFile(directory, "", ".conf"), content).toString();
+        return Files.writeString(Files.createTempFile(directory, "", ".conf"), content)
+                .toString();
     }
 }
