@@ -7,6 +7,7 @@ import io.trijet.cluster.config.UserSecrets;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.access.SecretPlaceholders;
 import io.trijet.protocol.text.BooleanWords;
+import io.trijet.protocol.text.Units;
 import io.trijet.runtime.ClusterSecret;
 import io.trijet.runtime.SecretFile;
 import java.io.IOException;
@@ -44,6 +45,11 @@ public final class AccessKeys {
                             + " enables audit-log; rotated daily and at 64 MiB, kept 90 days",
                     Keys::path)
             .ofPath();
+    public static final Key<Long> AUDIT_RETENTION_SIZE = new Key<>(
+            "audit-retention-size",
+            "10GiB",
+            "total size of rotated audit files above which the oldest are deleted; at least 128MiB",
+            Units::bytes);
     static final Key<Set<String>> HTTP_OPEN = new Key<>(
             "http-open",
             "health,metrics",
@@ -74,6 +80,7 @@ public final class AccessKeys {
                 FIRST_USER_FILE,
                 AUDIT_LOG,
                 AUDIT_FILE,
+                AUDIT_RETENTION_SIZE,
                 HTTP_OPEN,
                 HTTP_TRUST_LOCAL,
                 HTTP_PUBLIC_URL,

@@ -16,7 +16,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.slf4j.LoggerFactory;
 
-/// The audit log, `audit-file`: who changed what, and who was denied. It is rotated daily and at 64 MiB.
+/// The audit log, `audit-file`: who changed what, and who was denied. It is rotated daily and at 64 MiB. Each
+/// rotation deletes the files that are older than 90 days, and the oldest beyond `audit-retention-size`.
 final class AuditFile {
     private static final String CHANGES = "audit";
     /// The name of the logger for denied requests. Its lines go to both the audit file and the node's log.
@@ -31,7 +32,10 @@ final class AuditFile {
 
     private AuditFile() {}
 
-    static void open(Path file, LogFormat format) throws ConfigException {
+    static void open(Path file, LogFormat format, long retainedBytes) throws ConfigException {
+        // A rotated file is slightly larger than `LARGEST`, and must not be deleted at once.
+        if (retainedBytes < 2 * LARGEST.getSize())
+            throw new ConfigException("audit-retention-size must be at least 128MiB, was " + retainedBytes + " bytes");
         if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext log)) return;
         create(file);
         var appender = new RollingFileAppender<ILoggingEvent>();
@@ -45,6 +49,7 @@ final class AuditFile {
         days.setFileNamePattern(file + ".%d{yyyy-MM-dd}.%i");
         days.setMaxFileSize(LARGEST);
         days.setMaxHistory(DAYS);
+        days.setTotalSizeCap(new FileSize(retainedBytes));
         appender.setRollingPolicy(days);
         days.start();
         appender.start();

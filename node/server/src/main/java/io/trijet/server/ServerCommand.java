@@ -155,7 +155,8 @@ final class ServerCommand implements Callable<Integer> {
                 .ifPresent(why -> LOG.warn("{}", why));
         if (stopWithParent) exitWithParent();
         var audit = values.get(AccessKeys.AUDIT_FILE);
-        if (audit.isPresent()) AuditFile.open(audit.get(), values.get(Keys.LOG_FORMAT));
+        if (audit.isPresent())
+            AuditFile.open(audit.get(), values.get(Keys.LOG_FORMAT), values.get(AccessKeys.AUDIT_RETENTION_SIZE));
         var failures = failures(config.data());
         try {
             serve(open(config, data, failures), failures);

@@ -7,15 +7,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.LoggerContext;
 import io.trijet.config.ConfigException;
 import io.trijet.config.LogFormat;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 final class AuditFileTest {
+    private static final long RETAINED_BYTES = 128 << 20;
+
     @TempDir
     private Path directory;
 
@@ -30,7 +36,7 @@ final class AuditFileTest {
     @Test
     void changes_and_rejections_are_lines_of_a_file_that_strangers_cannot_read() throws Exception {
         var file = directory.resolve("audit.log");
-        AuditFile.open(file, LogFormat.TEXT);
+        AuditFile.open(file, LogFormat.TEXT, RETAINED_BYTES);
         LoggerFactory.getLogger("audit").info("user={} request={}", "ann", "CREATE\nuser=root");
         LoggerFactory.getLogger("io.trijet.dispatch.access.AccessLog").warn("denied user={}", "bob");
         LoggerFactory.getLogger("other").warn("something else");
@@ -44,16 +50,44 @@ final class AuditFileTest {
     }
 
     @Test
+    void a_rotation_deletes_the_oldest_files_beyond_the_total_size() throws Exception {
+        var today = LocalDate.now(ZoneId.systemDefault());
+        var oldest = sparse("audit.log." + today.minusDays(3) + ".0", 40);
+        var newer = sparse("audit.log." + today.minusDays(2) + ".0", 40);
+        AuditFile.open(sparse("audit.log", 65), LogFormat.TEXT, RETAINED_BYTES);
+
+        LoggerFactory.getLogger("audit").info("user=ann");
+        detach(); // This waits for the deletions.
+
+        assertThat(oldest).doesNotExist();
+        assertThat(newer).exists();
+    }
+
+    private Path sparse(String name, long mebibytes) throws IOException {
+        var path = directory.resolve(name);
+        try (var file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.setLength(mebibytes << 20);
+        }
+        return path;
+    }
+
+    @Test
+    void a_total_size_below_two_files_is_rejected() {
+        assertThatThrownBy(() -> AuditFile.open(directory.resolve("audit.log"), LogFormat.TEXT, RETAINED_BYTES - 1))
+                .hasMessageContaining("audit-retention-size");
+    }
+
+    @Test
     void its_lines_are_json_if_those_of_the_log_are() throws Exception {
         var file = directory.resolve("audit.log");
-        AuditFile.open(file, LogFormat.JSON);
+        AuditFile.open(file, LogFormat.JSON, RETAINED_BYTES);
         LoggerFactory.getLogger("audit").info("user={} request={}", "ann", "CREATE");
         assertThat(Files.readString(file)).startsWith("{").contains("\"formattedMessage\":\"user=ann request=CREATE\"");
     }
 
     @Test
     void one_that_cannot_be_written_is_rejected_before_the_node_starts() {
-        assertThatThrownBy(() -> AuditFile.open(directory.resolve("missing/audit.log"), LogFormat.TEXT))
+        assertThatThrownBy(() -> AuditFile.open(directory.resolve("missing/audit.log"), LogFormat.TEXT, RETAINED_BYTES))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("audit-file");
     }

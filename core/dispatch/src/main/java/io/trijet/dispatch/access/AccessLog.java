@@ -34,6 +34,7 @@ final class AccessLog {
 
     private static final long PERIOD_NANOS = 10_000_000_000L;
     private static final int MAX_IN_A_PERIOD = 20;
+    private static final int MAX_CHARS = 512;
     /// The actions of ordinary clients on messages and offsets. All other actions are administrative, and are
     /// audited.
     private static final Set<Action> EVERYDAY =
@@ -53,15 +54,26 @@ final class AccessLog {
         LOG.warn(
                 "{} user={} request={} remote={} reason=\"{}\"",
                 isServed ? "served although denied" : "denied",
-                Objects.requireNonNullElse(user, "-"),
+                truncate(Objects.requireNonNullElse(user, "-")),
                 Command.of(code).map(Command::name).orElse(Integer.toString(code)),
                 remote,
-                why);
+                truncate(why));
     }
 
     /// Logs a denied HTTP or gRPC request.
     void denied(String user, String what, String host, String why) {
-        if (mayWrite()) LOG.warn("denied user={} request=\"{}\" remote={} reason=\"{}\"", user, what, host, why);
+        if (mayWrite())
+            LOG.warn(
+                    "denied user={} request=\"{}\" remote={} reason=\"{}\"",
+                    truncate(user),
+                    truncate(what),
+                    host,
+                    truncate(why));
+    }
+
+    /// Shortens text that an unauthenticated client chooses, so that a few denials cannot displace the audit history.
+    static String truncate(String text) {
+        return text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS) + "...";
     }
 
     private boolean mayWrite() {

@@ -48,6 +48,13 @@ final class AccessLogTest {
     }
 
     @Test
+    void a_denial_quotes_at_most_512_characters() {
+        var longest = "x".repeat(512);
+        assertThat(AccessLog.truncate(longest)).isEqualTo(longest);
+        assertThat(AccessLog.truncate(longest + "x")).isEqualTo(longest + "...");
+    }
+
+    @Test
     void each_edit_has_a_line_with_only_its_own_resource() {
         var lines = changes(
                 new Edit.DeleteTopic("orders", BrokerSelection.ALL),
