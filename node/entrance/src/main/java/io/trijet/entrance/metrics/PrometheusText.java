@@ -10,10 +10,13 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.shard.view.NodeView;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// Writes all metrics in Prometheus' format. Thread-safe.
 public final class PrometheusText {
@@ -43,11 +46,27 @@ public final class PrometheusText {
             RocketMqCounters.of(counted, seen).forEach(all::metricSnapshot);
             ViewMetrics.of(seen).forEach(all::metricSnapshot);
         });
-        writer.write(out, all.build(), EscapingScheme.ALLOW_UTF8);
+        out.write(format(all.build()));
         if (view.isEmpty()) return;
         var lines = new MetricLines(out);
         new LagMetrics(view.get(), lines).write(ages.orElseThrow());
         new AccountMetrics(view.get(), lines).write(failing);
+    }
+
+    /// Formats the metrics on a platform thread. On a virtual one, the library's `BufferedWriter` starts small and
+    /// is copied for each write until it holds 8,192 characters, which leaves over 10 MB of garbage.
+    private byte[] format(MetricSnapshots metrics) {
+        var text = new ByteArrayOutputStream();
+        Runnable write = () -> {
+            try {
+                writer.write(text, metrics, EscapingScheme.ALLOW_UTF8);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        CompletableFuture.runAsync(write, Thread.ofPlatform().name("metrics").daemon()::start)
+                .join();
+        return text.toByteArray();
     }
 
     private static GaugeSnapshot ready(boolean isReady) {
