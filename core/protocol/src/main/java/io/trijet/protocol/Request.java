@@ -10,7 +10,6 @@ import static io.trijet.protocol.Command.command;
 import static io.trijet.protocol.Command.to;
 import static io.trijet.protocol.RequestPermissions.both;
 import static io.trijet.protocol.RequestPermissions.nothing;
-import static io.trijet.protocol.RequestPermissions.toBoth;
 import static io.trijet.protocol.RequestPermissions.toGroup;
 import static io.trijet.protocol.RequestPermissions.toTopic;
 import static io.trijet.protocol.access.Action.PUB;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A decoded request from a client or tool: one record per command, with typed and validated fields. This interface has
 /// the requests that carry messages or refer to individual ones; the others are in subinterfaces such as
@@ -103,10 +103,7 @@ public interface Request {
             command(
                     to("BATCH_ACK_MESSAGE", 200_151, BROKER, LEADER),
                     (_, body) -> new AcknowledgeBatch(BatchAck.fromJson(Json.read(body))),
-                    (acks, _) -> acks.batch().entries().stream()
-                            .flatMap(entry -> toBoth(entry.group(), entry.topic(), SUB).stream())
-                            .distinct()
-                            .toList()),
+                    (acks, _) -> acknowledge(acks.batch())),
             command(
                     to("CHANGE_MESSAGE_INVISIBLETIME", 200_053, BROKER, LEADER),
                     (in, _) -> PopCodec.changeInvisibleTime(in),
@@ -114,6 +111,15 @@ public interface Request {
 
     private static List<RequiredAccess> publish(Send send, Resource cluster) {
         return List.of(publish(send.topic()));
+    }
+
+    /// Lists each topic and group once. It compares names, because a hash set is slow for colliding keys unless
+    /// they are `Comparable`.
+    private static List<RequiredAccess> acknowledge(BatchAck batch) {
+        var topics = batch.entries().stream().map(BatchAck.Entry::topic).distinct();
+        var groups = batch.entries().stream().map(BatchAck.Entry::group).distinct();
+        return Stream.concat(topics.map(name -> toTopic(name, SUB)), groups.map(name -> toGroup(name, SUB)))
+                .toList();
     }
 
     /// Returns the permission needed to send to a topic. A group's consumers may send to its retry topic.

@@ -3,6 +3,8 @@ package io.trijet.broker.filter;
 
 import io.trijet.broker.filter.Value.None;
 import io.trijet.broker.filter.Value.Truth;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -123,7 +125,8 @@ sealed interface Expression {
 
     record OneOf(Property property, Set<String> texts) implements Condition {
         public OneOf {
-            texts = Set.copyOf(texts);
+            // `Set.copyOf` takes quadratic time for texts with similar hashes.
+            texts = Collections.unmodifiableSet(new HashSet<>(texts));
         }
 
         @Override

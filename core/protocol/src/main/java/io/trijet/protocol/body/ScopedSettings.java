@@ -4,6 +4,7 @@ package io.trijet.protocol.body;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,7 +21,8 @@ public record ScopedSettings(long version, SortedMap<String, SortedMap<String, S
         object.object("scopes").ifPresent(all -> {
             for (var member : all.members()) {
                 var scope = JsonObject.asText("a scope", member.key());
-                scopes.put(scope, all.table(scope));
+                // A lookup in `all` would scan every member again.
+                scopes.put(scope, new JsonObject(List.of(member)).table(scope));
             }
         });
         return new ScopedSettings(object.number("version", 0), scopes);

@@ -23,7 +23,7 @@ public record Subscription(
 
     public Subscription {
         tags = List.copyOf(tags);
-        tagHashes = Set.copyOf(tagHashes);
+        tagHashes = tagHashes.size() <= 2 ? Set.copyOf(tagHashes) : new SortedHashes(tagHashes);
     }
 
     /// Creates a subscription from a tag expression: `*`, or tags separated by `||` (RocketMQ:
