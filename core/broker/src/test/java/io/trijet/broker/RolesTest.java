@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.cluster.config.AccessMode;
 import io.trijet.cluster.config.AccessSettings;
 import io.trijet.cluster.config.UserSecrets;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -22,6 +23,7 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationMode;
 import java.io.IOException;
 import java.lang.foreign.ValueLayout;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -124,6 +126,25 @@ final class RolesTest {
         assertThat(listed(admin, Fields.of("subjectFilter", "u9"))).hasSize(11);
         assertThat(listed(admin, Fields.of("resourceFilter", "t999"))).hasSize(101);
         assertThat(listed(admin, Fields.of("ownOnly", "true"))).hasSize(1);
+    }
+
+    @Test
+    void large_policies_are_described_only_within_the_memory_budget() {
+        var admin = client(cluster, 0, ADMIN);
+        var sources = Collections.nCopies(2_000, "192.168.100.128/25");
+        var entry = AclInfo.entry("Topic:t", List.of("Pub"), sources, "Allow");
+        var policy = new AclInfo(new Acl("any", List.of(entry), List.of())).encode();
+        var roles = IntStream.range(0, 32).mapToObj(i -> "r" + i).toList();
+        for (var role : roles) admin.ask(RequestCode.AUTH_CREATE_ACL, Fields.of("subject", "Role:" + role), policy);
+        assertThat(give(String.join(",", roles)).code()).isZero();
+        var ann = Fields.of("subject", "User:ann");
+        assertThat(admin.ask(RequestCode.AUTH_GET_ACL, ann).code()).isZero();
+
+        var budget = cluster.node(0).machine.environment().memory();
+        budget.open(MemoryShare.REQUESTS).set(budget.limitBytes(MemoryShare.REQUESTS));
+
+        assertThat(admin.ask(RequestCode.AUTH_GET_ACL, ann).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(admin.ask(RequestCode.AUTH_LIST_ACL, Fields.NONE).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
     }
 
     private static List<JsonValue> listed(TestClient admin, Fields filter) {

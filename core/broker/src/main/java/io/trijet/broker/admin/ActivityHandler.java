@@ -7,10 +7,12 @@ import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.dispatch.quota.QuotaViolations;
 import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.GroupActivity;
 import io.trijet.protocol.body.JsonBody;
 import io.trijet.protocol.body.NodeActivity;
 import io.trijet.protocol.body.ShardTotals;
+import io.trijet.protocol.json.Json;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.feature.Feature;
@@ -29,6 +31,9 @@ import java.util.TreeSet;
 /// Returns this replica's counters and observed activity to the console of any member. Owned by the shard's lane;
 /// read-only.
 public final class ActivityHandler implements Feature {
+    /// A response with more queues has more JSON values than its reader accepts.
+    private static final int MAX_QUEUES = Json.MAX_VALUES / 8;
+
     /// The data sources that belong to this replica.
     public record Replica(
             TrafficCounters traffic, Appender appender, StateMachine machine, BrokerTopics topics, RetryWaits waits) {}
@@ -58,7 +63,7 @@ public final class ActivityHandler implements Feature {
         handlers.on(ConsoleRequest.DescribeShardTotals.class, (_, exchange) -> answer(totals(), exchange));
         handlers.on(
                 ConsoleRequest.DescribeGroupActivity.class,
-                (request, exchange) -> answer(ofGroup(request.group()), exchange));
+                (request, exchange) -> exchange.answer(ofGroup(request.group())));
         handlers.on(
                 ConsoleRequest.ProducersOfTopic.class,
                 (request, exchange) -> answer(replica.traffic.statistics().producersOf(request.topic()), exchange));
@@ -88,7 +93,7 @@ public final class ActivityHandler implements Feature {
                 !replica.traffic.statistics().groupsWithFailures(1).isEmpty());
     }
 
-    private GroupActivity ofGroup(String group) {
+    private Response ofGroup(String group) {
         var names = new TreeSet<>(node.memberships.subscriptions(group).keySet());
         for (var queue : replica.machine.state().offsetsOf(group).keySet()) names.add(queue.topic());
         var statistics = replica.traffic.statistics();
@@ -98,11 +103,15 @@ public final class ActivityHandler implements Feature {
         for (var name : names) {
             var topic = replica.topics.find(name);
             if (topic == null) continue;
+            if (queues.size() + topic.readQueues() > MAX_QUEUES)
+                return Response.reject(
+                        ResponseCode.SYSTEM_ERROR,
+                        "group " + group + " consumes more than " + MAX_QUEUES + " queues: query one topic at a time");
             sent += statistics.putPerSecond(name);
             delivered += statistics.gotPerSecond(group, name);
             for (int id = 0; id < topic.readQueues(); id++) queues.add(ofQueue(group, new QueueKey(name, id)));
         }
-        return new GroupActivity(sent, delivered, queues);
+        return Response.ok(new GroupActivity(sent, delivered, queues).encode());
     }
 
     private GroupActivity.Queue ofQueue(String group, QueueKey queue) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.environment.Lane;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Response;
 import io.trijet.shard.feature.Feature;
@@ -13,11 +12,9 @@ import io.trijet.shard.statistics.TrafficStatistics;
 /// Reports what had the most traffic over the last day, as counted by this node. Owned by the shard's lane.
 public final class DayTrafficHandler implements Feature {
     private final TrafficStatistics statistics;
-    private final Lane lane;
 
-    public DayTrafficHandler(TrafficStatistics statistics, Lane lane) {
+    public DayTrafficHandler(TrafficStatistics statistics) {
         this.statistics = statistics;
-        this.lane = lane;
     }
 
     @Override
@@ -26,7 +23,7 @@ public final class DayTrafficHandler implements Feature {
     }
 
     private void search(DayTrafficSearch search, Exchange exchange) {
-        if (search.step()) lane.yieldThen(() -> exchange.guard(() -> search(search, exchange)));
+        if (search.step()) exchange.steps().retaining(search::heapBytes).yieldThen(() -> search(search, exchange));
         else exchange.answer(Response.ok(search.result().encode()));
     }
 }

@@ -11,6 +11,7 @@ import io.trijet.protocol.body.Assignment;
 import io.trijet.protocol.body.AssignmentQuery;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
@@ -18,6 +19,7 @@ import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.topic.ClusterTopics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /// Computes the queue assignment for consumers that leave it to the broker (`clientRebalance=false`).
@@ -50,25 +52,33 @@ public final class Assignments implements Feature {
             exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + query.topic());
             return;
         }
-        var queues = new ArrayList<MessageQueue>();
-        new TreeMap<>(onEach).forEach((brokerName, topic) -> {
-            int readable = Permission.isReadable(topic.permission()) ? topic.readQueues() : 0;
-            for (int queueId = 0; queueId < readable; queueId++) {
-                queues.add(new MessageQueue(query.topic(), brokerName, queueId));
-            }
-        });
         boolean byCircle = query.strategy().equals("AVG_BY_CIRCLE");
         if (query.model() == MessageModel.BROADCASTING) {
-            answer(queues, exchange);
+            answer(readableQueues(query.topic(), onEach), exchange);
         } else if (modes.pops(query.group(), query.topic())) {
-            exchange.answer(Response.ok(new Assignment(onEachBroker(queues), Assignment.RequestMode.POP).encode()));
+            exchange.answer(Response.ok(
+                    new Assignment(onEachBroker(readableQueues(query.topic(), onEach)), Assignment.RequestMode.POP)
+                            .encode()));
         } else if (byCircle || query.strategy().equals("AVG")) {
-            peers.whenKnown(exchange, () -> answerShare(queues, query, byCircle, exchange));
+            // The queues are listed after the wait, because nothing counts their memory.
+            peers.whenKnown(
+                    exchange, () -> answerShare(readableQueues(query.topic(), onEach), query, byCircle, exchange));
         } else {
             exchange.reject(
                     ResponseCode.INVALID_PARAMETER,
                     "strategy " + query.strategy() + " is not supported; use AVG or AVG_BY_CIRCLE");
         }
+    }
+
+    private static List<MessageQueue> readableQueues(String name, Map<String, TopicConfig> onEach) {
+        var queues = new ArrayList<MessageQueue>();
+        new TreeMap<>(onEach).forEach((brokerName, topic) -> {
+            int readable = Permission.isReadable(topic.permission()) ? topic.readQueues() : 0;
+            for (int queueId = 0; queueId < readable; queueId++) {
+                queues.add(new MessageQueue(name, brokerName, queueId));
+            }
+        });
+        return queues;
     }
 
     /// Responds with the client's share of the queues. A client whose heartbeat has not arrived keeps its current

@@ -9,19 +9,17 @@ import io.trijet.environment.Connection;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.ConsumerRequest;
-import io.trijet.protocol.Limits;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ClientConnection;
 import io.trijet.protocol.body.ConsumerConnections;
 import io.trijet.protocol.body.GroupMembers;
-import io.trijet.protocol.body.JsonBody;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.ProducerConnections;
 import io.trijet.protocol.body.ProducerTable;
 import io.trijet.protocol.json.Json;
-import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import java.util.ArrayList;
@@ -38,12 +36,19 @@ public final class ClientQueries implements Feature {
     private final ClusterClients known;
     private final Clock clock;
     private final RegistrationBarrier peers;
+    private final BoundedResponses responses;
 
-    public ClientQueries(Clock clock, ClientRegistry registry, ClusterClients known, RegistrationBarrier peers) {
+    public ClientQueries(
+            Clock clock,
+            ClientRegistry registry,
+            ClusterClients known,
+            RegistrationBarrier peers,
+            BoundedResponses responses) {
         this.registry = registry;
         this.known = known;
         this.clock = clock;
         this.peers = peers;
+        this.responses = responses;
     }
 
     @Override
@@ -83,7 +88,7 @@ public final class ClientQueries implements Feature {
                 membership.model(),
                 membership.from(),
                 List.copyOf(known.subscriptions(request.group()).values()));
-        exchange.answer(Response.ok(body.encode()));
+        exchange.answer(responses.encode(body.toJson(), "query one consumer at a time"));
     }
 
     private void members(String group, Exchange exchange) {
@@ -92,7 +97,10 @@ public final class ClientQueries implements Feature {
                         connectionOf(client),
                         Objects.requireNonNull(client.memberships().get(group))))
                 .toList();
-        exchange.answer(limited(new GroupMembers(members), Json.MAX_BYTES, "use mqadmin consumerConnection"));
+        exchange.answer(responses.encode(
+                new GroupMembers(members).toJson(),
+                Json.MAX_BYTES,
+                "the list of clients exceeds " + Json.MAX_BYTES + " bytes: use mqadmin consumerConnection"));
     }
 
     private void producers(AdminRequest.ProducerConnectionsOf request, Exchange exchange) {
@@ -101,7 +109,8 @@ public final class ClientQueries implements Feature {
             exchange.reject(
                     ResponseCode.SYSTEM_ERROR, "no producer of group " + request.producerGroup() + " is connected");
         } else {
-            exchange.answer(Response.ok(new ProducerConnections(connections(found)).encode()));
+            exchange.answer(responses.encode(
+                    new ProducerConnections(connections(found)).toJson(), "raise it on nodes and tools"));
         }
     }
 
@@ -123,17 +132,7 @@ public final class ClientQueries implements Feature {
             }
             table.put(group, members);
         }
-        exchange.answer(
-                limited(new ProducerTable(table), Limits.DEFAULT.frameBytes(), "query one producer group at a time"));
-    }
-
-    /// Encodes a list, or rejects it if it exceeds what its reader accepts. It repeats ids and subscriptions that
-    /// are stored once, so it can be larger than the heap.
-    private static Response limited(JsonBody list, int maxBytes, String remedy) {
-        return StepwiseEncoder.encodeUpTo(list.toJson(), maxBytes)
-                .map(Response::ok)
-                .orElseGet(() -> Response.reject(
-                        ResponseCode.SYSTEM_ERROR, "the list of clients exceeds " + maxBytes + " bytes: " + remedy));
+        exchange.answer(responses.encode(new ProducerTable(table).toJson(), "query one producer group at a time"));
     }
 
     private static List<ClientConnection> connections(Collection<Client> found) {

@@ -98,7 +98,10 @@ public final class ClientRelay implements Feature {
         return switch (call.push().code()) {
             case RequestCode.CHECK_TRANSACTION_STATE -> clients.locateProducers(call.group());
             case RequestCode.PUSH_REPLY_MESSAGE_TO_CLIENT -> clients.locate(call.clientId());
-            default -> clients.locateConsumers(call.group());
+            // A push to every member would take quadratic time if each one scanned the group.
+            default ->
+                clients.locate(call.clientId())
+                        .filter(each -> each.client().memberships().containsKey(call.group()));
         };
     }
 

@@ -23,6 +23,7 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.message.MessageWriter;
+import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import java.lang.foreign.MemorySegment;
@@ -39,12 +40,16 @@ public final class RelayedRequests implements Feature {
     private final RequestRouter router;
     private final ClientRelay relay;
     private final WireHost storeHost;
+    private final ProgressMemory memory;
+    private final BoundedResponses responses;
 
     public RelayedRequests(ShardContext context, RequestRouter router, ClientRelay relay) {
         this.context = context;
         this.router = router;
         this.relay = relay;
         storeHost = WireHost.of(context.storeHost());
+        memory = new ProgressMemory(context);
+        responses = new BoundedResponses(context);
     }
 
     @Override
@@ -124,18 +129,22 @@ public final class RelayedRequests implements Feature {
     }
 
     /// Collects the responses of several clients, and responds to the request once all have arrived.
-    private static final class Gathering {
+    private final class Gathering {
         /// The largest frame that clients accept. Each broadcasting consumer reports every queue of the topic.
         private static final int MAX_BYTES = Limits.DEFAULT.frameBytes();
+        /// The heap size of a decoded queue and its offset, beyond the size of their text.
+        private static final int QUEUE_BYTES = 128;
 
         private final SortedMap<String, SortedMap<MessageQueue, Long>> known = new TreeMap<>();
         private final Exchange exchange;
+        private final ProgressMemory.Reservation reservation;
         private int missing;
         private long bytes;
 
         Gathering(int missing, Exchange exchange) {
             this.missing = missing;
             this.exchange = exchange;
+            reservation = memory.open(exchange);
         }
 
         void received(String client, Response answer) {
@@ -150,12 +159,18 @@ public final class RelayedRequests implements Feature {
             }
             try {
                 if (answer.code() == ResponseCode.SUCCESS) {
-                    known.put(client, ConsumerStatus.readOne(Json.read(answer.body())));
+                    var offsets = ConsumerStatus.readOne(Json.read(answer.body()));
+                    if (!reservation.growOrReject(answer.body().byteSize() + (long) QUEUE_BYTES * offsets.size())) {
+                        known.clear();
+                        return;
+                    }
+                    known.put(client, offsets);
                 }
             } catch (MalformedJsonException _) {
                 // Treat a malformed response as missing.
             }
-            if (--missing == 0) exchange.answer(Response.ok(new ConsumerStatus(known).encode()));
+            if (--missing == 0)
+                exchange.answer(responses.encode(new ConsumerStatus(known).toJson(), "query one client at a time"));
         }
     }
 

@@ -17,6 +17,7 @@ import io.trijet.protocol.body.RunningInfo;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.request.RequestGuard;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,7 +58,11 @@ public record SessionPushes(ShardContext context, SubscriptionGroups groups) {
             session.threadStacks(answer(
                     then,
                     reply -> info.apply(reply instanceof Reply.Done(var text) ? Optional.of(text) : Optional.empty())));
-        else then.accept(Response.ok(info.apply(Optional.empty()).encode()));
+        else then.accept(encode(info.apply(Optional.empty())));
+    }
+
+    private Response encode(JsonBody body) {
+        return new BoundedResponses(context).encode(body.toJson(), "give the consumer shorter filters");
     }
 
     private void consume(SessionConnection session, StoredMessage message, Consumer<Response> then) {
@@ -76,7 +81,7 @@ public record SessionPushes(ShardContext context, SubscriptionGroups groups) {
         return reply -> context.lane().post(() -> {
             boolean isDone = RequestGuard.outsideShards(context.lane()).run("a client's response", () -> {
                 if (reply instanceof Reply.Rejected(int code, var why)) then.accept(Response.reject(code, why));
-                else then.accept(Response.ok(body.apply(reply).encode()));
+                else then.accept(encode(body.apply(reply)));
             });
             if (!isDone) then.accept(RequestGuard.FAILED);
         });

@@ -53,7 +53,7 @@ final class AdminFeatures {
                         node.cluster().level()),
                 new FixedSettings(),
                 new StatisticsHandler(statistics, context.config().cluster(), storage.arrivals()),
-                new DayTrafficHandler(statistics, context.lane()),
+                new DayTrafficHandler(statistics),
                 activity(services),
                 new AttemptsHandler(
                         statistics, services.state().machine(), node.clients().memberships()),

@@ -41,6 +41,7 @@ import io.trijet.dispatch.client.RemoteClients;
 import io.trijet.environment.MemoryShare;
 import io.trijet.shard.account.DropRecorder;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.topic.ClusterTopics;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,7 +159,7 @@ final class ConsumerFeatures {
                                 state.changes(),
                                 level,
                                 context.config().settings().protocol())),
-                new ClientQueries(context.clock(), registry, known, peers));
+                new ClientQueries(context.clock(), registry, known, peers, new BoundedResponses(context)));
     }
 
     private static ConsumerOffsets consumerOffsets(ShardServices services) {

@@ -33,6 +33,7 @@ import io.trijet.controller.settings.SettingsAdministration;
 import io.trijet.controller.topic.TopicAdministration;
 import io.trijet.controller.upgrade.ClusterUpgrade;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.topic.ClusterTopics;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -57,6 +58,7 @@ final class ControllerAssembly {
         var access = config.settings().access();
         var members = clusterMembers(services);
         var edits = new EditHandler(context, log(services), state.changes(), deletions);
+        var responses = new BoundedResponses(context);
         BooleanSupplier leadsSettledNodes =
                 () -> leadership.isHere() && nodes.isFulfilled(config.nodes().list());
         return List.of(
@@ -77,12 +79,12 @@ final class ControllerAssembly {
                 new GroupAdministration(context, machine, edits, groups),
                 nameServer(services),
                 new ForeignRegistration(context, machine, routes.foreign()),
-                new UserAdministration(access, cluster.access(), state.catalog(), edits),
+                new UserAdministration(access, cluster.access(), state.catalog(), edits, responses),
                 new SecretRotations(
                         context,
                         new SecretRotations.Parts(
                                 leadership, machine, state.changes(), cluster.access(), level, router)),
-                new AclAdministration(state.catalog(), edits, config.settings().protocol()),
+                new AclAdministration(state.catalog(), edits, responses),
                 new SettingsAdministration(config, machine, edits, level),
                 new RetentionExchange(context, log(services), node.detector(), cluster.retention()),
                 new MemoryExchange(context, log(services), routes.leads(), cluster.memory()),

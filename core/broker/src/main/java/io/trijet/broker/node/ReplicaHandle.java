@@ -13,6 +13,8 @@ import io.trijet.dispatch.forward.ShardEndpoint;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.QueryCaller;
 import io.trijet.environment.ReadPriority;
@@ -21,6 +23,8 @@ import io.trijet.protocol.CallOutcome;
 import io.trijet.protocol.CallOutcome.Applied;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.Request;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.RecoveryOutcome;
@@ -53,6 +57,8 @@ public final class ReplicaHandle implements ShardEndpoint {
     private static final Tunable KEPT_BYTES = new Tunable("ReplicaHandle.KEPT_BYTES", 1 << 20, 4096);
 
     private static final Tunable READ_AHEAD_BYTES = new Tunable("ReplicaHandle.READ_AHEAD_BYTES", 4 << 20, 0);
+    /// The size up to which found messages are passed on even if the memory budget is exhausted.
+    private static final int ASSURED_FOUND_BYTES = 1 << 20;
 
     private final ShardParts parts;
     private final ShardServices services;
@@ -61,6 +67,8 @@ public final class ReplicaHandle implements ShardEndpoint {
     private final Replication replication;
     private final ShardReplica replica;
     private final ChecksumRuns checksums;
+    /// The messages that `find` has read, until their caller receives them.
+    private final MemoryAccount foundMessages;
     private final AtomicBoolean isStartDue = new AtomicBoolean();
 
     public ReplicaHandle(ShardParts parts) {
@@ -70,6 +78,7 @@ public final class ReplicaHandle implements ShardEndpoint {
         log = services.storage().log();
         replication = services.replication();
         replica = new ShardReplica(parts);
+        foundMessages = services.context().memory().open(MemoryShare.REQUESTS);
         checksums = new ChecksumRuns(
                 log, replication::safeEnd, lane, services.context().tuning());
     }
@@ -124,11 +133,24 @@ public final class ReplicaHandle implements ShardEndpoint {
 
     @Override
     public void find(Request.OfMessage request, ArrivedRequest by, Lane callerLane, Consumer<Found> whenFound) {
-        Consumer<Found> report = found -> callerLane.post(() -> whenFound.accept(found));
+        Consumer<Found> report = found -> {
+            long bytes = found instanceof Found.Message(var message) ? message.byteSize() : 0;
+            foundMessages.reserve(bytes);
+            callerLane.post(() -> {
+                foundMessages.release(bytes);
+                whenFound.accept(found);
+            });
+        };
         query(
                 by.command(),
                 () -> report.accept(new Found.Rejected(RequestGuard.FAILED)),
-                steps -> steps.read(() -> services.storage().finder().find(request, by), report));
+                steps -> steps.read(() -> findWithinBudget(request, by), report));
+    }
+
+    private Found findWithinBudget(Request.OfMessage request, ArrivedRequest by) {
+        if (foundMessages.heldBytes() >= ASSURED_FOUND_BYTES && !foundMessages.hasRoom(0))
+            return new Found.Rejected(Response.reject(ResponseCode.SYSTEM_BUSY, foundMessages.reject()));
+        return services.storage().finder().find(request, by);
     }
 
     public void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {

@@ -66,6 +66,9 @@ public final class RequestProcessor {
     private final PendingRequests pendingPolls;
     private final PendingRequestLimit handedOver;
     private final RequestMemory memory;
+    /// The account of oversized requests. It is separate, so that sends cannot use up its guaranteed memory.
+    private final RequestMemory oversized;
+
     private final BooleanSupplier isServing;
     private final LongSupplier indexedEnd;
     private final ReplicaOffsets offsets;
@@ -99,6 +102,7 @@ public final class RequestProcessor {
         clock = context.clock();
         meter = context.meter();
         memory = new RequestMemory(context.memory());
+        oversized = new RequestMemory(context.memory());
         pendingRequests = new PendingRequests(elsewhere.parked, context.lane(), clock);
         pendingPolls = new PendingRequests(elsewhere.parked, context.lane(), clock);
         answers = new ResponseWriter(context.tuning());
@@ -237,13 +241,17 @@ public final class RequestProcessor {
     }
 
     private void dispatch(ArrivedRequest request) {
-        if (RequestMemory.needsAdmission(request) && !memory.admits(request)) {
+        boolean isOversized = RequestMemory.isOversized(request);
+        if (isOversized
+                ? !oversized.admits(request)
+                : RequestMemory.needsAdmission(request) && !memory.admits(request)) {
             rejectForMemory(request);
             return;
         }
         var exchange = new Exchange(request, answers, again, guard, paused);
         if (changesReplication(request)) dispatch(exchange);
         else exchange.guard(() -> dispatch(exchange));
+        if (isOversized) exchange.holdIn(oversized);
         // Polls are counted in their own memory share.
         if (request.command().needsLeader() && !request.isPoll()) exchange.holdIn(memory);
     }

@@ -66,6 +66,17 @@ final class ClientRegistryTest {
     }
 
     @Test
+    void a_connection_is_found_by_its_latest_id_until_it_closes() {
+        heard(first, client("old"), 0);
+        heard(second, client("c"), 0);
+        heard(first, client("c"), 1);
+        assertThat(registry.connectionsOf("old")).isEmpty();
+        assertThat(registry.connectionsOf("c")).containsExactly(first, second);
+        registry.closed(first);
+        assertThat(registry.connectionsOf("c")).containsExactly(second);
+    }
+
+    @Test
     void a_changed_subscription_changes_the_group_and_the_newest_counts() {
         heard(first, client("c1", tags("T", "a", 1)), 0);
         heard(second, client("c2", tags("T", "a", 1)), 0);

@@ -2,12 +2,12 @@
 package io.trijet.controller.access;
 
 import io.trijet.controller.edit.EditHandler;
-import io.trijet.protocol.Limits;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.UserRequest;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.edit.Edit;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.AccessTable;
@@ -22,12 +22,12 @@ import java.util.function.Supplier;
 public final class AclAdministration implements Feature {
     private final Supplier<? extends Catalog> catalog;
     private final EditHandler edits;
-    private final Limits limits;
+    private final BoundedResponses responses;
 
-    public AclAdministration(Supplier<? extends Catalog> catalog, EditHandler edits, Limits limits) {
+    public AclAdministration(Supplier<? extends Catalog> catalog, EditHandler edits, BoundedResponses responses) {
         this.catalog = catalog;
         this.edits = edits;
-        this.limits = limits;
+        this.responses = responses;
     }
 
     @Override
@@ -56,10 +56,12 @@ public final class AclAdministration implements Feature {
         var acl = table().acl(request.user());
         var ofRoles = table().aclsOfRoles(request.user());
         exchange.answer(
-                acl.isEmpty() && ofRoles.isEmpty() ? Response.ok() : Response.ok(new AclInfo(acl, ofRoles).encode()));
+                acl.isEmpty() && ofRoles.isEmpty()
+                        ? Response.ok()
+                        : responses.encode(new AclInfo(acl, ofRoles).toJson(), "query one role at a time"));
     }
 
     private void list(UserRequest.ListAcls request, Exchange exchange) {
-        exchange.answer(new AclListing(table(), request).response(limits.frameBytes()));
+        exchange.answer(new AclListing(table(), request).response(responses));
     }
 }

@@ -2,30 +2,24 @@
 package io.trijet.controller.access;
 
 import io.trijet.protocol.Response;
-import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.UserRequest;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.PolicyEntry;
 import io.trijet.protocol.body.AclInfo;
+import io.trijet.protocol.json.JsonValue;
+import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.state.AccessTable;
-import java.lang.foreign.MemorySegment;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /// Builds the response to one request for a list of policies.
 ///
 /// The list repeats a role's entries for each of its users, so it can be thousands of times as large as the stored
 /// policies. It is encoded one subject at a time, and only as far as a frame can hold it.
 final class AclListing {
-    /// A lower bound on the JSON size of a policy entry.
-    private static final int MIN_ENTRY_BYTES = 64;
-
     private final AccessTable table;
     private final UserRequest.ListAcls request;
     private final Map<String, Acl> filteredRoles = new HashMap<>();
@@ -35,34 +29,14 @@ final class AclListing {
         this.request = request;
     }
 
-    Response response(int maxBytes) {
+    Response response(BoundedResponses responses) {
         var found = subjects().stream()
                 .map(subject -> new AclInfo(filter(table.acl(subject)), inherited(subject)))
-                .filter(info -> entryCount(info) > 0)
+                .filter(info ->
+                        !info.acl().isEmpty() || !info.ofRoles().stream().allMatch(Acl::isEmpty))
                 .toList();
         if (found.isEmpty()) return Response.ok();
-        if (found.stream().mapToLong(AclListing::entryCount).sum() * MIN_ENTRY_BYTES > maxBytes)
-            return tooLarge(maxBytes);
-        var elements = new ArrayList<MemorySegment>();
-        long bytes = 1;
-        for (var info : found) {
-            elements.add(info.encode());
-            bytes += 1 + elements.getLast().byteSize();
-            if (bytes > maxBytes) return tooLarge(maxBytes);
-        }
-        return Response.ok(jsonArray(elements, (int) bytes));
-    }
-
-    private static long entryCount(AclInfo info) {
-        return Stream.concat(Stream.of(info.acl()), info.ofRoles().stream())
-                .mapToInt(acl -> acl.custom().size() + acl.defaults().size())
-                .sum();
-    }
-
-    private static Response tooLarge(int maxBytes) {
-        return Response.reject(
-                ResponseCode.SYSTEM_ERROR,
-                "the list of policies exceeds frame-limit = " + maxBytes + ": filter it by subject or resource");
+        return responses.encode(JsonValue.Array.of(found, AclInfo::toJson), "filter it by subject or resource");
     }
 
     private Set<String> subjects() {
@@ -89,12 +63,5 @@ final class AclListing {
         return entries.stream()
                 .filter(entry -> entry.resource().toString().contains(request.resourceFilter()))
                 .toList();
-    }
-
-    private static MemorySegment jsonArray(List<MemorySegment> elements, int bytes) {
-        var array = ByteBuffer.allocate(bytes);
-        for (var element : elements)
-            array.put((byte) (array.position() == 0 ? '[' : ',')).put(element.asByteBuffer());
-        return MemorySegment.ofArray(array.put((byte) ']').array());
     }
 }

@@ -10,9 +10,9 @@ import io.trijet.protocol.access.SecretUse;
 import io.trijet.protocol.body.UserAccount;
 import io.trijet.protocol.body.UserInfo;
 import io.trijet.protocol.edit.Edit;
-import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.AccessTable;
@@ -31,14 +31,20 @@ public final class UserAdministration implements Feature {
     private final AccessControl control;
     private final Supplier<? extends Catalog> catalog;
     private final EditHandler edits;
+    private final BoundedResponses responses;
 
     public UserAdministration(
-            AccessSettings settings, AccessControl control, Supplier<? extends Catalog> catalog, EditHandler edits) {
+            AccessSettings settings,
+            AccessControl control,
+            Supplier<? extends Catalog> catalog,
+            EditHandler edits,
+            BoundedResponses responses) {
 
         this.settings = settings;
         this.control = control;
         this.catalog = catalog;
         this.edits = edits;
+        this.responses = responses;
     }
 
     @Override
@@ -73,9 +79,9 @@ public final class UserAdministration implements Feature {
         boolean isShown = mayShowSecrets(exchange);
         var found = table().users().stream()
                 .filter(user -> user.name().contains(request.filter()))
-                .map(user -> account(user, isShown).toJson())
                 .toList();
-        exchange.answer(found.isEmpty() ? Response.ok() : Response.ok(Json.writeBytes(JsonValue.Array.of(found))));
+        var list = JsonValue.Array.of(found, user -> account(user, isShown).toJson());
+        exchange.answer(found.isEmpty() ? Response.ok() : responses.encode(list, "filter it by name"));
     }
 
     /// Returns whether the response may include secrets. RocketMQ's `copyUser` needs them, but only a super user

@@ -14,6 +14,7 @@ import io.trijet.protocol.body.KvTable;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandler;
 import io.trijet.shard.request.RequestHandlers;
@@ -112,10 +113,14 @@ public final class ForeignRegistration implements Feature {
                 master.get().haAddress());
     }
 
-    /// Encodes the table of ordered topics for the response. Brokers mark the listed topics as ordered.
+    /// Encodes the table of ordered topics for the response. Brokers mark the listed topics as ordered. A table
+    /// that is too large is omitted, because the registration itself has succeeded.
     private MemorySegment orderedTopics() {
         var ordered = machine.state().keyValues(Names.ORDERED_TOPICS_NAMESPACE);
-        return ordered.isEmpty() ? Response.NO_BODY : new KvTable(ordered).encode();
+        if (ordered.isEmpty()) return Response.NO_BODY;
+        return new BoundedResponses(context)
+                .encode(new KvTable(ordered).toJson(), "delete unused entries")
+                .body();
     }
 
     private void version(RegistrationRequest.QueryDataVersion request, Exchange exchange) {

@@ -23,6 +23,7 @@ import io.trijet.protocol.edit.client.AdminDialect;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.request.BoundedResponses;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestHandlers;
@@ -71,6 +72,7 @@ public final class NameServer implements Feature {
     private final BrokerRoutes routes;
     private final ForeignBrokers foreign;
     private final PendingRouteRequests held;
+    private final BoundedResponses responses;
 
     public NameServer(
             ShardContext context, StateMachine machine, StateProposals changes, ClusterTopics topics, Leaders leaders) {
@@ -82,6 +84,7 @@ public final class NameServer implements Feature {
         closed = new ClosedBrokers(context.config(), machine, changes, topics, foreign);
         routes = new BrokerRoutes(context.config(), leaders.known, leaders.addresses, foreign);
         held = new PendingRouteRequests(context, leaders.leads, leaders.parked, routes);
+        responses = new BoundedResponses(context);
     }
 
     @Override
@@ -167,11 +170,11 @@ public final class NameServer implements Feature {
         exchange.answer(names(topics.system(), request.ofBroker() ? Set.of() : foreign.systemTopics()));
     }
 
-    private static Response names(Iterable<TopicConfig> topics, Set<String> others) {
+    private Response names(Iterable<TopicConfig> topics, Set<String> others) {
         var names = new LinkedHashSet<String>();
         for (var topic : topics) names.add(topic.name());
         names.addAll(others);
-        return Response.ok(NameList.topics(List.copyOf(names)).encode());
+        return responses.encode(NameList.topics(List.copyOf(names)).toJson(), "raise it on nodes and tools");
     }
 
     private void putKeyValue(CatalogRequest.PutKeyValue request, Exchange exchange) {
@@ -225,17 +228,9 @@ public final class NameServer implements Feature {
 
     private void keyValues(CatalogRequest.KeyValuesOfNamespace request, Exchange exchange) {
         var pairs = machine.state().keyValues(request.namespace());
-        long chars = pairs.entrySet().stream()
-                .mapToLong(pair -> pair.getKey().length() + pair.getValue().length())
-                .sum();
-        int maxBytes = context.config().settings().protocol().frameBytes();
+
         if (pairs.isEmpty()) rejectUnknown(request.namespace(), exchange);
-        else if (chars > maxBytes)
-            exchange.reject(
-                    ResponseCode.SYSTEM_ERROR,
-                    "namespace " + request.namespace() + " exceeds frame-limit = " + maxBytes
-                            + ": request single keys");
-        else exchange.answer(Response.ok(new KvTable(pairs).encode()));
+        else exchange.answer(responses.encode(new KvTable(pairs).toJson(), "request single keys"));
     }
 
     private static void rejectUnknown(String what, Exchange exchange) {

@@ -71,7 +71,8 @@ final class AccessLog {
                     truncate(why));
     }
 
-    /// Shortens text that an unauthenticated client chooses, so that a few denials cannot displace the audit history.
+    /// Shortens text that an unauthenticated client chooses, so that a few denials cannot displace the audit
+    /// history.
     static String truncate(String text) {
         return text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS) + "...";
     }

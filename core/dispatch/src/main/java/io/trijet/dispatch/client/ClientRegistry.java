@@ -10,6 +10,7 @@ import io.trijet.storage.PersistentMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -70,12 +71,16 @@ public final class ClientRegistry {
         }
     }
 
+    private record IdKey(String clientId, long entryNumber) {}
+
     private final Supplier<Limits> limits;
     private final RegistrationMemory memory;
     private final Map<Connection, Entry> entries = new LinkedHashMap<>();
     /// An immutable version of `entries`, keyed by entry number, that serves as a snapshot for readers.
     private PersistentMap<Long, Entry> registered = PersistentMap.empty();
     private long count;
+    private final SortedMap<IdKey, Connection> byId =
+            new TreeMap<>(Comparator.comparing(IdKey::clientId).thenComparingLong(IdKey::entryNumber));
     private final TreeMap<String, Set<Connection>> consumers = new TreeMap<>();
     private final TreeMap<String, Set<Connection>> producers = new TreeMap<>();
     /// A cache of each group's subscriptions by topic. An entry is built on first use, and dropped when the group
@@ -122,11 +127,14 @@ public final class ClientRegistry {
         var entry = entries.remove(connection);
         if (entry == null) return Collections.emptySortedSet();
         registered = registered.without(entry.number);
+        byId.remove(new IdKey(entry.client.id(), entry.number));
         return replace(connection, entry.client, null);
     }
 
     private void put(Connection connection, Entry entry) {
-        entries.put(connection, entry);
+        var before = entries.put(connection, entry);
+        if (before != null) byId.remove(new IdKey(before.client.id(), before.number));
+        byId.put(new IdKey(entry.client.id(), entry.number), connection);
         registered = registered.with(entry.number, entry);
     }
 
@@ -190,12 +198,10 @@ public final class ClientRegistry {
         return Collections.unmodifiableSet(entries.keySet());
     }
 
-    /// Returns the connections of the clients with this id, in registration order. Scans all entries.
+    /// Returns the connections of the clients with this id, in registration order.
     public List<Connection> connectionsOf(String clientId) {
-        return entries.entrySet().stream()
-                .filter(entry -> entry.getValue().client.id().equals(clientId))
-                .map(Map.Entry::getKey)
-                .toList();
+        return List.copyOf(byId.subMap(new IdKey(clientId, 0), new IdKey(clientId, Long.MAX_VALUE))
+                .values());
     }
 
     public @Nullable Client client(Connection connection) {

@@ -13,6 +13,7 @@ import io.trijet.protocol.json.MalformedJsonException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// The policies of one user as tools write and read them (RocketMQ: `AclInfo`), including those inherited from the
 /// user's roles: RocketMQ's tools cannot distinguish the two.
@@ -123,16 +124,17 @@ public record AclInfo(Acl acl, List<Acl> ofRoles) implements JsonBody {
     }
 
     private void add(List<JsonObject> policies, String type, Function<Acl, List<PolicyEntry>> part) {
-        var entries = new ArrayList<JsonObject>();
+        var entries = new ArrayList<Supplier<JsonObject>>();
         for (var role : ofRoles)
             for (var entry : part.apply(role))
-                entries.add(write(entry).put(ROLE, RoleName.of(role.user())).build());
+                entries.add(
+                        () -> write(entry).put(ROLE, RoleName.of(role.user())).build());
         // The user's own entries go last: a tool such as `copyAcl` keeps the last entry for each resource.
-        for (var entry : part.apply(acl)) entries.add(write(entry).build());
+        for (var entry : part.apply(acl)) entries.add(() -> write(entry).build());
         if (!entries.isEmpty())
             policies.add(JsonObject.builder()
                     .put("policyType", type)
-                    .put("entries", JsonValue.Array.of(entries))
+                    .put("entries", entries, Supplier::get)
                     .build());
     }
 

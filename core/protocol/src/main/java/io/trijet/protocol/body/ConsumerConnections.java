@@ -30,14 +30,13 @@ public record ConsumerConnections(
 
     @Override
     public JsonObject toJson() {
-        var table = JsonObject.builder();
-        for (var subscription : subscriptions) table.put(subscription.topic(), subscription.toJson());
+        var table = JsonObject.of(subscriptions, each -> new JsonValue.Text(each.topic()), Subscription::toJson);
         return JsonObject.builder()
                 .put("connectionSet", connections, JsonBody::toJson)
                 .put("consumeFromWhere", from.name())
                 .put("consumeType", type.name())
                 .put("messageModel", model.name())
-                .put("subscriptionTable", table.build())
+                .put("subscriptionTable", table)
                 .build();
     }
 }

@@ -3,6 +3,7 @@ package io.trijet.protocol.json;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// A value of RocketMQ's JSON. Unlike in JSON, a member's key may be an object (fastjson).
 public sealed interface JsonValue
@@ -16,6 +17,11 @@ public sealed interface JsonValue
 
         public static Array of(List<? extends JsonValue> values) {
             return new Array(List.copyOf(values));
+        }
+
+        /// Creates an array whose elements are converted only as they are written.
+        public static <T> Array of(List<T> elements, Function<T, JsonValue> write) {
+            return new Array(new MappedList<>(elements, write));
         }
 
         public static Array ofTexts(Iterable<String> texts) {

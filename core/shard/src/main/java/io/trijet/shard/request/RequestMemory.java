@@ -73,9 +73,18 @@ public final class RequestMemory {
                 || decodedBytes(request) <= SMALL_BYTES;
     }
 
-    /// Returns whether the request needs room before it is handled. The handlers of others limit what they keep.
+    /// Returns whether the request needs room before it is handled. So does one that `isOversized`.
     public static boolean needsAdmission(ArrivedRequest request) {
         return request.content() instanceof Request.Send || isAdministrative(request);
+    }
+
+    /// Returns whether a request of any other type is too large to wait uncounted. Polls and requests to clients
+    /// are counted by their handlers.
+    public static boolean isOversized(ArrivedRequest request) {
+        return !needsAdmission(request)
+                && !request.isPoll()
+                && !(request.content() instanceof Request.WithBody)
+                && heapBytes(request) > SMALL_BYTES;
     }
 
     private static boolean isAdministrative(ArrivedRequest request) {

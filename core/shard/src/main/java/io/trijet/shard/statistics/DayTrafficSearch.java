@@ -16,6 +16,8 @@ public final class DayTrafficSearch {
     static final int MAX = 1_000;
     /// The number of entries processed in one step.
     private static final int AT_ONCE = 200;
+    /// The heap size of an entry once it has become a row.
+    private static final int ENTRY_BYTES = 80;
 
     /// The traffic counts for a name. Several entries may have the same name.
     record Counted(String name, RollingCounts counts) {}
@@ -27,12 +29,19 @@ public final class DayTrafficSearch {
     private final Map<String, Row> ofSenders = new HashMap<>();
     private final Map<String, Row> ofConsumers = new HashMap<>();
     private final int tick;
+    private final long heapBytes;
 
     DayTrafficSearch(List<Counted> topics, List<Counted> senders, List<Counted> consumers, int tick) {
         this.topics = new ArrayDeque<>(topics);
         this.senders = new ArrayDeque<>(senders);
         this.consumers = new ArrayDeque<>(consumers);
         this.tick = tick;
+        heapBytes = (long) ENTRY_BYTES * (topics.size() + senders.size() + consumers.size());
+    }
+
+    /// Returns the most memory that the search holds.
+    public long heapBytes() {
+        return heapBytes;
     }
 
     /// Processes the next batch of entries. Returns false if none was left.

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.request;
+
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.Limits;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.json.JsonValue;
+import io.trijet.protocol.json.StepwiseEncoder;
+import io.trijet.shard.ShardContext;
+
+/// Encodes responses whose size depends on what clients have stored or registered. Repetitions and escapes can make
+/// such a response larger than the heap, so encoding stops at the frame limit, or at the room in the share `REQUESTS`.
+///
+/// Nothing is reserved, because the caller passes the response to its connection at once. Thread-safe.
+public final class BoundedResponses {
+    /// The size up to which a response is sent even if the share is full.
+    private static final int ASSURED_BYTES = 1 << 20;
+    /// The number of copies of a body that are on the heap at once.
+    private static final int COPIES = 2;
+
+    private final MemoryBudget budget;
+    private final int frameBytes;
+
+    public BoundedResponses(ShardContext context) {
+        budget = context.memory();
+        // Clients accept frames of the default size even if the node accepts only smaller ones.
+        frameBytes = Math.max(
+                Limits.DEFAULT.frameBytes(),
+                context.config().settings().protocol().frameBytes());
+    }
+
+    /// Returns a response with this body, or a rejection. `remedy` says how to get a smaller response.
+    public Response encode(JsonValue body, String remedy) {
+        return encode(body, frameBytes, "the response exceeds frame-limit: " + remedy);
+    }
+
+    /// Returns a response with this body, or a rejection. `whenTooLarge` is the error message above `maxBytes`.
+    public Response encode(JsonValue body, int maxBytes, String whenTooLarge) {
+        long freeBytes = budget.limitBytes(MemoryShare.REQUESTS) - budget.usedBytes(MemoryShare.REQUESTS);
+        long roomBytes = Math.max(ASSURED_BYTES, freeBytes / COPIES);
+        var encoded = StepwiseEncoder.encodeUpTo(body, (int) Math.min(roomBytes, maxBytes));
+        if (encoded.isPresent()) return Response.ok(encoded.get());
+        return roomBytes < maxBytes
+                ? Response.reject(ResponseCode.SYSTEM_BUSY, budget.reject(MemoryShare.REQUESTS))
+                : Response.reject(ResponseCode.SYSTEM_ERROR, whenTooLarge);
+    }
+}
