@@ -15,6 +15,11 @@ public final class TermNumbers {
         return (known / MEMBERS + 1) * MEMBERS + number;
     }
 
+    /// Returns the lowest term of the round whose number is the given time in seconds.
+    public static long at(long wallMillis) {
+        return wallMillis / 1000 * MEMBERS;
+    }
+
     /// Returns the member number encoded in `term`; only that member may lead in the term. The term must be
     /// positive.
     public static int opener(long term) {

@@ -56,7 +56,7 @@ final class AsyncForksTest {
 
         var outcome = cluster.promote(0, false);
         assertThat(cluster.lost(0)).isEqualTo(4);
-        assertThat(outcome).isEqualTo(new PromoteOutcome.Promoted(2048, -1, -1));
+        assertThat(outcome).isEqualTo(new PromoteOutcome.Promoted(term(cluster, 0), -1, -1));
         assertThat(cluster.member(0).replication().forks()).hasSize(1);
     }
 
@@ -65,13 +65,15 @@ final class AsyncForksTest {
         var cluster = ReplicatedShard.running(4, ReplicationMode.ASYNC, 3);
         cluster.member(2).node.kill();
         cluster.sendSafely(0, 3);
-        assertThat(cluster.promote(1, false)).isEqualTo(new PromoteOutcome.Promoted(2049, 0, 0));
+        assertThat(cluster.promote(1, false)).isEqualTo(new PromoteOutcome.Promoted(term(cluster, 1), 0, 0));
     }
 
     @Test
     void a_returning_master_that_displaces_another_forks_where_their_logs_part() {
         var cluster = ReplicatedShard.running(5, ReplicationMode.ASYNC, 2);
         long shared = cluster.member(0).log().end();
+        // Its clock makes the earlier promotion look like the later one.
+        cluster.member(1).node.clock().jumpWall(3_600_000);
         leadAloneAndDie(cluster);
         cluster.member(0).start();
         cluster.promote(0, true);
@@ -81,7 +83,33 @@ final class AsyncForksTest {
 
         assertThat(cluster.lost(1)).isEqualTo(9);
         assertThat(cluster.member(1).replication().forks())
-                .containsExactly(new Fork(Fork.Cause.PROMOTION, 3073, shared));
+                .containsExactly(new Fork(Fork.Cause.PROMOTION, term(cluster, 1), shared));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void the_master_that_was_promoted_last_keeps_its_messages(int earlierPromotions) {
+        var cluster = ReplicatedShard.running(6, ReplicationMode.ASYNC, 2);
+        leadAloneAndDie(cluster);
+        for (int i = 1; i < earlierPromotions; i++) {
+            cluster.member(1).start();
+            cluster.promote(1, true);
+            cluster.member(1).node.kill();
+        }
+        cluster.run(5 * SECOND);
+        cluster.member(0).start();
+        cluster.promote(0, true);
+        cluster.sendSafely(0, 9);
+        cluster.member(1).start();
+        cluster.run(5 * SECOND);
+
+        assertThat(cluster.member(0).isLeading()).isTrue();
+        assertThat(cluster.lost(0)).isEqualTo(4);
+        cluster.assertSameBytes();
+    }
+
+    private static long term(ReplicatedShard cluster, int member) {
+        return cluster.member(member).replication().leadership().term();
     }
 
     private static void acknowledgeAloneAndDie(ReplicatedShard cluster) {

@@ -201,7 +201,9 @@ final class PromotionTest {
         cluster.network.isolate(cluster.member(0).id());
         cluster.sendSafely(0, 4);
         cluster.run(SECOND);
-        assertThat(cluster.promote(1, false)).isEqualTo(new PromoteOutcome.Promoted(2049, -1, -1));
+        var outcome = cluster.promote(1, false);
+        long term = cluster.member(1).replication().leadership().term();
+        assertThat(outcome).isEqualTo(new PromoteOutcome.Promoted(term, -1, -1));
         cluster.sendSafely(1, 2);
         assertThat(cluster.member(0).isLeading()).as("cut off, it cannot know").isTrue();
 

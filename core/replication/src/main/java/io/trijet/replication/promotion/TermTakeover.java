@@ -183,7 +183,7 @@ public final class TermTakeover implements ReplicaRole {
             giveUp("other members keep reporting higher terms, most recently " + from);
             return;
         }
-        long term = TermNumbers.next(from, membership.numberOf(membership.self()));
+        long term = TermNumbers.next(highestPossibleTerm(from), membership.numberOf(membership.self()));
         // Save the term before requesting promises, so that this member also stops acknowledging older terms.
         parts.store().save(parts.store().remembered().withTerm(term));
         var ask = new OpenTerm(term, cause != Cause.RESTART, from);
@@ -191,6 +191,13 @@ public final class TermTakeover implements ReplicaRole {
         context.leadershipChanged();
         for (var member : membership.others()) context.send(member, ask);
         evaluatePromises();
+    }
+
+    /// Returns the term that this promotion must exceed. In `async`, a member that has not responded may have been
+    /// promoted on its own. Only the clock can order two such promotions, so both take their terms from it.
+    private long highestPossibleTerm(long known) {
+        if (mode != ReplicationMode.ASYNC || missing(answered.keySet()).isEmpty()) return known;
+        return Math.max(known, TermNumbers.at(parts.clock().wallMillis()));
     }
 
     private void onPromiseResponse(NodeId from, OpenTermResponse answer) throws IOException {
