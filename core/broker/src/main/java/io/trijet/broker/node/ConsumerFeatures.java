@@ -30,6 +30,7 @@ import io.trijet.broker.group.StaleOffsets;
 import io.trijet.broker.pop.AckHandler;
 import io.trijet.broker.pop.PopHandler;
 import io.trijet.broker.pop.PopParts;
+import io.trijet.broker.pop.StrayRetries;
 import io.trijet.broker.pull.PullHandler;
 import io.trijet.broker.retry.SendBackHandler;
 import io.trijet.broker.send.SendHandler;
@@ -106,6 +107,8 @@ final class ConsumerFeatures {
         features.add(sendBackHandler(services, groups, sends));
         features.add(pops);
         features.add(new AckHandler(context, pop, pops));
+        features.add(new StrayRetries(
+                context, pop, services.storage().finder(), services.state().catalog()));
         return features;
     }
 

@@ -124,7 +124,12 @@ final class Features {
                 services.state().topics(),
                 storage.housekeeping().delayed());
         var delivery = new TimerDelivery(
-                context, storage.timers(), log, services.node().gauges(), services.traffic());
+                context,
+                storage.timers(),
+                log,
+                services.node().gauges(),
+                services.traffic(),
+                () -> context.isFirst() || services.node().cluster().knowsSettings());
         storage.arrivals().listen(delivery::arrived);
         var cluster = services.node().cluster();
         storage.housekeeping().deleteOnlyIf(position -> cluster.knowsSettings() && delivery.isClearBelow(position));

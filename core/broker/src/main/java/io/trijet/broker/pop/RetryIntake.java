@@ -5,6 +5,7 @@ import io.trijet.broker.pop.PopSource.Step;
 import io.trijet.broker.pop.PopSource.Visit;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.FeatureLevel;
@@ -14,6 +15,7 @@ import io.trijet.shard.state.RetryQueues;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateChange.GroupDelivery;
 import io.trijet.shard.state.StateChange.GroupOffset;
+import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import java.lang.foreign.MemorySegment;
@@ -92,6 +94,16 @@ final class RetryIntake {
         return Math.max(offsets.next(group, queue).orElse(0), parts.queues().minOffset(queue));
     }
 
+    /// Assigns a message of a retry queue to its original topic, so that pops of that topic receive it. If this
+    /// shard lacks the topic, the message stays pending in the retry queue, as lag, until `StrayRetries` moves it.
+    static QueueKey target(BrokerTopics topics, QueueKey queue, MessageProperties properties) {
+        return properties
+                .get(PropertyNames.RETRY_TOPIC)
+                .filter(topic -> !topic.equals(queue.topic()) && topics.find(topic) != null)
+                .map(topic -> RetryQueues.alias(topic, queue.queueId()))
+                .orElse(queue);
+    }
+
     /// Groups up to `Delivery.MAX` messages of a retry queue by their original topic.
     private final class Sorter implements PopReader.Visitor {
         private final QueueKey queue;
@@ -114,16 +126,9 @@ final class RetryIntake {
             return true;
         }
 
-        /// Assigns a retry message to its original topic, so that pops of that topic receive it. If the topic
-        /// does not exist, the message stays pending in the retry queue, where it counts as lag.
         @Override
         public void accept(long queueOffset, MemorySegment message) {
-            var target = MessageCodec.properties(message, 0)
-                    .get(PropertyNames.RETRY_TOPIC)
-                    .filter(topic ->
-                            !topic.equals(queue.topic()) && parts.topics().find(topic) != null)
-                    .map(topic -> RetryQueues.alias(topic, queue.queueId()))
-                    .orElse(queue);
+            var target = target(parts.topics(), queue, MessageCodec.properties(message, 0));
             pending.merge(target, 1L << (queueOffset - from), (some, more) -> some | more);
         }
 

@@ -24,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,7 @@ public final class TimerDelivery implements Feature {
     /// wake-up, such as a jump of the wall clock.
     private static final long LONGEST_WAIT_MILLIS = 1000;
 
+    private static final long CATALOG_WAIT_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long REPAIR_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final Logger logger = LoggerFactory.getLogger(TimerDelivery.class);
@@ -54,12 +56,14 @@ public final class TimerDelivery implements Feature {
     private final TimerWriter writer;
     private final TimerRoller roller;
     private final TrafficCounters traffic;
+    private final BooleanSupplier isCatalogCurrent;
 
     /// The timers that were taken from the index, and whose messages are not appended yet.
     private final ArrayDeque<TimerKey> due = new ArrayDeque<>();
 
     private Lane.@Nullable Timer alarm;
     private boolean isLeading;
+    private long leadershipNanos;
     /// An epoch that invalidates older callbacks. It is incremented whenever all deliveries in flight are abandoned
     /// and their timers returned to the index.
     private long leadership;
@@ -70,12 +74,18 @@ public final class TimerDelivery implements Feature {
     private long backoffMillis = SHORTEST_WAIT_MILLIS;
 
     public TimerDelivery(
-            ShardContext context, Timers timers, TimerLog log, SummedGauges gauges, TrafficCounters traffic) {
+            ShardContext context,
+            Timers timers,
+            TimerLog log,
+            SummedGauges gauges,
+            TrafficCounters traffic,
+            BooleanSupplier isCatalogCurrent) {
         this.context = context;
         this.timers = timers;
         this.log = log.log();
         this.gauges = gauges;
         this.traffic = traffic;
+        this.isCatalogCurrent = isCatalogCurrent;
         writer = new TimerWriter(log, this::wake, context.tuning());
         roller = new TimerRoller(context, log, timers.index(), writer);
     }
@@ -95,6 +105,7 @@ public final class TimerDelivery implements Feature {
     @Override
     public void leadership(Leadership leadership) {
         isLeading = leadership instanceof Leadership.Leading;
+        leadershipNanos = context.clock().nanos();
         forget();
         if (isLeading) wake();
     }
@@ -130,7 +141,7 @@ public final class TimerDelivery implements Feature {
         if (!isLeading || !log.isOpen()) return;
         if (alarm != null) alarm.cancel();
         alarm = null;
-        if (!writer.isReady()) {
+        if (awaitsCatalog() || !writer.isReady()) {
             waitLonger();
             return;
         }
@@ -142,6 +153,14 @@ public final class TimerDelivery implements Feature {
         } catch (IOException e) {
             throw new UncheckedIOException("delayed messages that are due", e);
         }
+    }
+
+    /// Returns true while a new leader may have missed a change of a topic's queues, and so could deliver to a
+    /// removed one. The wait is bounded, because a shard must keep working while the first shard has no leader.
+    private boolean awaitsCatalog() {
+        return context.clock().nanos() - leadershipNanos < CATALOG_WAIT_NANOS
+                && timers.index().pendingCount() > 0
+                && !isCatalogCurrent.getAsBoolean();
     }
 
     private void deliver() throws IOException, ColdReadException {
@@ -209,6 +228,10 @@ public final class TimerDelivery implements Feature {
     /// Updates the gauges. Only the leader reports pending messages, so that each is counted once.
     @Override
     public void everySecond() {
+        // The node verifies its catalog only on demand. Followers ask too, so that a failover need not wait.
+        if (timers.index().pendingCount() > 0) {
+            var _ = isCatalogCurrent.getAsBoolean();
+        }
         long now = timers.clock().wallMillis();
         var next = due.isEmpty()
                 ? timers.index().nextDueMillis()

@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.pop;
+
+import io.trijet.cluster.config.Limit;
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.ReadPriority;
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.protocol.name.Names;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.feature.Feature;
+import io.trijet.shard.message.MessageFinder;
+import io.trijet.shard.message.MessageWriter;
+import io.trijet.shard.state.Catalog;
+import io.trijet.shard.state.Delivery;
+import io.trijet.shard.state.QueueDeliveries;
+import io.trijet.shard.state.StateChange;
+import io.trijet.shard.state.StateChange.GroupDelivery;
+import io.trijet.shard.state.StateChange.GroupOffset;
+import io.trijet.shard.state.StateMachine;
+import io.trijet.shard.timer.WaitingMessage;
+import io.trijet.storage.index.QueueKey;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.PrimitiveIterator;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Moves stray retries, whose original topic this shard lacks, to the retry topic of a shard that has it. Consumers pop
+/// only where their topic is, but a remoting client may send a failed message to any shard.
+///
+/// Owned by the shard's lane. The leader moves one message at a time. The message stays an untried delivery of its
+/// retry queue until the copy is committed, so a failure may duplicate it, but never loses it.
+public final class StrayRetries implements Feature {
+    private static final Logger logger = LoggerFactory.getLogger(StrayRetries.class);
+    private static final long ROUND_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /// One visit of a retry queue. It examines the `taken` offsets, which are deliveries already, then new
+    /// messages.
+    private record Scan(String group, QueueKey queue, PrimitiveIterator.OfLong taken, Inputs inputs, long term) {}
+
+    /// The state on which it depends whether a retry queue's deliveries include strays.
+    private record Inputs(QueueDeliveries deliveries, long topicsVersion) {}
+
+    private final ShardContext context;
+    private final PopParts parts;
+    private final StateMachine machine;
+    private final PopOffsets offsets;
+    private final MessageFinder finder;
+    private final Supplier<? extends Catalog> catalog;
+    /// The remaining scans of the current round. The first is running.
+    private final ArrayDeque<Scan> scans = new ArrayDeque<>();
+    /// The deliveries that the last round has finished with. They are not read again unless something changes.
+    private final Map<QueueKey, Inputs> examined = new HashMap<>();
+
+    private long roundNanos;
+
+    public StrayRetries(
+            ShardContext context, PopParts parts, MessageFinder finder, Supplier<? extends Catalog> catalog) {
+        this.context = context;
+        this.parts = parts;
+        this.finder = finder;
+        this.catalog = catalog;
+        machine = parts.machine();
+        offsets = new PopOffsets(parts);
+        roundNanos = context.clock().nanos();
+    }
+
+    @Override
+    public void everySecond() {
+        long now = context.clock().nanos();
+        if (!scans.isEmpty() || now - roundNanos < ROUND_INTERVAL_NANOS) return;
+        roundNanos = now;
+        if (isReady()) parts.memberships().groups().forEach(this::plan);
+        examined.clear();
+        proceed();
+    }
+
+    private boolean isReady() {
+        return parts.log().isOpen()
+                && parts.leadership().isHere()
+                && parts.leadership().isTermSafe()
+                && parts.level().current() >= FeatureLevel.OWNERSHIP;
+    }
+
+    private void plan(String group) {
+        var retries = parts.topics().find(Names.retryTopic(group));
+        if (retries == null || !missesStrays(group)) return;
+        for (int id = 0; id < retries.readQueues(); id++) {
+            var queue = new QueueKey(retries.name(), id);
+            var inputs = new Inputs(
+                    machine.state().deliveries(group, queue), parts.topics().version());
+            var taken = inputs.equals(examined.get(queue)) ? LongStream.empty() : offsetsOf(inputs.deliveries);
+            scans.add(new Scan(
+                    group, queue, taken.iterator(), inputs, parts.leadership().term()));
+        }
+    }
+
+    private static LongStream offsetsOf(QueueDeliveries deliveries) {
+        return deliveries.all().stream()
+                .flatMapToLong(
+                        each -> LongStream.range(each.firstOffset(), each.end()).filter(each::contains));
+    }
+
+    /// Returns true if the group consumes a topic that only other shards have, and no member reads its retry topic.
+    private boolean missesStrays(String group) {
+        var topics = parts.memberships().subscriptions(group).keySet();
+        return !topics.contains(Names.retryTopic(group))
+                && topics.stream().anyMatch(topic -> destination(topic).isPresent());
+    }
+
+    /// Returns the first shard on which the topic can be consumed, or empty if this shard has the topic.
+    private Optional<Integer> destination(String topic) {
+        if (parts.topics().find(topic) != null) return Optional.empty();
+        var shards = context.config().shards();
+        for (int shard = 0; shard < shards.size(); shard++) {
+            var there = catalog.get().topicOn(shards.get(shard), topic);
+            if (there != null && there.readQueues() > 0 && Permission.isReadable(there.permission()))
+                return Optional.of(shard);
+        }
+        return Optional.empty();
+    }
+
+    private void proceed() {
+        if (!scans.isEmpty()) context.lane().yieldThen(this::step);
+    }
+
+    private void endScan() {
+        scans.remove();
+        proceed();
+    }
+
+    private void step() {
+        var scan = scans.element();
+        if (!mayContinue(scan)) endScan();
+        else if (scan.taken.hasNext()) examine(scan, scan.taken.nextLong());
+        else {
+            examined.put(scan.queue, scan.inputs);
+            examine(scan, firstNew(scan));
+        }
+    }
+
+    private boolean mayContinue(Scan scan) {
+        return isReady()
+                && parts.leadership().term() == scan.term
+                && parts.pending().hasRoom(0);
+    }
+
+    private long firstNew(Scan scan) {
+        return Math.max(
+                offsets.next(scan.group, scan.queue).orElse(0), parts.queues().minOffset(scan.queue));
+    }
+
+    private void examine(Scan scan, long queueOffset) {
+        try {
+            if (!mayContinue(scan) || !missesStrays(scan.group)) endScan();
+            else if (queueOffset < parts.queues().minOffset(scan.queue)) proceed();
+            else read(scan.queue, queueOffset).ifPresentOrElse(message -> handle(scan, message), this::endScan);
+        } catch (ColdReadException cold) {
+            cold.load(context.lane(), ReadPriority.CLIENT, () -> examine(scan, queueOffset));
+        }
+    }
+
+    /// Returns empty at the end of the queue, and if the message is corrupt or still in the archive.
+    private Optional<StoredMessage> read(QueueKey queue, long queueOffset) throws ColdReadException {
+        try {
+            return CachedReads.attempt(() -> parts.queues()
+                    .get(queue, queueOffset)
+                    .flatMap(entry -> finder.bytesAt(entry.record(), entry.position()))
+                    .map(bytes -> MessageCodec.decode(bytes, 0)));
+        } catch (IOException e) {
+            throw new UncheckedIOException("consume queue " + queue, e);
+        }
+    }
+
+    private void handle(Scan scan, StoredMessage message) {
+        if (message.queueOffset() == firstNew(scan) && !takeIn(scan, message)) {
+            endScan();
+            return;
+        }
+        var shard = message.properties().get(PropertyNames.RETRY_TOPIC).flatMap(this::destination);
+        if (shard.isEmpty() || !isUntried(scan, message)) proceed();
+        else
+            parts.router()
+                    .submit(copyOf(message), shard.get(), context.lane(), result -> copied(scan, message, result));
+    }
+
+    /// Turns a new message into a delivery, as `RetryIntake` does. Returns false if a limit forbids that, or if the
+    /// group consumes its topic here: those pops take in the queue at their own pace.
+    private boolean takeIn(Scan scan, StoredMessage message) {
+        var group = scan.group;
+        var target = RetryIntake.target(parts.topics(), scan.queue, message.properties());
+        long invisibleCount = machine.state().deliveriesOf(group).values().stream()
+                .mapToLong(QueueDeliveries::messageCount)
+                .sum();
+        var change = new StateChange.Popped(
+                List.of(new GroupOffset(group, scan.queue, message.queueOffset() + 1)),
+                List.of(new GroupDelivery(group, target, Delivery.untried(message.queueOffset(), 1))));
+        return !parts.memberships().subscriptions(group).containsKey(target.topic())
+                && invisibleCount < context.config().limits().count(Limit.MAX_INVISIBLE_PER_GROUP)
+                && machine.admission().admitsPop(group)
+                && machine.fault(group, List.of(scan.queue)).isEmpty()
+                && machine.propose(change, AppendListener.NOBODY);
+    }
+
+    private boolean isUntried(Scan scan, StoredMessage message) {
+        var delivery = machine.state().deliveries(scan.group, scan.queue).of(message.queueOffset());
+        boolean isDeleted =
+                parts.queues().deletedAt(message.topic()) > MessageWriter.position(message.physicalOffset());
+        return delivery != null && delivery.attempt() == 0 && !isDeleted;
+    }
+
+    /// Returns a send that neither counts as an attempt nor exceeds its retry limit. All go to one queue, in order.
+    private static Request.Send copyOf(StoredMessage message) {
+        return new Request.Send(
+                "",
+                message.topic(),
+                Names.TEMPLATE_TOPIC,
+                1,
+                0,
+                message.sysFlag(),
+                message.bornTimestamp(),
+                message.flag(),
+                WaitingMessage.withoutDelay(message.properties()),
+                message.reconsumeTimes(),
+                OptionalInt.of(message.reconsumeTimes()),
+                false,
+                message.body());
+    }
+
+    private void copied(Scan scan, StoredMessage message, Result result) {
+        var original = new GroupOffset(scan.group, scan.queue, message.queueOffset());
+        if (result.code() != ResponseCode.SUCCESS) {
+            logger.warn(
+                    "a retry cannot be moved to its topic's broker name yet: {} answer={}", original, result.remark());
+            endScan();
+            return;
+        }
+        boolean isEnded = mayContinue(scan)
+                && isUntried(scan, message)
+                && machine.propose(new StateChange.Acknowledged(List.of(original)), AppendListener.NOBODY);
+        if (isEnded) proceed();
+        else endScan();
+    }
+}

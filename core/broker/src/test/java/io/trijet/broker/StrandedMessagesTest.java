@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.ConsumeFrom;
+import io.trijet.protocol.body.ConsumeType;
+import io.trijet.protocol.body.ConsumerRegistration;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.body.Subscription;
+import io.trijet.protocol.message.MessageProperties;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.replication.ReplicationMode;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// With several broker names, retries and delayed messages end up where their consumers look for them.
+final class StrandedMessagesTest {
+    private static final String A = "broker-a";
+    private static final String B = "broker-b";
+    private static final String RETRIES = "%RETRY%g";
+    private static final Duration TWO_ROUNDS = Duration.ofSeconds(22);
+
+    private final TestCluster cluster =
+            new TestCluster(ReplicationMode.ASYNC, 2, List.of(A, B), UnaryOperator.identity());
+
+    StrandedMessagesTest() {
+        cluster.start();
+        setTopic(A, "T", 1, Permission.READ_WRITE);
+        setTopic(B, "U", 4, Permission.READ_WRITE);
+    }
+
+    @Test
+    void retries_on_a_broker_name_without_their_topic_reach_pops_once_and_in_order() {
+        sendRetry("gone", "of no topic");
+        sendRetry("T", "a");
+        sendRetry("U", "of U");
+        sendRetry("T", "b");
+        cluster.pass(Duration.ofSeconds(2));
+        var cache = cluster.node(1).machine.disk().pageCache();
+        cache.coldReadTakes(1_000_000);
+        cache.evictAll();
+
+        subscribe("T");
+        cluster.pass(TWO_ROUNDS);
+
+        assertThat(pop(A, "T")).containsExactly("a", "b");
+        assertThat(pop(B, "U")).containsExactly("of U");
+    }
+
+    @Test
+    void a_retry_that_a_pop_of_another_topic_has_passed_is_moved_too() {
+        sendRetry("T", "a");
+        assertThat(pop(B, "U")).isEmpty();
+
+        subscribe("T", "U");
+        cluster.pass(TWO_ROUNDS);
+
+        assertThat(pop(A, "T")).containsExactly("a");
+    }
+
+    @Test
+    void a_retry_stays_until_its_copy_is_stored() {
+        sendRetry("T", "a");
+        setTopic(A, RETRIES, 1, Permission.READ);
+        subscribe("T");
+        cluster.pass(TWO_ROUNDS);
+        assertThat(pop(A, "T")).isEmpty();
+
+        setTopic(A, RETRIES, 1, Permission.READ_WRITE);
+        cluster.pass(TWO_ROUNDS);
+
+        assertThat(pop(A, "T")).containsExactly("a");
+    }
+
+    @Test
+    void retries_stay_for_a_consumer_that_pulls_the_retry_topic() {
+        sendRetry("T", "a");
+        subscribe("T", RETRIES);
+        cluster.pass(TWO_ROUNDS);
+
+        assertThat(maxOffset(A, RETRIES, 0)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_restarted_leader_waits_a_bounded_time_to_learn_of_removed_queues(boolean learnsInTime) {
+        send("U", 3, MessageProperties.of(PropertyNames.DELAY_LEVEL, "1"), "delayed");
+        var node = cluster.node(1);
+        node.kill();
+        setTopic(B, "U", 2, Permission.READ_WRITE);
+        cluster.network.isolate(node.config.self());
+        node.start();
+        cluster.pass(Duration.ofSeconds(10));
+        node.broker().promote(B, true, _ -> {});
+        cluster.until(() ->
+                node.broker().view().shards().get(1).replication().leader().isPresent());
+
+        cluster.pass(Duration.ofSeconds(learnsInTime ? 1 : 10));
+        cluster.network.healAll();
+        cluster.pass(Duration.ofSeconds(10));
+
+        setTopic(B, "U", 4, Permission.READ_WRITE);
+        assertThat(maxOffset(B, "U", learnsInTime ? 1 : 3)).isOne();
+    }
+
+    private TestClient client() {
+        return new TestClient(cluster, cluster.node(0));
+    }
+
+    private Frame ask(String broker, int code, String topic, Fields.Builder fields) {
+        return client().ask(
+                        code, fields.add("bname", broker).add("topic", topic).build());
+    }
+
+    private void setTopic(String broker, String topic, int queues, int permission) {
+        var fields = Fields.builder()
+                .add("defaultTopic", "TBW102")
+                .add("readQueueNums", queues)
+                .add("writeQueueNums", queues)
+                .add("perm", permission)
+                .add("topicFilterType", "SINGLE_TAG");
+        var answer = ask(broker, RequestCode.UPDATE_AND_CREATE_TOPIC, topic, fields);
+        assertThat(answer.code()).as(answer.remark()).isZero();
+        cluster.pass(Duration.ofSeconds(1));
+    }
+
+    private void sendRetry(String topic, String body) {
+        send(RETRIES, 0, MessageProperties.of(PropertyNames.RETRY_TOPIC, topic), body);
+    }
+
+    /// Sends to the second broker name.
+    private void send(String topic, int queueId, MessageProperties properties, String body) {
+        var fields = Fields.builder()
+                .addAll(TestClient.sendFields(topic, queueId, properties))
+                .add("n", B);
+        var sent = client().ask(RequestCode.SEND_MESSAGE_V2, fields.build(), TestClient.bytes(body));
+        assertThat(sent.code()).as(sent.remark()).isZero();
+    }
+
+    private void subscribe(String... topics) {
+        var consumer = new ConsumerRegistration(
+                "g",
+                ConsumeType.CONSUME_ACTIVELY,
+                MessageModel.CLUSTERING,
+                ConsumeFrom.CONSUME_FROM_LAST_OFFSET,
+                Arrays.stream(topics)
+                        .map(topic -> Subscription.ofTags(topic, "*", 1))
+                        .toList());
+        var heartbeat = new Heartbeat("c1", List.of(), List.of(consumer), 0, false);
+        assertThat(client().ask(RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode())
+                        .code())
+                .isZero();
+    }
+
+    private List<String> pop(String broker, String topic) {
+        var fields = Fields.builder()
+                .add("consumerGroup", "g")
+                .add("queueId", -1)
+                .add("maxMsgNums", 32)
+                .add("invisibleTime", 3_600_000);
+        return ConsumerWorld.bodies(ask(broker, RequestCode.POP_MESSAGE, topic, fields));
+    }
+
+    private long maxOffset(String broker, String topic, int queueId) {
+        var answer =
+                ask(broker, RequestCode.GET_MAX_OFFSET, topic, Fields.builder().add("queueId", queueId));
+        return ConsumerWorld.number(answer, "offset");
+    }
+}
