@@ -47,7 +47,7 @@ public final class AccessKeys {
             .ofPath();
     public static final Key<Long> AUDIT_RETENTION_SIZE = new Key<>(
             "audit-retention-size",
-            "10GiB",
+            "1024TiB",
             "total size of rotated audit files above which the oldest are deleted; at least 128MiB",
             Units::bytes);
     static final Key<Set<String>> HTTP_OPEN = new Key<>(
