@@ -46,6 +46,12 @@ final class ChangedFilterTest {
     }
 
     @Test
+    void a_tag_that_ends_in_an_ideographic_space_is_not_skipped() {
+        send("a\u3000", "a", "b", "c");
+        assertThat(bodies(consumer.pop(tagged("a\u3000 || b")))).containsExactly("a\u3000", "a", "b");
+    }
+
+    @Test
     void a_message_that_a_consumer_still_holds_is_not_skipped() {
         send("a");
         assertThat(bodies(consumer.pop(tagged("a")))).containsExactly("a");

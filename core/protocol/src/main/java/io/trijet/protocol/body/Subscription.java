@@ -32,7 +32,13 @@ public record Subscription(
         var tags = new LinkedHashSet<String>();
         boolean everything = expression.isBlank() || expression.equals(ALL);
         if (!everything) {
-            for (var tag : expression.split("\\|\\|", -1)) if (!tag.isBlank()) tags.add(tag.strip());
+            for (var tag : expression.split("\\|\\|", -1)) {
+                // RocketMQ removes only ASCII spaces and control characters, so a tag may end in another space.
+                tags.add(tag.trim());
+                // Released versions removed those too, and subscriptions may rely on it.
+                tags.add(tag.strip());
+            }
+            tags.remove("");
         }
         var hashes = new LinkedHashSet<Integer>();
         for (var tag : tags) hashes.add(tag.hashCode());
