@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.mirror;
 
+import java.nio.charset.StandardCharsets;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.StoredMessage;
 import java.util.ArrayList;
@@ -43,13 +44,17 @@ MIRRORED_VIA MIRRORED_AFTER
         if (all.encodedBytes() <= MAX_BYTES) return all;
         var bySize = new ArrayList<>(kept.keySet());
         bySize.sort(Comparator.comparingInt(
-                name -> name.length() + kept.getOrDefault(name, "").length()));
+                name -> pairBytes(name, kept.getOrDefault(name, ""))));
         int count = kept.size();
         for (int over = all.encodedBytes() + LEFT_OUT.length() + 8 - MAX_BYTES; over > 0 && !kept.isEmpty(); ) {
             var name = bySize.removeLast();
-            over -= name.length() + String.valueOf(kept.remove(name)).length() + 2;
+            over -= pairBytes(name, String.valueOf(kept.remove(name)));
         }
         return encoded(kept).plus(marks.with(LEFT_OUT, Integer.toString(count - kept.size())));
+    }
+
+    private static int pairBytes(String name, String value) {
+        return (name + value).getBytes(StandardCharsets.UTF_8).length + 2;
     }
 
     private static MessageProperties encoded(Map<String, String> properties) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.mirror;
 
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.Address;
@@ -143,6 +144,15 @@ final class CopyBatchTest {
         assertThat(copy.get("small")).contains("x");
         assertThat(copy.get(CopyProperties.LEFT_OUT)).contains("1");
         assertThat(copy.encodedBytes()).isLessThan(CopyProperties.MAX_BYTES);
+    }
+
+    @Test
+    void a_property_that_grows_when_it_is_decoded_does_not_cost_the_copy_its_tag() {
+        var malformed = ("TAGS\1t\2large\1" + "\u00ff".repeat(20_000)).getBytes(StandardCharsets.ISO_8859_1);
+        var original = message("orders", 0, new byte[1], MessageProperties.ofEncoded(malformed));
+        var copy = batch(original).parts().getFirst().properties();
+        assertThat(copy.get("TAGS")).contains("t");
+        assertThat(copy.get(CopyProperties.LEFT_OUT)).contains("1");
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.api.remoting;
 
+import java.util.function.Function;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -83,11 +84,15 @@ public final class RemotingClient implements Closeable {
         return call(code, fields, Response.NO_BODY);
     }
 
-    /// Signs a request and encodes it in the wire format.
+    /// Signs a request and encodes it in the wire format. The header is JSON, unless its escapes, of up to six bytes
+    /// per character, make it too long for a broker.
     public static byte[] request(int code, int opaque, Fields fields, MemorySegment body, CallerIdentity caller) {
-        var request =
-                new Frame(HeaderEncoding.JSON, code, Language.JAVA, FrameCodec.VERSION, opaque, 0, null, fields, body);
-        return FrameCodec.encode(caller.sign(request)).toArray(ValueLayout.JAVA_BYTE);
+        Function<HeaderEncoding, MemorySegment> encode = encoding -> FrameCodec.encode(caller.sign(
+                new Frame(encoding, code, Language.JAVA, FrameCodec.VERSION, opaque, 0, null, fields, body)));
+        var json = encode.apply(HeaderEncoding.JSON);
+        long headerBytes = json.byteSize() - FrameCodec.PREFIX_BYTES - body.byteSize();
+        boolean isBinary = headerBytes > Limits.DEFAULT.headerBytes() && code <= Short.MAX_VALUE;
+        return (isBinary ? encode.apply(HeaderEncoding.ROCKETMQ) : json).toArray(ValueLayout.JAVA_BYTE);
     }
 
     static Frame read(DataInputStream in, Address address, CallerIdentity caller) throws IOException {
