@@ -58,6 +58,9 @@ public final class PullHandler implements Feature {
     /// replica yet from retrying in a tight loop.
     private static final long REDIRECT_DELAY_NANOS = 1_000_000_000L;
 
+    /// The memory that pulls which wait to be moved may use even if producers have exhausted the budget.
+    private static final long ASSURED_MOVING_BYTES = 1 << 20;
+
     /// The shard components used to read messages.
     public record Messages(
             Log log,
@@ -105,8 +108,8 @@ public final class PullHandler implements Feature {
     private final LoadingPulls loading;
     /// Tracks the memory of filtered pulls that are paused between two steps of their scan.
     private final MemoryAccount searching;
-    /// The memory of pulls that wait for an offset reset to be committed.
-    private final RequestMemory moving;
+    /// The memory of pulls that wait for a quorum before they are moved to another offset.
+    private final MemoryAccount moving;
 
     public PullHandler(ShardContext context, Messages messages, Consumers consumers, SummedGauges gauges) {
         access = consumers.access;
@@ -139,7 +142,7 @@ public final class PullHandler implements Feature {
         polls = new LongPolls(context, answers, gauges, this::serveWoken);
         loading = new LoadingPulls(context, messages.log, answers);
         searching = context.memory().open(MemoryShare.POLLS);
-        moving = new RequestMemory(context.memory());
+        moving = context.memory().open(MemoryShare.REQUESTS);
         messages.arrivals.listen(queues);
         messages.arrivals.onFetched(this::wake);
         resets.listen((_, queue) -> wake(queue));
@@ -269,10 +272,7 @@ public final class PullHandler implements Feature {
                 pulling.sinceReset = reader;
                 serveAtOffset(pulling, first);
             }
-            case PullCheck.MoveTo(long offset) -> {
-                offsets.readCommitted(pulling.exchange, () -> offset, safe -> answers.moved(pulling, safe));
-                pulling.exchange.holdIn(moving);
-            }
+            case PullCheck.MoveTo(long offset) -> moveToReset(pulling, offset);
             case PullCheck.NeedsLeader() -> answers.respondEmpty(pulling); // The next pull is forwarded.
             case PullCheck.NoRoom(var why) -> pulling.exchange.reject(ResponseCode.SYSTEM_BUSY, why);
         }
@@ -292,11 +292,40 @@ public final class PullHandler implements Feature {
             case OffsetRule.Verdict.Later() -> await(pulling);
             case OffsetRule.Verdict.Moved(long offset)
             when offsets.answersWithoutLeader() -> answers.moved(pulling, offset);
-            case OffsetRule.Verdict.Moved(long offset) ->
-                replication.confirmLead(
-                        () -> pulling.exchange.guard(() -> move(pulling, offset)), () -> redirect(pulling));
+            case OffsetRule.Verdict.Moved(long offset) -> moveIfLeading(pulling, offset);
             case OffsetRule.Verdict.AtLeader() -> redirect(pulling);
         }
+    }
+
+    private void moveToReset(PendingPull pulling, long offset) {
+        int bytes = pulling.shrink();
+        // A broadcasting consumer is moved only once, so a rejection would lose its reset.
+        if (memberships.isBroadcasting(pulling.pull.group())) moving.reserve(bytes);
+        else if (!reserveOrReject(pulling, bytes)) return;
+        pulling.exchange.whenEnded(() -> moving.release(bytes));
+        offsets.readCommitted(pulling.exchange, () -> offset, safe -> answers.moved(pulling, safe));
+    }
+
+    private void moveIfLeading(PendingPull pulling, long offset) {
+        int bytes = pulling.shrink();
+        if (!reserveOrReject(pulling, bytes)) return;
+        replication.confirmLead(
+                () -> {
+                    moving.release(bytes);
+                    pulling.exchange.guard(() -> move(pulling, offset));
+                },
+                () -> {
+                    moving.release(bytes);
+                    redirect(pulling);
+                });
+    }
+
+    /// Reserves memory for a pull that waits to be moved. If there is none, rejects the pull and returns false.
+    private boolean reserveOrReject(PendingPull pulling, int bytes) {
+        boolean hasRoom = moving.heldBytes() < ASSURED_MOVING_BYTES || moving.hasRoom(bytes);
+        if (hasRoom) moving.reserve(bytes);
+        else pulling.exchange.reject(ResponseCode.SYSTEM_BUSY, moving.reject());
+        return hasRoom;
     }
 
     /// Tells the consumer to continue at `offset`, and counts the skipped messages as dropped. Nothing is counted

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pull;
 
+import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.body.Subscription;
+import java.util.stream.Collectors;
 import static io.trijet.broker.ConsumerWorld.MILLI;
 import static io.trijet.broker.ConsumerWorld.SECOND;
 import static io.trijet.broker.ConsumerWorld.bodies;
@@ -44,6 +47,12 @@ final class PullLimitsTest {
     @AfterEach
     void there_was_no_election() {
         assertThat(leadership()).isEqualTo(leadership);
+    }
+
+    private void rewind(String group) {
+        var reset = Fields.builder().add("topic", "T").add("group", group).add("timestamp", 0).add("isForce", true);
+        assertThat(world.ask(leader, consumer, RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, reset.build()).code())
+                .isEqualTo(ResponseCode.SUCCESS);
     }
 
     private Leadership leadership() {
@@ -127,6 +136,31 @@ final class PullLimitsTest {
         }
         world.settle();
         assertThat(memory.usedBytes(MemoryShare.POLLS)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void pulls_that_wait_to_be_moved_are_limited_by_the_size_of_their_filters(boolean isReset) {
+        world.send("T", 0, "hello");
+        if (isReset) rewind("g");
+        var broadcasting = world.connect();
+        world.heartbeat(leader, broadcasting, "c2", "b", MessageModel.BROADCASTING, Subscription.ofTags("T", "*", 1));
+        rewind("b");
+        var producers = memory.open(MemoryShare.REQUESTS);
+        producers.set(memory.limitBytes(MemoryShare.REQUESTS));
+        var tags = IntStream.range(0, 5_000).mapToObj(Integer::toString).collect(Collectors.joining("||"));
+        var misplaced = pull("g", "T", 0, isReset ? 1 : 9, 4, 0, tags, 1);
+        var pulls = IntStream.range(0, 20)
+                .mapToObj(_ -> world.post(leader, consumer, RequestCode.PULL_MESSAGE, misplaced))
+                .toList();
+        assertThat(world.ask(leader, broadcasting, RequestCode.PULL_MESSAGE, pull("b", "T", 0, 1)).code())
+                .as("the only move of a broadcasting consumer")
+                .isEqualTo(ResponseCode.PULL_OFFSET_MOVED);
+        world.settle();
+        assertThat(pulls)
+                .map(pull -> consumer.answer(pull).orElseThrow().code())
+                .containsOnly(ResponseCode.PULL_OFFSET_MOVED, ResponseCode.SYSTEM_BUSY);
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes());
     }
 
     @Test
