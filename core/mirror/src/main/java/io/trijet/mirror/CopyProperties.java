@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.mirror;
 
-import java.nio.charset.StandardCharsets;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.StoredMessage;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -43,8 +43,7 @@ MIRRORED_VIA MIRRORED_AFTER
         var all = encoded(kept).plus(marks);
         if (all.encodedBytes() <= MAX_BYTES) return all;
         var bySize = new ArrayList<>(kept.keySet());
-        bySize.sort(Comparator.comparingInt(
-                name -> pairBytes(name, kept.getOrDefault(name, ""))));
+        bySize.sort(Comparator.comparingInt(name -> pairBytes(name, kept.getOrDefault(name, ""))));
         int count = kept.size();
         for (int over = all.encodedBytes() + LEFT_OUT.length() + 8 - MAX_BYTES; over > 0 && !kept.isEmpty(); ) {
             var name = bySize.removeLast();

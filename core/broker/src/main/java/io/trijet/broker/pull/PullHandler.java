@@ -31,7 +31,6 @@ import io.trijet.shard.index.MessageArrivals;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
-import io.trijet.shard.request.RequestMemory;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.shard.statistics.QueueReaders;
 import io.trijet.shard.statistics.TrafficCounters;

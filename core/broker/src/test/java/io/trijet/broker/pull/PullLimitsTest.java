@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pull;
 
-import io.trijet.protocol.body.MessageModel;
-import io.trijet.protocol.body.Subscription;
-import java.util.stream.Collectors;
 import static io.trijet.broker.ConsumerWorld.MILLI;
 import static io.trijet.broker.ConsumerWorld.SECOND;
 import static io.trijet.broker.ConsumerWorld.bodies;
@@ -19,8 +16,11 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.body.Subscription;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMode;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -50,8 +50,13 @@ final class PullLimitsTest {
     }
 
     private void rewind(String group) {
-        var reset = Fields.builder().add("topic", "T").add("group", group).add("timestamp", 0).add("isForce", true);
-        assertThat(world.ask(leader, consumer, RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, reset.build()).code())
+        var reset = Fields.builder()
+                .add("topic", "T")
+                .add("group", group)
+                .add("timestamp", 0)
+                .add("isForce", true);
+        assertThat(world.ask(leader, consumer, RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, reset.build())
+                        .code())
                 .isEqualTo(ResponseCode.SUCCESS);
     }
 
@@ -153,7 +158,8 @@ final class PullLimitsTest {
         var pulls = IntStream.range(0, 20)
                 .mapToObj(_ -> world.post(leader, consumer, RequestCode.PULL_MESSAGE, misplaced))
                 .toList();
-        assertThat(world.ask(leader, broadcasting, RequestCode.PULL_MESSAGE, pull("b", "T", 0, 1)).code())
+        assertThat(world.ask(leader, broadcasting, RequestCode.PULL_MESSAGE, pull("b", "T", 0, 1))
+                        .code())
                 .as("the only move of a broadcasting consumer")
                 .isEqualTo(ResponseCode.PULL_OFFSET_MOVED);
         world.settle();

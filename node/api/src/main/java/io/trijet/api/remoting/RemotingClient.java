@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.api.remoting;
 
-import java.util.function.Function;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -23,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteOrder;
 import java.time.Duration;
+import java.util.function.Function;
 
 /// One connection to a broker or name server that sends one request at a time and waits for the response. Owned by one
 /// thread.
@@ -84,8 +84,8 @@ public final class RemotingClient implements Closeable {
         return call(code, fields, Response.NO_BODY);
     }
 
-    /// Signs a request and encodes it in the wire format. The header is JSON, unless its escapes, of up to six bytes
-    /// per character, make it too long for a broker.
+    /// Signs a request and encodes it in the wire format. The header is JSON, unless its escapes, of up to six
+    /// bytes per character, make it too long for a broker.
     public static byte[] request(int code, int opaque, Fields fields, MemorySegment body, CallerIdentity caller) {
         Function<HeaderEncoding, MemorySegment> encode = encoding -> FrameCodec.encode(caller.sign(
                 new Frame(encoding, code, Language.JAVA, FrameCodec.VERSION, opaque, 0, null, fields, body)));
