@@ -84,6 +84,49 @@ final class StrandedMessagesTest {
     }
 
     @Test
+    void a_passed_retry_is_delivered_if_its_topic_is_added_to_the_broker_name() {
+        sendRetry(RETRIES, "of the retry topic");
+        sendRetry("T", "a");
+        assertThat(pop(B, "U")).isEmpty();
+        setTopic(B, "T", 1, Permission.READ_WRITE);
+        subscribe("T", "U");
+        cluster.pass(TWO_ROUNDS);
+        assertThat(pop(B, "T")).containsExactly("a");
+        assertThat(maxOffset(B, RETRIES, 0)).as("one copy").isEqualTo(3);
+    }
+
+    @Test
+    void a_retry_that_is_too_large_to_wait_again_does_not_block_later_ones() {
+        send(RETRIES, 0, MessageProperties.of(PropertyNames.RETRY_TOPIC, "T").with("p", "x".repeat(32_620)), "large");
+        sendRetry("T", "a");
+        var group = TestClient.bytes("""
+                {"groupName":"g","groupRetryPolicy":{"type":"CUSTOMIZED","customizedRetryPolicy":{"next":[1000]}}}""");
+        var answer = client().ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.NONE, group);
+        assertThat(answer.code()).as(answer.remark()).isZero();
+        subscribe("T");
+        cluster.pass(TWO_ROUNDS);
+        assertThat(pop(A, "T")).containsExactly("a");
+    }
+
+    @Test
+    void a_retry_queue_that_keeps_growing_does_not_starve_the_next() {
+        setTopic(B, RETRIES, 2, Permission.READ_WRITE);
+        setTopic(A, RETRIES, 1, Permission.READ_WRITE);
+        setTopic(A, "V", 1, Permission.READ_WRITE);
+        send(RETRIES, 1, MessageProperties.of(PropertyNames.RETRY_TOPIC, "V"), "a");
+        cluster.node(0).machine.disk().fsyncTakes(300_000_000, 300_000_000);
+        var client = client();
+        var retry = sendFields(RETRIES, 0, MessageProperties.of(PropertyNames.RETRY_TOPIC, "T"));
+        for (int i = 0; i < 300; i++) {
+            if (i == 10) subscribe("T", "V");
+            client.send(RequestCode.SEND_MESSAGE_V2, retry, TestClient.bytes("one of many"), 0);
+            cluster.pass(Duration.ofMillis(200));
+        }
+        assertThat(maxOffset(A, RETRIES, 0)).as("moved so far").isLessThan(maxOffset(B, RETRIES, 0) - 50);
+        assertThat(pop(A, "V")).containsExactly("a");
+    }
+
+    @Test
     void retries_stay_for_a_consumer_that_pulls_the_retry_topic() {
         sendRetry("T", "a");
         subscribe("T", RETRIES);
@@ -141,11 +184,16 @@ final class StrandedMessagesTest {
 
     /// Sends to the second broker name.
     private void send(String topic, int queueId, MessageProperties properties, String body) {
-        var fields = Fields.builder()
-                .addAll(TestClient.sendFields(topic, queueId, properties))
-                .add("n", B);
-        var sent = client().ask(RequestCode.SEND_MESSAGE_V2, fields.build(), TestClient.bytes(body));
+        var sent = client().ask(
+                        RequestCode.SEND_MESSAGE_V2, sendFields(topic, queueId, properties), TestClient.bytes(body));
         assertThat(sent.code()).as(sent.remark()).isZero();
+    }
+
+    private static Fields sendFields(String topic, int queueId, MessageProperties properties) {
+        return Fields.builder()
+                .addAll(TestClient.sendFields(topic, queueId, properties))
+                .add("n", B)
+                .build();
     }
 
     private void subscribe(String... topics) {

@@ -53,8 +53,9 @@ public final class StrayRetries implements Feature {
     private static final long ROUND_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     /// One visit of a retry queue. It examines the `taken` offsets, which are deliveries already, then new
-    /// messages.
-    private record Scan(String group, QueueKey queue, PrimitiveIterator.OfLong taken, Inputs inputs, long term) {}
+    /// messages below `end`, so that a growing queue cannot starve the others.
+    private record Scan(
+            String group, QueueKey queue, PrimitiveIterator.OfLong taken, long end, Inputs inputs, long term) {}
 
     /// The state on which it depends whether a retry queue's deliveries include strays.
     private record Inputs(QueueDeliveries deliveries, long topicsVersion) {}
@@ -102,14 +103,22 @@ public final class StrayRetries implements Feature {
 
     private void plan(String group) {
         var retries = parts.topics().find(Names.retryTopic(group));
-        if (retries == null || !missesStrays(group)) return;
+        if (retries == null || readsRetries(group)) return;
+        boolean missesStrays = missesStrays(group);
         for (int id = 0; id < retries.readQueues(); id++) {
             var queue = new QueueKey(retries.name(), id);
             var inputs = new Inputs(
                     machine.state().deliveries(group, queue), parts.topics().version());
+            if (!missesStrays && inputs.deliveries.isEmpty()) continue;
+            long end = missesStrays ? parts.queues().maxOffset(queue) : 0;
             var taken = inputs.equals(examined.get(queue)) ? LongStream.empty() : offsetsOf(inputs.deliveries);
             scans.add(new Scan(
-                    group, queue, taken.iterator(), inputs, parts.leadership().term()));
+                    group,
+                    queue,
+                    taken.iterator(),
+                    end,
+                    inputs,
+                    parts.leadership().term()));
         }
     }
 
@@ -119,16 +128,21 @@ public final class StrayRetries implements Feature {
                         each -> LongStream.range(each.firstOffset(), each.end()).filter(each::contains));
     }
 
-    /// Returns true if the group consumes a topic that only other shards have, and no member reads its retry topic.
-    private boolean missesStrays(String group) {
-        var topics = parts.memberships().subscriptions(group).keySet();
-        return !topics.contains(Names.retryTopic(group))
-                && topics.stream().anyMatch(topic -> destination(topic).isPresent());
+    private boolean readsRetries(String group) {
+        return parts.memberships().subscriptions(group).containsKey(Names.retryTopic(group));
     }
 
-    /// Returns the first shard on which the topic can be consumed, or empty if this shard has the topic.
+    /// Returns true if the group consumes a topic that only other shards have.
+    private boolean missesStrays(String group) {
+        return parts.memberships().subscriptions(group).keySet().stream()
+                .anyMatch(topic ->
+                        parts.topics().find(topic) == null && destination(topic).isPresent());
+    }
+
+    /// Returns a shard on which the topic can be consumed. That is this shard if it has gained the topic since the
+    /// retry was taken in.
     private Optional<Integer> destination(String topic) {
-        if (parts.topics().find(topic) != null) return Optional.empty();
+        if (parts.topics().find(topic) != null) return Optional.of(context.number());
         var shards = context.config().shards();
         for (int shard = 0; shard < shards.size(); shard++) {
             var there = catalog.get().topicOn(shards.get(shard), topic);
@@ -153,7 +167,8 @@ public final class StrayRetries implements Feature {
         else if (scan.taken.hasNext()) examine(scan, scan.taken.nextLong());
         else {
             examined.put(scan.queue, scan.inputs);
-            examine(scan, firstNew(scan));
+            if (firstNew(scan) < scan.end) examine(scan, firstNew(scan));
+            else endScan();
         }
     }
 
@@ -170,7 +185,7 @@ public final class StrayRetries implements Feature {
 
     private void examine(Scan scan, long queueOffset) {
         try {
-            if (!mayContinue(scan) || !missesStrays(scan.group)) endScan();
+            if (!mayContinue(scan) || readsRetries(scan.group)) endScan();
             else if (queueOffset < parts.queues().minOffset(scan.queue)) proceed();
             else read(scan.queue, queueOffset).ifPresentOrElse(message -> handle(scan, message), this::endScan);
         } catch (ColdReadException cold) {
@@ -195,7 +210,10 @@ public final class StrayRetries implements Feature {
             endScan();
             return;
         }
-        var shard = message.properties().get(PropertyNames.RETRY_TOPIC).flatMap(this::destination);
+        var shard = message.properties()
+                .get(PropertyNames.RETRY_TOPIC)
+                .filter(topic -> !topic.equals(scan.queue.topic()))
+                .flatMap(this::destination);
         if (shard.isEmpty() || !isUntried(scan, message)) proceed();
         else
             parts.router()
@@ -213,7 +231,8 @@ public final class StrayRetries implements Feature {
         var change = new StateChange.Popped(
                 List.of(new GroupOffset(group, scan.queue, message.queueOffset() + 1)),
                 List.of(new GroupDelivery(group, target, Delivery.untried(message.queueOffset(), 1))));
-        return !parts.memberships().subscriptions(group).containsKey(target.topic())
+        return missesStrays(group)
+                && !parts.memberships().subscriptions(group).containsKey(target.topic())
                 && invisibleCount < context.config().limits().count(Limit.MAX_INVISIBLE_PER_GROUP)
                 && machine.admission().admitsPop(group)
                 && machine.fault(group, List.of(scan.queue)).isEmpty()
@@ -250,7 +269,9 @@ public final class StrayRetries implements Feature {
         if (result.code() != ResponseCode.SUCCESS) {
             logger.warn(
                     "a retry cannot be moved to its topic's broker name yet: {} answer={}", original, result.remark());
-            endScan();
+            // Other failures are temporary or affect every message, so later ones wait and keep their order.
+            if (result.code() == ResponseCode.MESSAGE_ILLEGAL) proceed();
+            else endScan();
             return;
         }
         boolean isEnded = mayContinue(scan)
