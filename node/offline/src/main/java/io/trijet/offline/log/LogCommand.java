@@ -90,7 +90,7 @@ public final class LogCommand {
         var place = which.place();
         if (format.output == Output.table) {
             System.out.printf(
-                    "%16s %10s %-12s %8s %8s %s%n", "POSITION", "BYTES", "KIND", "TERM", "CHECKSUM", "DURABLE");
+                    "%16s %10s %-12s %13s %8s %s%n", "POSITION", "BYTES", "KIND", "TERM", "CHECKSUM", "DURABLE");
         }
         var report = LogInspection.walk(
                 place.shard(), place.identity().segmentBytes(), (entry, _) -> print(entry, format.output));
@@ -108,7 +108,7 @@ public final class LogCommand {
             System.out.println(JSON.writeValueAsString(row));
         } else {
             System.out.printf(
-                    "%16d %10d %-12s %8d %s %s%n",
+                    "%16d %10d %-12s %13d %s %s%n",
                     entry.position(),
                     entry.bytes(),
                     entry.kind(),
