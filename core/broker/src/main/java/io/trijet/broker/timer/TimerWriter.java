@@ -74,11 +74,13 @@ final class TimerWriter {
     }
 
     /// Returns the message to append when a delayed message is due: the real message, or a cancellation marker if
-    /// its topic was deleted.
+    /// its topic was deleted. Omitting `REAL_TOPIC` saves more than a message can grow by.
     MessageDraft delivered(StoredMessage waiting, TimerKey timer) {
         return isTopicDeleted(waiting, timer)
                 ? WaitingMessage.recalled(waiting, timer.position())
-                : inRemainingQueue(WaitingMessage.delivered(waiting, timer.position()));
+                : writer.fittedWithout(
+                        inRemainingQueue(WaitingMessage.delivered(waiting, timer.position())),
+                        PropertyNames.REAL_TOPIC);
     }
 
     /// Redirects a message whose queue was removed during its delay, because no consumer reads that queue.
@@ -93,7 +95,7 @@ final class TimerWriter {
     MessageDraft again(StoredMessage waiting, TimerKey timer) {
         return isTopicDeleted(waiting, timer)
                 ? WaitingMessage.recalled(waiting, timer.position())
-                : WaitingMessage.copyOf(waiting, timer.position());
+                : writer.fitted(WaitingMessage.copyOf(waiting, timer.position()));
     }
 
     /// Returns true if the message's topic was deleted after it was stored. A recreated topic with the same name

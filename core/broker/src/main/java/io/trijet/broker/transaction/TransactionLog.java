@@ -115,7 +115,7 @@ final class TransactionLog {
     /// pending.
     void giveUp(PendingTransaction transaction, Optional<StoredMessage> half) {
         long physicalOffset = writer.physicalOffset(transaction.position());
-        var draft = half.map(message -> HalfMessages.undecided(message, transaction.checks()))
+        var draft = half.map(message -> writer.fitted(HalfMessages.undecided(message, transaction.checks())))
                 .orElseGet(() -> rollbackOf(physicalOffset));
         int bytes = (int) writer.payloadBytes(List.of(draft));
         if (writer.rejection(bytes) != null) return;
@@ -132,7 +132,7 @@ final class TransactionLog {
     /// Appends an operator's decision. Returns an error response if there is no room, and otherwise null.
     @Nullable
     Response addVerdict(MessageDraft verdict, AppendListener waiter) {
-        var full = decide(verdict.preparedTransactionOffset(), verdict, waiter);
+        var full = decide(verdict.preparedTransactionOffset(), writer.fitted(verdict), waiter);
         if (full == null && !HalfMessages.isCommit(verdict.sysFlag()))
             meter.add(BrokerMetric.TRANSACTIONS_ROLLED_BACK, 1);
         return full;

@@ -5,6 +5,7 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.MessageId;
+import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.WireHost;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
@@ -128,6 +129,26 @@ public final class MessageWriter {
     /// Returns the maximum payload size of one append.
     public int maxPayloadBytes() {
         return maxPayloadBytes;
+    }
+
+    /// Returns the copy of a delayed or half message, without the broker's informational properties if it would
+    /// otherwise exceed a record. Versions before 0.3.0 left such messages no room to grow. These properties take
+    /// more bytes than another system topic and a longer store host add.
+    public MessageDraft fitted(MessageDraft copy) {
+        return fittedWithout(
+                copy,
+                PropertyNames.TRANSACTION_CHECK_TIMES,
+                PropertyNames.REGION,
+                PropertyNames.TRACE_ON,
+                PropertyNames.CLUSTER);
+    }
+
+    /// Returns the message unchanged if it fits in a record, and otherwise without the named properties.
+    public MessageDraft fittedWithout(MessageDraft message, String... names) {
+        if (MessageCodec.size(message, storeHost) <= maxPayloadBytes) return message;
+        var properties = message.properties().edit();
+        for (var name : names) properties.remove(name);
+        return message.movedTo(message.topic(), message.queueId(), properties.build());
     }
 
     /// Returns the error response if there is no capacity for an append of this size, otherwise null.
