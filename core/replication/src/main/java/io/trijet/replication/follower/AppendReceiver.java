@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.follower;
 
+import io.trijet.replication.snapshot.SnapshotRule;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
@@ -346,6 +347,16 @@ public final class AppendReceiver {
             respond(Outcome.DONE);
             return;
         }
+        if (isForThisLog(piece)) take(piece);
+        else context.send(from, new Aligned(term, piece.link(), Outcome.AGAIN, 0, 0, 0));
+    }
+
+    private boolean isForThisLog(InstallSnapshot piece) {
+        return parts.local().log().lastPoint().equals(piece.at())
+                || SnapshotRule.mayReset(piece, context.logStartOf(from), parts.local().safeEnd());
+    }
+
+    private void take(InstallSnapshot piece) throws IOException {
         if (mustWaitForRoom(piece.total() + Spool.diskBytes(piece.total(), parts.tuning()))) return;
         if (piece.link() != link || awaitsSnapshot) {
             link = piece.link();

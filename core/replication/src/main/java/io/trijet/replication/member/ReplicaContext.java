@@ -19,6 +19,9 @@ public interface ReplicaContext {
     /// Called before a snapshot replaces the log with an empty one that starts at `position`.
     default void beforeLogReset(long position) throws IOException {}
 
+    /// Returns the start of the member's log as of its last handshake; 0 if there was none.
+    long logStartOf(NodeId member);
+
     /// Returns a new link (session id), which is higher than all earlier ones.
     long nextLink();
 

@@ -328,6 +328,12 @@ abstract class ReplicatedMember
     }
 
     @Override
+    public final long logStartOf(NodeId member) {
+        var hello = handshakes.received().get(member);
+        return hello == null ? 0 : hello.state().start().position();
+    }
+
+    @Override
     public boolean isReachable(NodeId member) {
         return detector.health(member).state() != MemberHealth.State.DOWN;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static io.trijet.replication.ReplicatedShard.MILLI;
 import static io.trijet.replication.ReplicatedShard.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -248,6 +249,40 @@ final class SnapshotInstallTest {
         assertThat(other.log().end()).isGreaterThanOrEqualTo(end);
         cluster.awaitInSync(0);
         assertThat(other.restorations).hasSize(1);
+        cluster.assertSameBytes();
+    }
+
+    /// The leader's checkpoint lies below, at or above the end of the log that the snapshot was meant to continue.
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 0", "true, 5"})
+    void a_disk_that_is_replaced_while_its_state_is_sent_gets_the_whole_log(boolean isRecent, int missedCount) {
+        var cluster = withoutBeginning(new ReplicatedShard(22, ReplicationMode.RAFT, 3));
+        var leader = cluster.member(0);
+        var replaced = cluster.member(2);
+        cluster.member(1).start();
+        cluster.awaitInSync(0);
+        replaced.checkpoint();
+        replaced.deleteWhatIsNotNeeded();
+        if (!isRecent) {
+            leader.checkpoint();
+            send(cluster, 5);
+        }
+        replaced.node.kill();
+        replaced.disk().directory("test").delete("checkpoint");
+        send(cluster, missedCount);
+        if (isRecent) leader.checkpoint();
+        long sentCount = leader.count(ReplicationMetric.SEEDS_SENT);
+        replaced.start();
+        cluster.await("its state is sent", () -> leader.count(ReplicationMetric.SEEDS_SENT) > sentCount);
+        replaced.node.kill();
+        replaced.wipe();
+        cluster.run(5 * SECOND);
+
+        replaced.start();
+
+        cluster.run(3 * SECOND);
+        cluster.awaitInSync(0);
+        assertThat(replaced.log().startPosition()).isEqualTo(leader.log().startPosition());
         cluster.assertSameBytes();
     }
 
