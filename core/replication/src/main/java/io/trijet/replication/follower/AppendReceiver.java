@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.follower;
 
-import io.trijet.replication.snapshot.SnapshotRule;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
@@ -11,6 +10,7 @@ import io.trijet.replication.log.ColdRetry;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.snapshot.SnapshotReceiver;
+import io.trijet.replication.snapshot.SnapshotRule;
 import io.trijet.replication.state.HardStateStore;
 import io.trijet.replication.wire.MemberMessage.Align;
 import io.trijet.replication.wire.MemberMessage.Aligned;
@@ -353,7 +353,8 @@ public final class AppendReceiver {
 
     private boolean isForThisLog(InstallSnapshot piece) {
         return parts.local().log().lastPoint().equals(piece.at())
-                || SnapshotRule.mayReset(piece, context.logStartOf(from), parts.local().safeEnd());
+                || SnapshotRule.mayReset(
+                        piece, context.logStartOf(from), parts.local().safeEnd());
     }
 
     private void take(InstallSnapshot piece) throws IOException {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.snapshot;
 
-import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.replication.wire.MemberMessage.State;
 import io.trijet.storage.LogPoint;
 import java.util.OptionalLong;
@@ -36,11 +36,11 @@ public final class SnapshotRule {
         return mayLose && isOtherLog;
     }
 
-    /// Returns true if a member whose log does not end at the snapshot's start may replace its log with an empty one
-    /// that begins there. `senderStart` is the start of the sender's log.
+    /// Returns true if a member whose log does not end at the snapshot's start may replace its log with an empty
+    /// one that begins there. `senderStart` is the start of the sender's log.
     ///
-    /// A sender repeats a snapshot until it is answered, even if the member's disk is replaced meanwhile. One that was
-    /// meant for the former log would leave the member without the older messages.
+    /// A sender repeats a snapshot until it is answered, even if the member's disk is replaced meanwhile. One that
+    /// was meant for the former log would leave the member without the older messages.
     public static boolean mayReset(InstallSnapshot snapshot, long senderStart, long safeEnd) {
         long start = snapshot.at().position();
         long stateAt = snapshot.stateAt().position();

@@ -55,7 +55,8 @@ final class TopicCount {
 
     private void open(QueueKey queue) throws IOException {
         long offset = next.getOrDefault(queue, 0L);
-        if (offset < queues.maxOffset(queue)) add(new QueueCursor(queues, queue, offset, to));
+        if (offset < queues.maxOffset(queue))
+            add(new QueueCursor(queues, queue, offset, to, cursors.size() + unopened.size()));
     }
 
     private void add(QueueCursor cursor) {

@@ -80,7 +80,7 @@ final class CopyOrder {
     }
 
     private void open(QueueKey queue) throws IOException {
-        var cursor = new QueueCursor(queues, queue, offsets(queue).first(), to);
+        var cursor = new QueueCursor(queues, queue, offsets(queue).first(), to, wanted.size());
         if (cursor.hasNext()) cursors.add(cursor);
         unopened.remove(queue);
     }

@@ -6,15 +6,15 @@ import java.util.Arrays;
 
 /// A growable byte buffer in memory.
 final class GrowingBytes {
-    private static final int FIRST_BYTES = 1 << 10;
+    /// Small, because a new kept file has one buffer for each of its queues.
+    private static final int FIRST_BYTES = 24;
 
     private byte[] all = new byte[FIRST_BYTES];
     private int size;
 
-    /// Returns space for the next `bytes`, at most `FIRST_BYTES`. The space is valid until the next call.
+    /// Returns space for the next `bytes`. The space is valid until the next call.
     MemorySegment next(int bytes) {
-        assert bytes <= FIRST_BYTES : bytes + " bytes exceed the maximum of " + FIRST_BYTES;
-        if (size + bytes > all.length) all = Arrays.copyOf(all, 2 * all.length);
+        if (size + bytes > all.length) all = Arrays.copyOf(all, Math.max(size + bytes, 2 * all.length));
         size += bytes;
         return MemorySegment.ofArray(all).asSlice(size - bytes, bytes);
     }

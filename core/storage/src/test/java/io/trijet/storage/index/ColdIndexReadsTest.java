@@ -66,7 +66,7 @@ final class ColdIndexReadsTest {
             queues.append(queue, i, new QueueEntry(100 * i, 100 * i + 32, 60, 0));
             queues.fedTo(100 * i + 100);
         }
-        var cursor = new QueueCursor(queues, queue, 0, Long.MAX_VALUE);
+        var cursor = new QueueCursor(queues, queue, 0, Long.MAX_VALUE, 1);
         evict();
 
         for (long i = 0; i < 3500; i++) {
@@ -91,7 +91,7 @@ final class ColdIndexReadsTest {
             queues.fedTo(100 * i + 100);
             world.runFor(100_000_000);
         }
-        var cursor = new QueueCursor(queues, queue, 0, Long.MAX_VALUE);
+        var cursor = new QueueCursor(queues, queue, 0, Long.MAX_VALUE, 1);
         evict();
 
         for (long i = 0; i < 100; i++) {
