@@ -12,9 +12,15 @@ final class GrowingBytes {
     private byte[] all = new byte[FIRST_BYTES];
     private int size;
 
+    /// Returns the next length of a full array. It grows by only a quarter, because all shards of a node may hold
+    /// the index of a new kept file at once, outside the memory budget.
+    static int grown(int length) {
+        return length + length / 4;
+    }
+
     /// Returns space for the next `bytes`. The space is valid until the next call.
     MemorySegment next(int bytes) {
-        if (size + bytes > all.length) all = Arrays.copyOf(all, Math.max(size + bytes, 2 * all.length));
+        if (size + bytes > all.length) all = Arrays.copyOf(all, Math.max(size + bytes, grown(all.length)));
         size += bytes;
         return MemorySegment.ofArray(all).asSlice(size - bytes, bytes);
     }

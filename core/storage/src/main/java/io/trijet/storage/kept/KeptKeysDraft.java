@@ -41,7 +41,7 @@ final class KeptKeysDraft {
         int bucket = (int) (key >>> BUCKET_SHIFT);
         int at = counts[bucket]++;
         if (at == buckets[bucket].length)
-            buckets[bucket] = Arrays.copyOf(buckets[bucket], Math.max(FIRST_KEYS, 2 * at));
+            buckets[bucket] = Arrays.copyOf(buckets[bucket], Math.max(FIRST_KEYS, GrowingBytes.grown(at)));
         buckets[bucket][at] = key;
         count++;
     }

@@ -95,6 +95,15 @@ final class ManyKeptQueuesTest {
     }
 
     @Test
+    void the_entries_of_a_queue_leave_little_memory_unused() {
+        var rows = new GrowingBytes();
+        for (int count = 1; count <= 5000; count++) {
+            var array = (byte[]) rows.next(24).heapBase().orElseThrow();
+            assertThat(array.length).isLessThanOrEqualTo(30 * count);
+        }
+    }
+
+    @Test
     void a_queue_with_one_message_takes_little_memory_in_a_new_file() throws IOException {
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         var draft = new KeptDraft(node.disk(), 0, KeyReader.NONE, Tuning.STANDARD);
