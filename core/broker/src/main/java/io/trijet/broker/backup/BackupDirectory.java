@@ -12,8 +12,6 @@ import io.trijet.storage.StorageConfig;
 import io.trijet.storage.StoredValue;
 import io.trijet.storage.kept.KeptBackup;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -146,15 +144,14 @@ final class BackupDirectory {
     /// Writes a shard's state durably. The state becomes part of the backup once a manifest refers to it.
     void save(int shard, State state) throws IOException {
         if (root.usableBytes() < 2 * state.bytes().byteSize()) throw BlockingLog.diskIsFull();
-        new StoredValue(DataDirectory.shard(root, shard), STATE + state.position())
-                .write(state.bytes().toArray(ValueLayout.JAVA_BYTE));
+        new StoredValue(DataDirectory.shard(root, shard), STATE + state.position()).write(List.of(state.bytes()));
     }
 
     static State state(Disk root, int shard, long position) throws IOException {
         var bytes = new StoredValue(DataDirectory.shard(root, shard), STATE + position)
-                .read()
+                .readLarge()
                 .orElseThrow(() -> new IOException("the backup lacks file group-" + shard + "/" + STATE + position));
-        return new State(position, MemorySegment.ofArray(bytes));
+        return new State(position, bytes);
     }
 
     /// Completes the backup by writing its manifest, and deletes the files that only the previous backup needed.

@@ -123,7 +123,7 @@ public final class Restore implements NodeDirectory.Contents {
         thread.call(() -> {
             var context = thread.context(disk);
             try (var indexes = ShardIndexes.openOffline(context, LogThread::fail)) {
-                indexes.restart(start, StateSnapshot.restore(state));
+                indexes.restart(start, StateSnapshot.restoreStorage(state));
             }
             Checkpoints.open(context, LogThread::fail).replaceAll(position, state);
             return position;

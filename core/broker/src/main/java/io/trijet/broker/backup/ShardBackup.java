@@ -83,7 +83,7 @@ final class ShardBackup {
     /// list. This can happen if they came from a former leader whose last records were lost.
     private boolean reconcileKept(State state) throws IOException {
         if (kept.numbers().isEmpty()) return true;
-        var snapshot = StateSnapshot.restore(state.bytes());
+        var snapshot = StateSnapshot.restoreStorage(state.bytes());
         kept.dropUnserved(TopicStarts.in(snapshot.nextOffsets()), snapshot.logStart());
         if (kept.archivedBytes() == 0) return true;
 

@@ -65,6 +65,15 @@ public final class SnapshotReader {
         }
     }
 
+    /// Reads a whole checkpoint like `readAll`, but skips all of its state except the archived files.
+    StateSnapshot readStorage() {
+        for (; changesLeft > 0; changesLeft--) {
+            var file = StateChangeCodec.archivedFile(changes.block());
+            if (file.isPresent()) state = state.after(new StateChange.FileArchived(file.get()));
+        }
+        return readAll();
+    }
+
     /// Reads the rest of the checkpoint, and returns its content.
     public StateSnapshot readAll() {
         while (!isAtEnd()) readPiece();

@@ -28,6 +28,12 @@ public record StateSnapshot(
         return new SnapshotReader(bytes, Tuning.STANDARD, UnaryOperator.identity()).readAll();
     }
 
+    /// Reads what a checkpoint says about stored messages. The result's state has only the archived files, so a
+    /// command can read the checkpoint of a node with a much larger heap.
+    public static StateSnapshot restoreStorage(MemorySegment bytes) {
+        return new SnapshotReader(bytes, Tuning.STANDARD, UnaryOperator.identity()).readStorage();
+    }
+
     /// Reads a checkpoint's newest timestamp without restoring the state.
     public static long newestTimestampOf(MemorySegment bytes) {
         return afterFormat(bytes).int64();

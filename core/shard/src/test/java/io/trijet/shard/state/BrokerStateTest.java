@@ -13,6 +13,7 @@ import io.trijet.shard.state.StateChange.GroupDelivery;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
+import io.trijet.storage.kept.ArchivedFile;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.HexFormat;
@@ -185,6 +186,19 @@ class BrokerStateTest {
         var writer = new SnapshotWriter(state, 1234, 4096, queues, 16);
         while (!writer.writeSome(step)) assertThat(step).isEqualTo(1);
         return writer.bytes().toArray(ValueLayout.JAVA_BYTE);
+    }
+
+    @Test
+    void queues_and_archived_files_are_read_without_the_other_state() {
+        var file = new ArchivedFile("object", 0, 4096, 100, 1, 2, 3);
+        var state = new BrokerState()
+                .after(new StateChange.OffsetsCommitted(List.of(new GroupOffset("g", QUEUE, 5))))
+                .after(new StateChange.FileArchived(file));
+        var snapshot = StateSnapshot.restoreStorage(MemorySegment.ofArray(bytesOf(state, 1)));
+        assertThat(snapshot.logStart()).isEqualTo(4096);
+        assertThat(snapshot.nextOffsets()).isEqualTo(Map.of(QUEUE, 77L));
+        assertThat(snapshot.state().archived().values()).containsExactly(file);
+        assertThat(snapshot.state().offset("g", QUEUE)).isEmpty();
     }
 
     @Test

@@ -90,10 +90,9 @@ final class HttpNode implements SourceNode {
     public Optional<State> state(String shard) throws IOException {
         var body = node.get("/v1/backup/checkpoint?group=" + encoded(shard))
                 .requireOk()
-                .body();
-        if (body.length == 0) return Optional.empty();
-        return Optional.of(new State(
-                ByteBuffer.wrap(body).getLong(), MemorySegment.ofArray(body).asSlice(Long.BYTES)));
+                .content();
+        if (body.byteSize() == 0) return Optional.empty();
+        return Optional.of(new State(body.asByteBuffer().getLong(), body.asSlice(Long.BYTES)));
     }
 
     private static String encoded(String text) {
