@@ -201,6 +201,7 @@ public record ArrivedRequest(
     /// Sends the response directly, for a request that does not reach a handler.
     public void answer(Result result) {
         if (submission != null) submission.reply().accept(result);
+        else if (FailedOffsetQueries.wouldBeMisread(this, result)) FailedOffsetQueries.report(this, result);
         else if (!isOneWay()) connection.push(new FrameWriter().response(format, ResultCodec.write(result)));
     }
 

@@ -24,7 +24,7 @@ public final class ResponseWriter {
     }
 
     void send(ArrivedRequest request, Result result) {
-        if (request.submission() != null) request.answer(result);
+        if (request.submission() != null || FailedOffsetQueries.wouldBeMisread(request, result)) request.answer(result);
         else request.connection().push(writer.result(request.format(), result));
     }
 
