@@ -55,6 +55,7 @@ final class RunMerger {
     /// Begins a merge if there is something to merge and none is running.
     void maybeMerge() {
         if (draft != null) return;
+        damaged.retainAll(files.runs());
         var settled = mergeableRuns();
         var range = MergeRule.next(settled.stream().map(RunFile::fileBytes).toList(), context.tuning());
         if (range.isEmpty()) return;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
+import java.util.SequencedMap;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.ObjectStorage;
@@ -60,7 +61,8 @@ final class ArchiveBlockCache {
     /// The names of the archive objects whose download was postponed because too many downloads were in flight.
     private final Set<String> deferred = new HashSet<>();
 
-    private final Map<String, Rejection> rejections = new HashMap<>();
+    /// The recently failed objects, in the order in which their backoffs end.
+    private final SequencedMap<String, Rejection> rejections = new LinkedHashMap<>();
     /// The cache file; null until the first fetch completes.
     private @Nullable DiskFile file;
 
@@ -94,11 +96,9 @@ final class ArchiveBlockCache {
     /// Returns the error of the object's last read if the object is still in its retry backoff, and otherwise
     /// empty.
     Optional<String> rejection(String object) {
-        var known = rejections.get(object);
-        if (known == null) return Optional.empty();
-        if (context.clock().nanos() - known.untilNanos < 0) return Optional.of(known.why);
-        rejections.remove(object);
-        return Optional.empty();
+        while (!rejections.isEmpty() && context.clock().nanos() - rejections.firstEntry().getValue().untilNanos >= 0)
+            rejections.pollFirstEntry();
+        return Optional.ofNullable(rejections.get(object)).map(Rejection::why);
     }
 
     /// Returns the requested bytes if all are cached. Starts fetching any missing blocks and the read-ahead blocks.
@@ -212,7 +212,7 @@ final class ArchiveBlockCache {
     void reject(String object, String why) {
         context.meter().add(StorageMetric.ARCHIVE_READS_FAILED, 1);
         LOG.error("archived messages cannot be read object={} why={}", object, why);
-        rejections.put(object, new Rejection(why, context.clock().nanos() + BACKOFF_NANOS));
+        rejections.putLast(object, new Rejection(why, context.clock().nanos() + BACKOFF_NANOS));
         whenReported.accept(object);
     }
 
