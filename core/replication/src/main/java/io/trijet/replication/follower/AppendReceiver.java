@@ -352,9 +352,10 @@ public final class AppendReceiver {
     }
 
     private boolean isForThisLog(InstallSnapshot piece) {
-        return parts.local().log().lastPoint().equals(piece.at())
-                || SnapshotRule.mayReset(
-                        piece, context.logStartOf(from), parts.local().safeEnd());
+        var local = parts.local();
+        return context.stateOf(from)
+                .filter(sender -> SnapshotRule.fits(piece, sender, local.log(), local.safeEnd()))
+                .isPresent();
     }
 
     private void take(InstallSnapshot piece) throws IOException {

@@ -84,6 +84,11 @@ public final class ReplicaSurvey {
     }
 
     private void end() throws IOException {
+        // A member may have left since it responded, or joined again under another number.
+        responses
+                .entrySet()
+                .removeIf(response -> membership.numberOf(response.getKey())
+                        != response.getValue().member());
         callers.remove().completed(new TreeMap<>(responses));
         if (!callers.isEmpty()) begin();
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.leader;
 
-import io.trijet.consensus.TermHistory;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
@@ -20,10 +19,7 @@ import io.trijet.replication.wire.MemberMessage.Appended;
 import io.trijet.replication.wire.MemberMessage.DeleteReplica;
 import io.trijet.replication.wire.MemberMessage.Hello;
 import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
-import io.trijet.storage.TermStart;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
@@ -231,9 +227,7 @@ public final class FollowerReplicator {
 
     private void align(MemberMessage.State state) throws IOException, ColdReadException {
         var log = parts.local().log();
-        var ours = history(log.startPosition(), log.writtenEnd(), log.terms());
-        var theirs = history(state.start().position(), state.last().position(), state.terms());
-        var common = ours.commonWith(theirs);
+        var common = SnapshotRule.commonPosition(log, log.terms(), state);
         if (common.isEmpty() && SnapshotRule.divergesAt(log.pointAt(log.startPosition()), state))
             common = OptionalLong.of(log.startPosition());
         // Adopt the follower's safe end as far as both logs match. A checkpoint that the follower needs may be
@@ -255,12 +249,6 @@ public final class FollowerReplicator {
                 parts.store().remembered().lossy());
         progress = new Aligning(message, state.start().position(), 1);
         context.send(to, message);
-    }
-
-    private static TermHistory history(long start, long end, List<TermStart> terms) {
-        var converted = new ArrayList<TermHistory.Term>(terms.size());
-        for (var term : terms) converted.add(new TermHistory.Term(term.term(), term.position()));
-        return new TermHistory(start, end, converted);
     }
 
     private void snapshot(long link, Optional<HardStateStore.Snapshot> snapshot) {

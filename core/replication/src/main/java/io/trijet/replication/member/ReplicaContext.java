@@ -5,6 +5,7 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.wire.MemberMessage;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.util.Optional;
 
 /// The services that a member provides to its current role. On the shard's lane.
 public interface ReplicaContext {
@@ -19,8 +20,8 @@ public interface ReplicaContext {
     /// Called before a snapshot replaces the log with an empty one that starts at `position`.
     default void beforeLogReset(long position) throws IOException {}
 
-    /// Returns the start of the member's log as of its last handshake; 0 if there was none.
-    long logStartOf(NodeId member);
+    /// Returns the state that the member reported in its last handshake, if there was one.
+    Optional<MemberMessage.State> stateOf(NodeId member);
 
     /// Returns a new link (session id), which is higher than all earlier ones.
     long nextLink();

@@ -328,9 +328,8 @@ abstract class ReplicatedMember
     }
 
     @Override
-    public final long logStartOf(NodeId member) {
-        var hello = handshakes.received().get(member);
-        return hello == null ? 0 : hello.state().start().position();
+    public final Optional<MemberMessage.State> stateOf(NodeId member) {
+        return Optional.ofNullable(handshakes.received().get(member)).map(Hello::state);
     }
 
     @Override

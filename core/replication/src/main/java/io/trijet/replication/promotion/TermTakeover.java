@@ -153,10 +153,24 @@ public final class TermTakeover implements ReplicaRole {
 
     @Override
     public void hello(NodeId from, Hello hello) throws IOException {
+        if (hasDonorChanged(from, hello)) {
+            giveUp("the log of " + from + " has changed during the promotion: promote again");
+            return;
+        }
         if (!(phase instanceof Surveying(long nonce, long _))) return;
         if (!hello.isResponse() || hello.link() < nonce) return;
         answered.put(from, hello);
         evaluateSurvey();
+    }
+
+    /// Returns true if the member that supplies the tail no longer has the log for which it was chosen, for example
+    /// because its disk was replaced. Following it would truncate this log. It always sends a handshake before it
+    /// replicates.
+    private boolean hasDonorChanged(NodeId from, Hello hello) {
+        return phase instanceof Fetching fetching
+                && fetching.receiver().from().equals(from)
+                && hello.term() == fetching.request().term()
+                && !hello.state().last().equals(fetching.goal());
     }
 
     private void evaluateSurvey() throws IOException {

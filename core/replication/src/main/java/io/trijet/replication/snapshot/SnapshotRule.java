@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.snapshot;
 
+import io.trijet.consensus.TermHistory;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.wire.MemberCodec;
 import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.replication.wire.MemberMessage.State;
+import io.trijet.storage.Log;
 import io.trijet.storage.LogPoint;
+import io.trijet.storage.TermStart;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 
-/// Decides where the log of a member continues if the lists of terms show no common point with the sender's log.
+/// Decides whether a member needs a snapshot, and where its log then continues.
 public final class SnapshotRule {
     private SnapshotRule() {}
 
@@ -36,14 +42,30 @@ public final class SnapshotRule {
         return mayLose && isOtherLog;
     }
 
-    /// Returns true if a member whose log does not end at the snapshot's start may replace its log with an empty
-    /// one that begins there. `senderStart` is the start of the sender's log.
+    /// Returns true if the sender could have chosen this snapshot for `log`, which is committed up to `safeEnd`.
     ///
-    /// A sender repeats a snapshot until it is answered, even if the member's disk is replaced meanwhile. One that
-    /// was meant for the former log would leave the member without the older messages.
-    public static boolean mayReset(InstallSnapshot snapshot, long senderStart, long safeEnd) {
+    /// A sender repeats a snapshot until it is answered, even if the member returns with another disk or an older
+    /// copy. One that was meant for the former log would discard older messages, or stop the member.
+    public static boolean fits(InstallSnapshot snapshot, State sender, Log log, long safeEnd) {
         long start = snapshot.at().position();
         long stateAt = snapshot.stateAt().position();
-        return start <= senderStart ? stateAt >= start : stateAt == start && safeEnd > senderStart;
+        if (log.lastPoint().equals(snapshot.at())) return stateAt >= log.startPosition();
+        // The sender sees only the latest terms, and would repeat a snapshot that older ones make unnecessary.
+        if (commonPosition(log, MemberCodec.latest(log.terms()), sender).isPresent()) return false;
+        long senderStart = sender.start().position();
+        if (start == senderStart) return stateAt >= start;
+        return start > senderStart && stateAt == start && safeEnd > senderStart;
+    }
+
+    /// Returns the highest position that `log` shares with another member's log, as far as its `terms` show.
+    public static OptionalLong commonPosition(Log log, List<TermStart> terms, State other) {
+        var theirs = history(other.start().position(), other.last().position(), other.terms());
+        return history(log.startPosition(), log.writtenEnd(), terms).commonWith(theirs);
+    }
+
+    private static TermHistory history(long start, long end, List<TermStart> terms) {
+        var converted = new ArrayList<TermHistory.Term>(terms.size());
+        for (var term : terms) converted.add(new TermHistory.Term(term.term(), term.position()));
+        return new TermHistory(start, end, converted);
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
-import java.util.SequencedMap;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.ObjectStorage;
@@ -13,12 +12,12 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +95,8 @@ final class ArchiveBlockCache {
     /// Returns the error of the object's last read if the object is still in its retry backoff, and otherwise
     /// empty.
     Optional<String> rejection(String object) {
-        while (!rejections.isEmpty() && context.clock().nanos() - rejections.firstEntry().getValue().untilNanos >= 0)
+        while (!rejections.isEmpty()
+                && context.clock().nanos() - rejections.firstEntry().getValue().untilNanos >= 0)
             rejections.pollFirstEntry();
         return Optional.ofNullable(rejections.get(object)).map(Rejection::why);
     }
