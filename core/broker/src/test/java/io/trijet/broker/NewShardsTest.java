@@ -172,8 +172,9 @@ final class NewShardsTest {
     void a_topic_that_is_changed_while_it_opens_stays_on_it() {
         assertThat(rejection(NEW)).isEmpty();
         var operator = new TestClient(cluster, cluster.node(0), 0);
-        while (!has(0, Stage.READABLE)) {
-            operator.send(RequestCode.UPDATE_AND_CREATE_TOPIC, topic("plain", "+reserve.time=87600"));
+        // Each value must be new, because an edit that changes nothing is not logged.
+        for (int time = 87_600; !has(0, Stage.READABLE); time++) {
+            operator.send(RequestCode.UPDATE_AND_CREATE_TOPIC, topic("plain", "+reserve.time=" + time));
             cluster.pass(Duration.ofMillis(1));
         }
         cluster.pass(Duration.ofSeconds(1));
