@@ -202,7 +202,8 @@ public record ArrivedRequest(
     public void answer(Result result) {
         if (submission != null) submission.reply().accept(result);
         else if (FailedOffsetQueries.wouldBeMisread(this, result)) FailedOffsetQueries.report(this, result);
-        else if (!isOneWay()) connection.push(new FrameWriter().response(format, ResultCodec.write(result)));
+        else if (!isOneWay() && !FailedSendBacks.wouldBeMisread(this, result))
+            connection.push(new FrameWriter().response(format, ResultCodec.write(result)));
     }
 
     /// Relays the response from the member to which the request was forwarded.

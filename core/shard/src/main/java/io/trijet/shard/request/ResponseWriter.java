@@ -25,7 +25,8 @@ public final class ResponseWriter {
 
     void send(ArrivedRequest request, Result result) {
         if (request.submission() != null || FailedOffsetQueries.wouldBeMisread(request, result)) request.answer(result);
-        else request.connection().push(writer.result(request.format(), result));
+        else if (!FailedSendBacks.wouldBeMisread(request, result))
+            request.connection().push(writer.result(request.format(), result));
     }
 
     void send(ArrivedRequest request, Response response, List<LogView> body) {

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.retry;
+
+import static io.trijet.broker.ConsumerWorld.MILLI;
+import static io.trijet.broker.ConsumerWorld.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.config.Limit;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.HeaderEncoding;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.name.Language;
+import io.trijet.replication.ReplicationMode;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// The Go remoting client discards a failed message as soon as its send-back gets any response.
+final class FailedSendBacksTest {
+    private static final int MAX_UNACKNOWLEDGED = 4;
+    private static final Client GO = new Client(Language.GO, 317);
+    private static final Client GO_VERSION_5 = new Client(Language.GO, FrameCodec.VERSION);
+    private static final Client JAVA = new Client(Language.JAVA, 317);
+
+    private record Client(Language language, int version) {}
+
+    @Test
+    void a_busy_leader_does_not_make_a_go_consumer_discard_its_message() {
+        var world = ConsumerWorld.of(
+                ReplicationMode.RAFT, 3, limits -> limits.with(Limit.MAX_UNACKNOWLEDGED_COUNT, MAX_UNACKNOWLEDGED));
+        var nodes = List.of(world.node(0), world.node(1), world.node(2));
+        long offset = receiveOne(world);
+        for (var node : nodes) if (!node.leads()) node.machine.disk().fsyncTakes(5 * SECOND, 5 * SECOND);
+        for (int i = 0; i < MAX_UNACKNOWLEDGED; i++)
+            world.postSend(world.leader(), world.connect(), "T", 0, "slow", "");
+
+        for (var node : nodes) {
+            assertThat(sendBack(world, node, JAVA, offset)).contains(ResponseCode.SYSTEM_BUSY);
+            assertThat(sendBack(world, node, GO, offset)).isEmpty();
+            assertThat(sendBack(world, node, GO_VERSION_5, offset)).contains(ResponseCode.SYSTEM_BUSY);
+        }
+
+        for (var node : nodes) node.machine.disk().fsyncTakes(MILLI, MILLI);
+        world.world.runFor(10 * SECOND);
+        for (var node : nodes) assertThat(sendBack(world, node, GO, offset)).contains(ResponseCode.SUCCESS);
+    }
+
+    @Test
+    void a_slave_without_a_master_does_not_make_a_go_consumer_discard_its_message() {
+        var world = ConsumerWorld.of(ReplicationMode.SYNC, 2);
+        long offset = receiveOne(world);
+        world.node(0).kill();
+        world.world.runFor(10 * SECOND);
+
+        assertThat(sendBack(world, world.node(1), JAVA, offset)).contains(ResponseCode.SERVICE_NOT_AVAILABLE);
+        assertThat(sendBack(world, world.node(1), GO, offset)).isEmpty();
+    }
+
+    @Test
+    void a_go_consumer_keeps_its_message_while_the_retry_topic_cannot_be_created() {
+        var world = ConsumerWorld.single(limits -> limits.with(Limit.MAX_TOPICS, 1));
+        long offset = receiveOne(world);
+
+        assertThat(sendBack(world, world.leader(), JAVA, offset)).contains(ResponseCode.SYSTEM_ERROR);
+        assertThat(sendBack(world, world.leader(), GO, offset)).isEmpty();
+    }
+
+    @Test
+    void a_message_that_is_gone_does_not_block_a_go_consumer() {
+        var world = ConsumerWorld.single();
+
+        assertThat(sendBack(world, world.leader(), GO, receiveOne(world) + 1)).contains(ResponseCode.SYSTEM_ERROR);
+    }
+
+    /// Sends and pulls a message, and returns its physical offset.
+    private static long receiveOne(ConsumerWorld world) {
+        world.createTopic("T", 1);
+        world.send("T", 0, "fails");
+        var pull = ConsumerWorld.pull("g", "T", 0, 0, 4, 0, "*", 0);
+        var response = world.ask(world.leader(), world.connect(), RequestCode.PULL_MESSAGE, pull);
+        world.world.runFor(SECOND);
+        return ConsumerWorld.messages(response).getFirst().physicalOffset();
+    }
+
+    /// Returns the response's code, or empty if there is no response.
+    private static Optional<Integer> sendBack(
+            ConsumerWorld world, ConsumerWorld.Node node, Client client, long offset) {
+        var line = world.connect();
+        var fields = Fields.of("offset", Long.toString(offset), "group", "g", "delayLevel", "0");
+        int code = RequestCode.CONSUMER_SEND_MSG_BACK;
+        var frame = new Frame(
+                HeaderEncoding.JSON, code, client.language, client.version, 1, 0, null, fields, Response.NO_BODY);
+        node.lane().post(() -> node.broker().handle(frame, line));
+        world.world.runUntil(() -> line.answer(1).isPresent(), 100 * MILLI);
+        return line.answer(1).map(Frame::code);
+    }
+}

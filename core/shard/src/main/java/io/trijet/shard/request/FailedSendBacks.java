@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.request;
+
+import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.name.ClientVersion;
+import io.trijet.protocol.name.Language;
+
+/// Decides which failed send-backs get no response. Pure.
+///
+/// The Go remoting client takes any response to a send-back for success, and commits past the message
+/// (`pushConsumer.sendMessageBack` in 2.1.2). After a timeout it keeps the message and consumes it again. Closing the
+/// connection would not end its wait sooner, and would make its other requests time out too.
+final class FailedSendBacks {
+    /// Forwarded requests of version 5 clients carry their language too, but with the node's version.
+    private static final int VERSION_5 = ClientVersion.number("5.0.0");
+
+    private FailedSendBacks() {}
+
+    /// Returns true if the result is a temporary failure that the client would take for success.
+    static boolean wouldBeMisread(ArrivedRequest request, Result result) {
+        return request.content() instanceof Request.SendBack
+                && request.format().language() == Language.GO
+                && request.format().version() < VERSION_5
+                && isTemporary(result);
+    }
+
+    /// A send-back that can never succeed, as for an expired message, must end. It would otherwise block its queue.
+    private static boolean isTemporary(Result result) {
+        return switch (result.code()) {
+            case ResponseCode.SYSTEM_BUSY, ResponseCode.SERVICE_NOT_AVAILABLE -> true;
+            case ResponseCode.SYSTEM_ERROR ->
+                !String.valueOf(result.remark()).startsWith(AdminRequest.ViewMessage.NO_MESSAGE);
+            default -> false;
+        };
+    }
+}
