@@ -67,6 +67,11 @@ public final class PeerHandshakes {
         lastNonce = firstNonce;
     }
 
+    /// Returns the random number from which the nonces of this process increase.
+    public long firstNonce() {
+        return firstNonce;
+    }
+
     /// Returns the last handshake received from each member.
     public SequencedMap<NodeId, Hello> received() {
         return Collections.unmodifiableSequencedMap(received);

@@ -120,7 +120,7 @@ abstract class ReplicatedMember
         handshakes = new PeerHandshakes(membership, store, local, channel, environment.randomness(), this);
         rollback = new RollbackDetector(mode, given, parts, this);
         repair = new RangeRepair(membership, parts, handshakes, this);
-        kept = new KeptFetch(membership, parts, this, given.kept(), this::leadership);
+        kept = new KeptFetch(membership, parts, handshakes, this, given.kept(), this::leadership);
         current = new CurrentRole(mode, membership, parts, this);
         heartbeat = new LaneHeartbeat(parts, detector, this::isEnded, this::tick);
     }

@@ -11,6 +11,7 @@ import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.member.MemberParts;
+import io.trijet.replication.member.PeerHandshakes;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.wire.MemberCodec;
 import io.trijet.replication.wire.MemberMessage.FetchKept;
@@ -59,6 +60,9 @@ public final class KeptFetch {
     private final RepairBackoff backoff;
     /// The fetch in progress; null if there is none.
     private @Nullable Fetch current;
+    /// Request ids start at a random number, because a response to an earlier process can still arrive. It would
+    /// skip the files that only that process's disk had.
+    private long lastRequestId;
 
     /// Why files are fetched.
     private enum Goal {
@@ -120,6 +124,7 @@ public final class KeptFetch {
     public KeptFetch(
             Membership membership,
             MemberParts parts,
+            PeerHandshakes handshakes,
             ReplicaContext context,
             KeptExchange kept,
             Supplier<Leadership> leadership) {
@@ -128,6 +133,7 @@ public final class KeptFetch {
         this.context = context;
         this.kept = kept;
         this.leadership = leadership;
+        lastRequestId = handshakes.firstNonce();
         backoff = new RepairBackoff(heartbeats(BACKOFF_HEARTBEATS));
     }
 
@@ -196,7 +202,7 @@ public final class KeptFetch {
         kept.abortTransfer();
         if (fetch.hasNewCopies()) {
             fetch.isRewriting = true;
-            fetch.link = context.nextLink();
+            fetch.link = ++lastRequestId;
             fetch.requestedNanos = nowNanos;
             fetch.timeoutNanos = heartbeats(REWRITE_HEARTBEATS);
             kept.copiesReceived(fetch.range);
@@ -223,7 +229,7 @@ public final class KeptFetch {
     private void sendRequest(Fetch fetch, long nowNanos) throws IOException {
         fetch.requestedNanos = nowNanos;
         fetch.timeoutNanos = heartbeats(TIMEOUT_HEARTBEATS);
-        fetch.link = context.nextLink();
+        fetch.link = ++lastRequestId;
         if (!fetch.isRepair() && isLedByOlderVersion()) {
             // The leader's version has no per-topic retention, so there is nothing to fetch.
             kept.markComplete();

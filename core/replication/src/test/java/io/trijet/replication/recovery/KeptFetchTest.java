@@ -65,6 +65,42 @@ final class KeptFetchTest {
         assertThat(leader.keptSharedAsCurrent).containsExactly(true, false);
     }
 
+    /// A member with a slow disk can respond after the requester has restarted. That the former disk lacked nothing
+    /// is no proof for the new one.
+    @Test
+    void a_replica_ignores_the_response_to_a_request_of_its_former_process() {
+        var cluster = ReplicatedShard.running(1, ReplicationMode.SYNC, 3);
+        assertThat(cluster.promote(2, false)).isInstanceOf(PromoteOutcome.Promoted.class);
+        var replica = cluster.member(1);
+        fill(cluster);
+        cluster.member(2).checkpoint();
+        cluster.member(2).deleteWhatIsNotNeeded();
+
+        replaceDiskAndDelayResponse(cluster, 2_000 * MILLI);
+        replaceDiskAndDelayResponse(cluster, 4_000 * MILLI);
+
+        cluster.run(3_000 * MILLI);
+        assertThat(replica.restorations).isEmpty();
+        cluster.run(2_000 * MILLI);
+        assertThat(replica.restorations).hasSize(1);
+    }
+
+    private static void replaceDiskAndDelayResponse(ReplicatedShard cluster, long delayNanos) {
+        var giver = cluster.member(0);
+        var replica = cluster.member(1);
+        replica.node.kill();
+        replica.wipe();
+        replica.emptyings.clear();
+        giver.keptSharedBelow = 0;
+        replica.start();
+        cluster.await("it begins anew", () -> !replica.emptyings.isEmpty());
+        // A message that others overtake travels twice as long.
+        var slow = LinkQuality.PERFECT.withDelay(delayNanos / 2, 0).withReorder(1);
+        cluster.network.quality(giver.id(), replica.id(), slow);
+        cluster.await("a response is sent", () -> giver.keptSharedBelow > 0);
+        cluster.network.quality(giver.id(), replica.id(), LinkQuality.PERFECT);
+    }
+
     private static void fill(ReplicatedShard cluster) {
         for (int i = 0; i < 150; i++) {
             cluster.member(2).send(1000);
