@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// the manual, and only their links are checked.
 final class ManualTest {
     /// A longer page covers more than one task: split it, or leave out what no reader needs. Tables are for
-    /// look-up, and do not count.
+    /// look-up, and do not count. The changelog grows with each release, and has no limit.
     private static final int MAX_WORDS_PER_PAGE = 3_000;
 
     private static final Pattern TABLE_ROW = Pattern.compile("(?m)^ *\\|.*");
@@ -51,12 +51,14 @@ final class ManualTest {
 
     @Test
     void every_page_stays_within_the_word_limit() throws IOException {
-        assertThat(pages("", "docs")).allSatisfy(page -> {
-            var text = TABLE_ROW.matcher(SourceTree.read(page)).replaceAll("");
-            assertThat(text.strip().split("\\s+", -1).length)
-                    .as("words of %s outside its tables", root.relativize(page))
-                    .isLessThanOrEqualTo(MAX_WORDS_PER_PAGE);
-        });
+        assertThat(pages("", "docs"))
+                .filteredOn(page -> !page.endsWith("CHANGELOG.md"))
+                .allSatisfy(page -> {
+                    var text = TABLE_ROW.matcher(SourceTree.read(page)).replaceAll("");
+                    assertThat(text.strip().split("\\s+", -1).length)
+                            .as("words of %s outside its tables", root.relativize(page))
+                            .isLessThanOrEqualTo(MAX_WORDS_PER_PAGE);
+                });
     }
 
     @Test
