@@ -60,6 +60,9 @@ public final class PullHandler implements Feature {
     /// The memory that pulls which wait to be moved may use even if producers have exhausted the budget.
     private static final long ASSURED_MOVING_BYTES = 1 << 20;
 
+    /// An estimate of what such a pull holds beyond a long poll: its callbacks and its place in the log's queue.
+    private static final int QUORUM_WAIT_BYTES = 512;
+
     /// The shard components used to read messages.
     public record Messages(
             Log log,
@@ -297,7 +300,7 @@ public final class PullHandler implements Feature {
     }
 
     private void moveToReset(PendingPull pulling, long offset) {
-        int bytes = pulling.shrink();
+        int bytes = pulling.shrink() + QUORUM_WAIT_BYTES;
         // A broadcasting consumer is moved only once, so a rejection would lose its reset.
         if (memberships.isBroadcasting(pulling.pull.group())) moving.reserve(bytes);
         else if (!reserveOrReject(pulling, bytes)) return;
@@ -306,7 +309,7 @@ public final class PullHandler implements Feature {
     }
 
     private void moveIfLeading(PendingPull pulling, long offset) {
-        int bytes = pulling.shrink();
+        int bytes = pulling.shrink() + QUORUM_WAIT_BYTES;
         if (!reserveOrReject(pulling, bytes)) return;
         replication.confirmLead(
                 () -> {
