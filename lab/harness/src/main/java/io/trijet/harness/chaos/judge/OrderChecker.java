@@ -111,6 +111,9 @@ public final class OrderChecker {
         long early = message.sent().beganNanos() + message.delay().toNanos() - delivery.atNanos();
         if (early > MAX_EARLY.toNanos())
             findings.add(ViolationKind.EARLY, message.id() + " by " + Duration.ofNanos(early));
+        // A delay counts from a request's arrival. One that the client gave up on may arrive much later, for example
+        // when a paused node resumes.
+        if (!message.sent().isAcknowledged() || message.sent().attempts() > 1) return;
         long due = message.sent().endedNanos() + message.delay().toNanos();
         var late = served(delivery.place().queue().broker(), due, storedNanos(delivery));
         if (late.compareTo(MAX_LATE) > 0)

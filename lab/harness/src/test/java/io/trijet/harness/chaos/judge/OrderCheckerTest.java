@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A committed order, one that was rolled back, and a reminder that came in time; and a defect planted for each check.
 final class OrderCheckerTest {
@@ -142,6 +144,19 @@ final class OrderCheckerTest {
 
         serve(16_000, 18_900);
         assertThat(judged().counts()).containsOnlyKeys(ViolationKind.LATE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UNKNOWN, 1", "ACKNOWLEDGED, 2"})
+    void a_reminder_whose_request_timed_out_may_have_arrived_late(AckStatus outcome, int attempts) {
+        var sent = new SentMessage(REMINDER, outcome, Optional.empty(), "", attempts, 0, 0, "");
+        messages.set(2, new DeferredMessage(sent, Fate.OPEN, Duration.ofMillis(DELAY_MILLIS)));
+        store(COMMITTED, OFFER, REMINDER);
+        give(0, COMMITTED, 10);
+        give(2, REMINDER, 20_000);
+        serve(0, 20_000);
+
+        assertThat(judged().counts()).isEmpty();
     }
 
     @Test
