@@ -149,7 +149,7 @@ final class StrandedMessagesTest {
         cluster.until(() ->
                 node.broker().view().shards().get(1).replication().leader().isPresent());
 
-        cluster.pass(Duration.ofSeconds(learnsInTime ? 1 : 10));
+        cluster.pass(Duration.ofMillis(learnsInTime ? 100 : 1_200));
         cluster.network.healAll();
         cluster.pass(Duration.ofSeconds(10));
 

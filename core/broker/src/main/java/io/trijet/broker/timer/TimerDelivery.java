@@ -44,7 +44,10 @@ public final class TimerDelivery implements Feature {
     /// wake-up, such as a jump of the wall clock.
     private static final long LONGEST_WAIT_MILLIS = 1000;
 
-    private static final long CATALOG_WAIT_NANOS = Duration.ofSeconds(5).toNanos();
+    /// Short enough that a held message is still less than 2 s late.
+    private static final long CATALOG_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private static final long CATALOG_CHECK_MILLIS = 20;
     private static final long REPAIR_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final Logger logger = LoggerFactory.getLogger(TimerDelivery.class);
@@ -141,7 +144,11 @@ public final class TimerDelivery implements Feature {
         if (!isLeading || !log.isOpen()) return;
         if (alarm != null) alarm.cancel();
         alarm = null;
-        if (awaitsCatalog() || !writer.isReady()) {
+        if (awaitsCatalog()) {
+            waitFor(CATALOG_CHECK_MILLIS);
+            return;
+        }
+        if (!writer.isReady()) {
             waitLonger();
             return;
         }
