@@ -44,6 +44,10 @@ record CopyMark(String mirror, String brokerName, int queueId, long offset) {
         return brokerName.equals(queue.brokerName()) && queueId == queue.queueId();
     }
 
+    MessageQueue queue(String topic) {
+        return new MessageQueue(topic, brokerName, queueId);
+    }
+
     /// Returns the location of the source message that is `count` offsets later.
     CopyMark plus(long count) {
         return new CopyMark(mirror, brokerName, queueId, offset + count);

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /// `earlier` are the places of the original's own originals, oldest first. A copy is sent to no site that still has one
 /// of them, which prevents loops. `anchors` are places at the copy's own site: see `Anchors`. Earlier versions wrote
 /// neither.
-record Provenance(CopyMark mark, long originalMillis, List<MirroredPlace> earlier, List<MirroredPlace> anchors) {
+record Provenance(
+        CopyMark mark, long id, long originalMillis, List<MirroredPlace> earlier, List<MirroredPlace> anchors) {
     /// The property that holds when the message was first sent, in epoch milliseconds. `STORED_AT` holds the
     /// original's store time.
     static final String SENT_AT = "MIRRORED_SENT_AT";
@@ -22,9 +23,14 @@ record Provenance(CopyMark mark, long originalMillis, List<MirroredPlace> earlie
     static final String STORED_AT = "MIRRORED_STORED_AT";
     static final String VIA = "MIRRORED_VIA";
     static final String AFTER = "MIRRORED_AFTER";
+    /// The property that holds the message's id (see `MirroredPlace`). It cannot always be computed from a copy, whose
+    /// unique key may have been dropped, or added by the destination.
+    static final String ID = "MIRRORED_ID";
+
     static final int MAX_EARLIER = 8;
     private static final int MAX_ANCHORS = 64;
     private static final Pattern MILLIS = Pattern.compile("[0-9]{1,18}");
+    private static final Pattern HEX = Pattern.compile("[0-9a-f]{1,16}");
 
     Provenance {
         earlier = List.copyOf(earlier.subList(Math.max(0, earlier.size() - MAX_EARLIER), earlier.size()));
@@ -33,13 +39,29 @@ record Provenance(CopyMark mark, long originalMillis, List<MirroredPlace> earlie
 
     /// Returns the provenance of a message, or empty if the message is not a copy.
     static Optional<Provenance> of(StoredMessage message) {
-        var properties = message.properties();
-        return CopyMark.of(message)
-                .map(mark -> new Provenance(
-                        mark,
-                        millis(message, STORED_AT).orElse(message.storeTimestamp()),
-                        MirroredPlace.parseAll(properties.get(VIA).orElse(""), MAX_EARLIER),
-                        MirroredPlace.parseAll(properties.get(AFTER).orElse(""), MAX_ANCHORS)));
+        return CopyMark.of(message).map(mark -> parse(message, mark));
+    }
+
+    private static Provenance parse(StoredMessage copy, CopyMark mark) {
+        var properties = copy.properties();
+        long originalMillis = millis(copy, STORED_AT).orElse(copy.storeTimestamp());
+        return new Provenance(
+                mark,
+                storedId(copy).orElseGet(() -> computedId(copy, mark, originalMillis)),
+                originalMillis,
+                MirroredPlace.parseAll(properties.get(VIA).orElse(""), MAX_EARLIER),
+                MirroredPlace.parseAll(properties.get(AFTER).orElse(""), MAX_ANCHORS));
+    }
+
+    private static Optional<Long> storedId(StoredMessage copy) {
+        return copy.properties().get(ID).filter(HEX.asMatchPredicate()).map(hex -> Long.parseUnsignedLong(hex, 16));
+    }
+
+    /// Computes the id for a copy that an earlier version wrote. If the copy lacks its original's unique key, the
+    /// original appears lost, which can cause duplicates but skips nothing.
+    private static long computedId(StoredMessage copy, CopyMark mark, long originalMillis) {
+        long sentMillis = millis(copy, SENT_AT).orElse(copy.bornTimestamp());
+        return MirroredPlace.id(mark.queue(copy.topic()), mark.offset(), sentMillis, originalMillis, copy);
     }
 
     private static Optional<Long> millis(StoredMessage message, String property) {
@@ -51,17 +73,16 @@ record Provenance(CopyMark mark, long originalMillis, List<MirroredPlace> earlie
 
     /// Returns the provenance for a new copy of `original`.
     static Provenance ofCopy(StoredMessage original, CopyMark mark, List<MirroredPlace> anchors) {
+        var previous = of(original);
         return new Provenance(
                 mark,
+                previous.map(Provenance::id).orElseGet(() -> MirroredPlace.id(mark.queue(original.topic()), original)),
                 original.storeTimestamp(),
-                of(original).map(Provenance::path).orElse(List.of()),
+                previous.map(Provenance::path).orElse(List.of()),
                 anchors);
     }
 
     MirroredPlace original() {
-        long id = earlier.isEmpty()
-                ? MirroredPlace.id(mark.brokerName(), mark.queueId(), mark.offset(), originalMillis)
-                : earlier.getFirst().id();
         return new MirroredPlace(mark.brokerName(), mark.queueId(), mark.offset(), id);
     }
 
@@ -80,6 +101,7 @@ record Provenance(CopyMark mark, long originalMillis, List<MirroredPlace> earlie
                 .edit()
                 .setFromClient(CopyMark.PLACE, mark.toString())
                 .setFromClient(CopyMark.TOPIC, original.topic())
+                .set(ID, Long.toHexString(id))
                 .set(SENT_AT, Long.toString(sentMillis))
                 .set(STORED_AT, Long.toString(originalMillis));
         if (!earlier.isEmpty()) properties.setFromClient(VIA, MirroredPlace.text(earlier));

@@ -21,10 +21,7 @@ final class QueueScan {
     record Entry(MirroredPlace place, long storedMillis, long position, int bytes, Optional<Provenance> provenance) {
         static Entry of(MessageQueue queue, StoredMessage message) {
             var provenance = Provenance.of(message);
-            long id = provenance.isPresent()
-                    ? provenance.get().original().id()
-                    : MirroredPlace.id(
-                            queue.brokerName(), queue.queueId(), message.queueOffset(), message.storeTimestamp());
+            long id = provenance.isPresent() ? provenance.get().id() : MirroredPlace.id(queue, message);
             var place = new MirroredPlace(queue.brokerName(), queue.queueId(), message.queueOffset(), id);
             return new Entry(
                     place, message.storeTimestamp(), message.physicalOffset(), message.storedBytes(), provenance);

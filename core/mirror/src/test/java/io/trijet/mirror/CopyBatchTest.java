@@ -89,6 +89,8 @@ final class CopyBatchTest {
                         "site/broker-a/3/41",
                         "MIRRORED_TOPIC",
                         "orders",
+                        "MIRRORED_ID",
+                        "eeb16224cc18d929",
                         "MIRRORED_SENT_AT",
                         "1000",
                         "MIRRORED_STORED_AT",

@@ -17,6 +17,7 @@ import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.message.WireHost;
@@ -74,13 +75,19 @@ final class OneQueueSite {
         return store(MessageProperties.NONE);
     }
 
-    private StoredMessage store(MessageProperties properties) {
+    StoredMessage store(MessageProperties properties) {
+        return store(properties, new byte[1]);
+    }
+
+    StoredMessage store(MessageProperties properties, byte[] bytes) {
         var host = WireHost.of(ADDRESS);
-        var body = MemorySegment.ofArray(new byte[1]);
+        var body = MemorySegment.ofArray(bytes);
         int offset = messages.size();
         storedMillis++;
-        messages.add(new StoredMessage(
-                queue.topic(), 0, offset, offset, 0, 0, 0, host, storedMillis, host, 0, 0, 0, body, properties, 1));
+        var message = new StoredMessage(
+                queue.topic(), 0, offset, offset, 0, 0, 0, host, storedMillis, host, 0, 0, 0, body, properties, 1);
+        // Encoding computes the body's checksum.
+        messages.addAll(MessageCodec.decodeAll(message.encodeAs(message.toDraft())));
         return messages.getLast();
     }
 

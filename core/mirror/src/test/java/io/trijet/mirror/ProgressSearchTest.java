@@ -35,7 +35,7 @@ final class ProgressSearchTest {
                 id,
                 offset,
                 0,
-                mark.map(one -> new Provenance(one, id, List.of(), List.of())));
+                mark.map(one -> new Provenance(one, id, id, List.of(), List.of())));
     }
 
     private void fill(String letters) {
