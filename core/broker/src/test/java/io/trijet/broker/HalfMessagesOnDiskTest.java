@@ -200,20 +200,59 @@ class HalfMessagesOnDiskTest {
     }
 
     @Test
-    void a_decision_that_finds_the_disk_full_is_rejected_and_may_come_again() {
+    void a_decision_that_finds_the_disk_99_percent_full_is_rejected_and_may_come_again() {
         cluster.start();
         var client = client(0);
         var sent = sendHalf(client, "half");
         var disk = cluster.node(0).machine.disk();
-        disk.capacity(100 << 20);
-        disk.limitFreeSpace(4 << 20);
+        disk.capacity(1000 << 20);
+        disk.limitFreeSpace(9 << 20);
         cluster.pass(Duration.ofSeconds(2));
         assertThat(commit(client, sent)).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
 
-        disk.limitFreeSpace(90 << 20);
+        disk.limitFreeSpace(900 << 20);
         cluster.pass(Duration.ofSeconds(2));
         assertThat(commit(client, sent)).isZero();
         assertThat(delivered(0)).containsExactly("half");
+    }
+
+    @Test
+    void a_transaction_whose_log_has_filled_the_disks_can_be_committed() {
+        var sent = fillDisksBehindHalfMessage();
+
+        assertThat(commit(client(0), sent)).isZero();
+
+        assertThat(delivered(0)).containsExactly("half");
+        cluster.pass(Duration.ofSeconds(30));
+        fill(client(0), 1);
+    }
+
+    @Test
+    void a_transaction_whose_log_has_filled_the_disks_is_given_up() {
+        fillDisksBehindHalfMessage();
+
+        cluster.pass(Duration.ofSeconds(100));
+
+        fill(client(0), 1);
+    }
+
+    /// Makes three disks 95.5 % full. Only the half message keeps retention from freeing enough space.
+    private Frame fillDisksBehindHalfMessage() {
+        var checks = new TransactionLimits(Duration.ofSeconds(1), Duration.ofSeconds(5), 1);
+        cluster = new TestCluster(
+                ReplicationMode.RAFT, 3, settings -> keepingLittle(settings).with(checks));
+        cluster.start();
+        var client = client(0);
+        var sent = sendHalf(client, "half");
+        fill(client, 80);
+        for (int node = 0; node < 3; node++) {
+            var disk = cluster.node(node).machine.disk();
+            disk.capacity(400 << 20);
+            disk.limitFreeSpace(18 << 20);
+        }
+        cluster.pass(Duration.ofSeconds(20));
+        assertThat(client.sendMessage("filling", "x").code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
+        return sent;
     }
 
     @Test

@@ -92,13 +92,16 @@ final class Features {
     private static List<Feature> ofTransactions(ShardServices services) {
         var storage = services.storage();
         var node = services.node();
+        var writer = services.writing()
+                .messages()
+                .withDiskCheck(services.context(), storage.housekeeping()::transactionRejection);
         return Transactions.of(
                 services.context(),
                 new Transactions.Parts(
                         storage.log(),
                         storage.finder(),
                         storage.transactions(),
-                        services.writing().messages(),
+                        writer,
                         services.leadership(),
                         services.state().topics(),
                         services.traffic(),

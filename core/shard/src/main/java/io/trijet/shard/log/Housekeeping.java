@@ -44,6 +44,8 @@ import org.slf4j.LoggerFactory;
 public final class Housekeeping {
     private static final Logger logger = LoggerFactory.getLogger(Housekeeping.class);
     private static final long RESERVED_BYTES = 1 << 16;
+    /// The share of the disk, 1/100, that transactions leave for the files which log deletion must write first.
+    private static final int TRANSACTION_HEADROOM_FRACTION = 100;
     /// The number of index flush steps per second while unflushed indexes block log deletion. Flushing is normally
     /// triggered by new messages, so without these steps an idle log could never be deleted.
     private static final int INDEX_PIECES_PER_SECOND = 32;
@@ -143,6 +145,19 @@ public final class Housekeeping {
         }
         context.meter().add(BrokerMetric.SENDS_REFUSED_DISK_FULL, 1);
         return rejection();
+    }
+
+    /// Returns an error message if the disk has no space to check or end a transaction, otherwise null. These records
+    /// are accepted even if the disk is too full for sends, because an undecided transaction blocks log deletion.
+    public @Nullable String transactionRejection(long bytes) {
+        try {
+            boolean isExempt = fullness == Retention.Fullness.FULL
+                    && sources.log.hasSpare(diskBytes / TRANSACTION_HEADROOM_FRACTION)
+                    && sources.log.hasRoom(bytes + RESERVED_BYTES);
+            return isExempt ? null : rejection(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException("disk space of " + config.self(), e);
+        }
     }
 
     /// Returns an error message if the disk had no space for any message at the last measurement, otherwise empty.

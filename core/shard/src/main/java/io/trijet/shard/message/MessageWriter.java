@@ -16,6 +16,7 @@ import io.trijet.storage.record.RecordKind;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Assigns messages their location and appends them: one record for messages that belong together, encoded in place.
@@ -37,6 +38,12 @@ public final class MessageWriter {
         this.storeHost = WireHost.of(context.storeHost());
         this.shardBase = (long) context.number() << MessageId.POSITION_BITS;
         this.maxPayloadBytes = context.config().settings().storage().maxPayloadBytes();
+    }
+
+    /// Returns a writer to the same log that checks for disk space with `diskRejection`; see `SendCapacity`.
+    public MessageWriter withDiskCheck(ShardContext context, LongFunction<@Nullable String> diskRejection) {
+        var capacity = new SendCapacity(room.pending(), diskRejection, room.meter());
+        return new MessageWriter(context, appender, capacity, nextOffsets);
     }
 
     /// Wraps a listener so that it is notified of a commit only once the record is also visible on every live
