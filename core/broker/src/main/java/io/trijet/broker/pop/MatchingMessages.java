@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
-import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.storage.index.QueueEntry;
@@ -31,7 +30,7 @@ record MatchingMessages(PopSource.Step step, QueueKey queue) implements PopReade
     static boolean matches(PopSource.Step step, MemorySegment message) {
         var wanted = step.pop().request().subscription();
         var filter = step.pop().filter();
-        if (filter.isEmpty() && wanted.expression().equals(Subscription.ALL)) return true;
+        if (filter.isEmpty() && wanted.tags().isEmpty()) return true;
         var properties = MessageCodec.properties(message, 0);
         if (filter.isPresent()) {
             // A long expression is expensive even for a message without properties.

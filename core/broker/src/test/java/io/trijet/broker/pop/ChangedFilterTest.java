@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.PullSysFlag;
+import io.trijet.protocol.RequestCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +51,19 @@ final class ChangedFilterTest {
     void a_tag_that_ends_in_an_ideographic_space_is_not_skipped() {
         send("a\u3000", "a", "b", "c");
         assertThat(bodies(consumer.pop(tagged("a\u3000 || b")))).containsExactly("a\u3000", "a", "b");
+    }
+
+    @Test
+    void an_expression_without_tags_matches_every_message_as_in_a_pull() {
+        send("a");
+        world.send("T", 0, "untagged");
+        var pull = ConsumerWorld.pull("pullers", "T", 0, 0, PullSysFlag.SUBSCRIPTION, 0, "||", 0);
+        assertThat(bodies(world.ask(world.leader(), world.connect(), RequestCode.PULL_MESSAGE, pull)))
+                .containsExactly("a", "untagged");
+
+        assertThat(bodies(consumer.pop(tagged("||")))).containsExactly("a", "untagged");
+        consumer.fail();
+        assertThat(bodies(consumer.pop(tagged(" || ")))).containsExactly("a", "untagged");
     }
 
     @Test
