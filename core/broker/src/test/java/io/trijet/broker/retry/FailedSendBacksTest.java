@@ -14,7 +14,9 @@ import io.trijet.protocol.HeaderEncoding;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.name.Language;
+import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +69,64 @@ final class FailedSendBacksTest {
         long offset = receiveOne(world);
 
         assertThat(sendBack(world, world.leader(), JAVA, offset)).contains(ResponseCode.SYSTEM_ERROR);
+        assertThat(sendBack(world, world.leader(), GO, offset)).isEmpty();
+    }
+
+    @Test
+    void a_go_consumer_keeps_a_message_that_a_new_leader_has_not_indexed() {
+        var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+        var nodes = List.of(world.node(0), world.node(1), world.node(2));
+        receiveOne(world);
+        var old = world.leader();
+        var others = nodes.stream().filter(node -> node != old).toList();
+        // The followers store the message, but do not learn that it is committed.
+        var line = world.connect();
+        int send = world.postSend(old, line, "T", 0, "last", "");
+        while (line.answer(send).isEmpty()) world.world.step();
+        for (var node : others) world.network.cut(old.machine.id(), node.machine.id());
+        old.cutPower();
+        var id = line.answer(send).orElseThrow().fields().get("msgId");
+        long offset = MessageId.parse(String.valueOf(id)).physicalOffset();
+        while (others.stream().noneMatch(FailedSendBacksTest::hasOpenedTerm)) world.world.step();
+        var leaderFirst = hasOpenedTerm(others.getFirst()) ? others : others.reversed();
+        leaderFirst.getLast().machine.disk().fsyncTakes(SECOND, SECOND);
+
+        assertThat(sendBack(world, leaderFirst.getFirst(), GO, offset)).isEmpty();
+        assertThat(sendBack(world, leaderFirst.getFirst(), JAVA, offset)).contains(ResponseCode.SYSTEM_BUSY);
+
+        leaderFirst.getLast().machine.disk().fsyncTakes(MILLI, MILLI);
+        world.world.runFor(10 * SECOND);
+        assertThat(sendBack(world, world.leader(), GO, offset)).contains(ResponseCode.SUCCESS);
+    }
+
+    private static boolean hasOpenedTerm(ConsumerWorld.Node node) {
+        return node.machine.meter().count(ReplicationMetric.TERMS_OPENED) > 0;
+    }
+
+    @Test
+    void a_go_consumer_keeps_its_message_until_the_corrupt_record_is_repaired() {
+        var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+        long offset = receiveOne(world);
+        assertThat(world.leader().rot("fails")).isTrue();
+
+        assertThat(sendBack(world, world.leader(), GO, offset)).isEmpty();
+
+        world.world.runFor(10 * SECOND);
+        assertThat(sendBack(world, world.leader(), GO, offset)).contains(ResponseCode.SUCCESS);
+    }
+
+    @Test
+    void a_go_consumer_keeps_a_message_that_known_damage_has_made_unrecognizable() {
+        var world = ConsumerWorld.single();
+        long offset = receiveOne(world);
+        assertThat(world.leader().rot("\0\0\0\5fails")).as("the body's length").isTrue();
+        world.post(
+                world.leader(),
+                world.connect(),
+                RequestCode.PULL_MESSAGE,
+                ConsumerWorld.pull("g", "T", 0, 0, 4, 0, "*", 0));
+        world.settle();
+
         assertThat(sendBack(world, world.leader(), GO, offset)).isEmpty();
     }
 

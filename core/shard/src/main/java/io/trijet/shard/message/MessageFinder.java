@@ -15,6 +15,7 @@ import io.trijet.protocol.name.Names;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.GoneMessages;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
@@ -87,13 +88,37 @@ public final class MessageFinder {
             return new Found.Rejected(
                     Response.reject(ResponseCode.SYSTEM_BUSY, archived.get().getMessage() + "; retry shortly"));
         var bytes = bytesOf(request.physicalOffset());
-        if (bytes.isEmpty())
-            return new Found.Rejected(Response.reject(
-                    ResponseCode.SYSTEM_ERROR, AdminRequest.ViewMessage.NO_MESSAGE + request.physicalOffset()));
+        if (bytes.isEmpty()) return new Found.Rejected(notFound(request));
         return access.rejection(request, by, realTopic(bytes.get()))
                 .or(() -> mismatch(request, by, bytes.get()))
                 .<Found>map(Found.Rejected::new)
                 .orElseGet(() -> new Found.Message(bytes.get()));
+    }
+
+    /// Returns the error for a message that cannot be read. A consumer discards a message that is reported as gone,
+    /// so a send-back gets another error if the message may still become readable.
+    private Response notFound(Request.OfMessage request) {
+        long offset = request.physicalOffset();
+        long position = MessageWriter.position(offset);
+        if (request instanceof Request.SendBack && MessageWriter.shardNumber(offset) == shardNumber) {
+            var subject = "the message at physical offset " + offset;
+            if (position >= Math.min(queues.position(), replication.safeEnd()) && position < log.end())
+                return Response.reject(ResponseCode.SYSTEM_BUSY, subject + " is not indexed yet; retry shortly");
+            if (isCorrupt(position, offset))
+                return Response.reject(ResponseCode.SYSTEM_ERROR, subject + " is corrupt; retry once it is repaired");
+        }
+        return GoneMessages.rejection(AdminRequest.ViewMessage.NO_MESSAGE + offset);
+    }
+
+    /// Returns true if an unreadable message lies in known damage, or if its queue should still have it.
+    private boolean isCorrupt(long position, long physicalOffset) {
+        if (log.damagedRanges().stream().anyMatch(range -> range.from() <= position && position < range.until()))
+            return true;
+        if (position >= replication.safeEnd() || !log.holds(position)) return false;
+        return claimAt(position, physicalOffset)
+                .filter(claim -> claim.queueOffset >= queues.minOffset(claim.queue)
+                        && claim.queueOffset < queues.maxOffset(claim.queue))
+                .isPresent();
     }
 
     /// Returns an error response if the message id in a transaction decision or send-back does not match the stored
@@ -108,8 +133,7 @@ public final class MessageFinder {
         if (id.equals(found.properties().get(PropertyNames.UNIQUE_KEY).orElse(id))
                 || id.equals(found.offsetMessageId())) return Optional.empty();
         meter.add(BrokerMetric.OFFSETS_DISTRUSTED, 1);
-        return Optional.of(Response.reject(
-                ResponseCode.SYSTEM_ERROR,
+        return Optional.of(GoneMessages.rejection(
                 "the message was lost: physical offset " + request.physicalOffset() + " now has another message"));
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.request;
 
-import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
@@ -31,8 +30,7 @@ final class FailedSendBacks {
     private static boolean isTemporary(Result result) {
         return switch (result.code()) {
             case ResponseCode.SYSTEM_BUSY, ResponseCode.SERVICE_NOT_AVAILABLE -> true;
-            case ResponseCode.SYSTEM_ERROR ->
-                !String.valueOf(result.remark()).startsWith(AdminRequest.ViewMessage.NO_MESSAGE);
+            case ResponseCode.SYSTEM_ERROR -> !GoneMessages.isGone(result);
             default -> false;
         };
     }
