@@ -7,6 +7,7 @@ import static io.trijet.session.TestClient.receivingSimply;
 import static io.trijet.session.TestClient.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
@@ -225,6 +226,27 @@ final class ReceivingTest {
 
         assertThat(shown(rest)).containsExactly("1/1", "2/1");
         assertThat(cluster.count(BrokerMetric.MESSAGES_DEAD)).isEqualTo(1);
+    }
+
+    /// A push consumer repeats the call until it succeeds, and only then processes its next message.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void a_message_that_expires_before_it_is_dead_lettered_is_dropped_and_frees_its_queue(int node) {
+        cluster.createGroup(GROUP, "{\"consumeMessageOrderly\":true}");
+        cluster.createTopic("orders", 1, "+message.type=FIFO,+reserve.size=1MiB");
+        client.send("orders", system -> system.setMessageGroup("a"));
+        var consumer = new TestClient(cluster, node, "consumer").withStream();
+        var held = consumer.receive(TestClient.receiving("orders")).getFirst();
+        for (int i = 0; i < 12; i++)
+            client.send(List.of(client.message("orders", system -> system.setMessageGroup("a")).toBuilder()
+                    .setBody(ByteString.copyFrom(new byte[200_000]))
+                    .build()));
+        cluster.pass(Duration.ofSeconds(20));
+
+        assertThat(consumer.deadLetter(held)).isEqualTo(Code.OK);
+
+        assertThat(cluster.count(BrokerMetric.POPPED_GONE)).isOne();
+        assertThat(receiveInOrder()).isNotEmpty();
     }
 
     @Test

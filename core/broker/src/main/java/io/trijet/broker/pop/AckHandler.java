@@ -10,6 +10,7 @@ import io.trijet.protocol.Result;
 import io.trijet.protocol.message.ReceiptHandle;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.account.UnfinishedDeliveries;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
@@ -47,6 +48,7 @@ public final class AckHandler implements Feature {
     private final ShardContext context;
     private final PopParts parts;
     private final PopHandler pops;
+    private final UnfinishedDeliveries unfinished;
     private final List<GroupOffset> done = new ArrayList<>();
     private final List<Waiting> waiting = new ArrayList<>();
     private final int maxRecordMessages;
@@ -56,6 +58,7 @@ public final class AckHandler implements Feature {
         this.context = context;
         this.parts = parts;
         this.pops = pops;
+        unfinished = new UnfinishedDeliveries(parts.machine(), parts.queues(), context.meter());
     }
 
     @Override
@@ -217,5 +220,13 @@ public final class AckHandler implements Feature {
                                 outcome, LOST, () -> exchange.answer(new Result.Invisible(popped, invisible))));
         if (isProposed) pops.visibleAt(new PendingPop.Key(change.group(), change.topic()), due);
         else exchange.answer(parts.leadership().notLeader());
+        if (isProposed && change.invisibleMillis() == 0) dropIfDeleted(message);
+    }
+
+    /// Ends the delivery of a released message that retention has deleted. If the next pop did that, it would first
+    /// rewind an ordered group, and repeat the later messages that were acknowledged meanwhile.
+    private void dropIfDeleted(GroupOffset message) {
+        long minOffset = parts.queues().minOffset(RetryQueues.stored(message.group(), message.queue()));
+        if (message.queueOffset() < minOffset && unfinished.end(List.of(message))) pops.ended(message);
     }
 }

@@ -21,6 +21,7 @@ import io.trijet.session.call.Call;
 import io.trijet.session.call.Entries;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
+import io.trijet.shard.request.GoneMessages;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -148,11 +149,16 @@ public record Consuming(BrokerRequests broker, Renewals renewals, Limits limits)
 
     /// Runs the remaining dead-letter steps in order. A stale receipt handle counts as success, because the message
     /// was already handled or has gone to another consumer. An error would make the client retry forever, and block
-    /// its next ordered message.
+    /// its next ordered message. For the same reason, a message that has expired is released instead of copied; the
+    /// leader then counts it as dropped.
     private void deadLetter(UnackedMessage held, Iterator<Request.Encodable> steps, Call call) {
         broker.send(call, held.handle().broker(), steps.next(), result -> {
             if (result.code() == ResponseCode.SUCCESS && steps.hasNext()) {
                 deadLetter(held, steps, call);
+                return;
+            }
+            if (GoneMessages.isGone(result)) {
+                deadLetter(held, List.<Request.Encodable>of(held.hideFor(0)).iterator(), call);
                 return;
             }
             var status = result.code() == ResponseCode.NO_MESSAGE ? Statuses.OK : Statuses.of(result);
