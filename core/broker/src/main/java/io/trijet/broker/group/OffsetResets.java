@@ -51,7 +51,9 @@ public final class OffsetResets implements Feature {
         /// response's next offset in `reader`.
         record Follows(ResetGuard.Reader reader) implements PullCheck {}
 
-        record MoveTo(long queueOffset) implements PullCheck {}
+        /// The consumer must continue at `queueOffset`. The caller runs `whenAdmitted` unless it rejects the pull
+        /// for lack of memory.
+        record MoveTo(long queueOffset, Runnable whenAdmitted) implements PullCheck {}
 
         /// Only the leader can check the pull against the reset.
         record NeedsLeader() implements PullCheck {}
@@ -119,7 +121,7 @@ public final class OffsetResets implements Feature {
         long now = context.clock().nanos();
         long start = start(group, queue);
         var reader = guard.reader(client, now);
-        if (!guard.admitsPull(reader, queueOffset, start, now)) return new PullCheck.MoveTo(start);
+        if (!guard.admitsPull(reader, queueOffset, start, now)) return new PullCheck.MoveTo(start, () -> {});
         if (guard.advancesUnopposed(reader, now)) confirm(group, queue, guard);
         return new PullCheck.Follows(reader);
     }
@@ -129,11 +131,14 @@ public final class OffsetResets implements Feature {
     private PullCheck checkBroadcastPull(Address client, String group, QueueKey queue, ResetGuard guard) {
         if (guard.isConfirmed() || guard.hasMoved(client)) return UNAFFECTED;
         if (!hasRoom()) return new PullCheck.NoRoom(memory.reject());
+        return new PullCheck.MoveTo(start(group, queue), () -> recordMove(client, group, queue, guard));
+    }
+
+    private void recordMove(Address client, String group, QueueKey queue, ResetGuard guard) {
         memory.reserve(ResetGuard.READER_BYTES);
         guard.move(client, context.clock().nanos());
         var members = memberships.of(group);
         if (memberships.isComplete() && members != null && members.ids().size() == 1) end(group, queue);
-        return new PullCheck.MoveTo(start(group, queue));
     }
 
     /// Returns false if an offset commit must be ignored because it may predate an offset reset. The first accepted

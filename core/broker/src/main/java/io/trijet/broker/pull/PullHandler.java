@@ -274,7 +274,7 @@ public final class PullHandler implements Feature {
                 pulling.sinceReset = reader;
                 serveAtOffset(pulling, first);
             }
-            case PullCheck.MoveTo(long offset) -> moveToReset(pulling, offset);
+            case PullCheck.MoveTo(long offset, var whenAdmitted) -> moveToReset(pulling, offset, whenAdmitted);
             case PullCheck.NeedsLeader() -> answers.respondEmpty(pulling); // The next pull is forwarded.
             case PullCheck.NoRoom(var why) -> pulling.exchange.reject(ResponseCode.SYSTEM_BUSY, why);
         }
@@ -299,12 +299,11 @@ public final class PullHandler implements Feature {
         }
     }
 
-    private void moveToReset(PendingPull pulling, long offset) {
+    private void moveToReset(PendingPull pulling, long offset, Runnable whenAdmitted) {
         int bytes = pulling.shrink() + QUORUM_WAIT_BYTES;
-        // A broadcasting consumer is moved only once, so a rejection would lose its reset.
-        if (memberships.isBroadcasting(pulling.pull.group())) moving.reserve(bytes);
-        else if (!reserveOrReject(pulling, bytes)) return;
+        if (!reserveOrReject(pulling, bytes)) return;
         pulling.exchange.whenEnded(() -> moving.release(bytes));
+        whenAdmitted.run();
         offsets.readCommitted(pulling.exchange, () -> offset, safe -> answers.moved(pulling, safe));
     }
 

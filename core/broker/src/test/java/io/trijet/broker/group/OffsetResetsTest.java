@@ -178,6 +178,26 @@ final class OffsetResetsTest extends ResetWorld {
     }
 
     @Test
+    void without_memory_a_broadcasting_consumer_is_rejected_and_moved_later() {
+        group = "everyone";
+        broadcast(world.connect(), "b1");
+        var line = broadcast(world.connect(), "b2");
+        world.settle();
+        reset(3);
+        var leader = world.leader();
+        var others = memory().open(MemoryShare.REQUESTS);
+        others.set(memory().limitBytes(MemoryShare.REQUESTS));
+        var pull = ConsumerWorld.pull(group, "T", 0, 10);
+        for (int i = 0; i < 2000; i++) world.post(leader, world.connect(), RequestCode.PULL_MESSAGE, pull);
+
+        assertThat(world.ask(leader, line, RequestCode.PULL_MESSAGE, pull).code())
+                .isEqualTo(ResponseCode.SYSTEM_BUSY);
+
+        others.set(0);
+        assertThat(pull(line, 10)).isEqualTo("moved to 3");
+    }
+
+    @Test
     void a_mirror_continues_where_it_is() {
         group = Names.MIRROR_GROUP_PREFIX + "m";
         pass(5, () -> {});

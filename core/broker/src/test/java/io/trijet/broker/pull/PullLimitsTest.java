@@ -160,6 +160,10 @@ final class PullLimitsTest {
                 .toList();
         assertThat(world.ask(leader, broadcasting, RequestCode.PULL_MESSAGE, pull("b", "T", 0, 1))
                         .code())
+                .isEqualTo(ResponseCode.SYSTEM_BUSY);
+        world.settle();
+        assertThat(world.ask(leader, broadcasting, RequestCode.PULL_MESSAGE, pull("b", "T", 0, 1))
+                        .code())
                 .as("the only move of a broadcasting consumer")
                 .isEqualTo(ResponseCode.PULL_OFFSET_MOVED);
         world.settle();
