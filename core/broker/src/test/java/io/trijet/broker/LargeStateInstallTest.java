@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A node that was away while the log's start was deleted gets a snapshot of 3 MB.
 @Tag("long")
@@ -125,5 +127,23 @@ final class LargeStateInstallTest {
 
         awaitInstalled();
         cluster.until(() -> !hasSpool());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1 << 20})
+    void a_state_waits_for_disk_space_even_after_a_restart(int freeBytes) {
+        leaveOneNodeBehind();
+        awaitPartOfTheState();
+        behind.machine.disk().limitFreeSpace(freeBytes);
+        cluster.pass(Duration.ofSeconds(10));
+        assertThat(behind.machine.isUp()).isTrue();
+        behind.kill();
+        behind.start();
+        cluster.pass(Duration.ofSeconds(3));
+        assertThat(behind.machine.isUp()).isTrue();
+
+        behind.machine.disk().restoreFreeSpace();
+
+        awaitInstalled();
     }
 }

@@ -60,6 +60,7 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
     boolean keepsSnapshots;
     /// Whether the page cache is evicted between opening the replica and starting it.
     boolean startsCold;
+    int stateBytes = 20_000;
     String directoryId;
     /// False for one that has only heard of those with which the cluster was formed.
     boolean knowsAll = true;
@@ -470,8 +471,8 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
     }
 
     /// Large enough that it does not fit in one message.
-    private static byte[] state(long position, long hash) {
-        var state = MemorySegment.ofArray(new byte[20_000]);
+    private byte[] state(long position, long hash) {
+        var state = MemorySegment.ofArray(new byte[stateBytes]);
         state.set(ValueLayout.JAVA_LONG_UNALIGNED, 0, position);
         state.set(ValueLayout.JAVA_LONG_UNALIGNED, 8, hash);
         return state.toArray(ValueLayout.JAVA_BYTE);

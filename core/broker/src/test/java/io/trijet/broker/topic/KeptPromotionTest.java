@@ -21,17 +21,21 @@ import org.junit.jupiter.api.Test;
 final class KeptPromotionTest {
     private static final String FILLER = "n".repeat(340_000);
 
-    private final ConsumerWorld world = ConsumerWorld.configured(ReplicationMode.ASYNC, 2, KeptPromotionTest::shortLog);
-    private final ConsumerWorld.Node first = world.node(0);
-    private final ConsumerWorld.Node second = world.node(1);
+    private ConsumerWorld world = copying(200);
+    private ConsumerWorld.Node first = world.node(0);
+    private ConsumerWorld.Node second = world.node(1);
+
+    private static ConsumerWorld copying(long bytesPerSecond) {
+        return ConsumerWorld.configured(ReplicationMode.ASYNC, 2, settings -> shortLog(settings, bytesPerSecond));
+    }
 
     /// 3 MiB, and nothing more for a replica that is away. Kept files are copied slowly.
-    private static NodeConfig.Settings shortLog(NodeConfig.Settings settings) {
+    private static NodeConfig.Settings shortLog(NodeConfig.Settings settings, long bytesPerSecond) {
         var usual = settings.replication();
         var limits = new ReplicationConfig.Limits(
                 usual.limits().inSyncLagBytes(), 0, usual.limits().checkpointBytes());
         var fast = usual.shipping();
-        var slow = new ReplicationConfig.Shipping(4096, fast.passBytes(), fast.inFlightBytes(), 200);
+        var slow = new ReplicationConfig.Shipping(4096, fast.passBytes(), fast.inFlightBytes(), bytesPerSecond);
         return settings.with(new Retention.Limits(Duration.ofHours(1), 3 << 20, 85, 95))
                 .with(new ReplicationConfig(usual.flush(), usual.pace(), slow, limits, usual.elections()));
     }
@@ -97,7 +101,7 @@ final class KeptPromotionTest {
     }
 
     /// As soon as the two hear each other, before the second one can lead again and send its log by itself.
-    private void promoteTheFirst() {
+    private List<PromoteOutcome> promoteTheFirst() {
         var outcomes = new ArrayList<PromoteOutcome>();
         world.network.healAll();
         long deadlineNanos = world.world.nanos() + 10 * SECOND;
@@ -107,6 +111,7 @@ final class KeptPromotionTest {
             first.broker().promote(ConsumerWorld.SHARD, false, outcomes::add);
             world.world.runFor(ConsumerWorld.MILLI / 10);
         } while (!outcomes.isEmpty() && outcomes.getFirst() instanceof PromoteOutcome.Rejected);
+        return outcomes;
     }
 
     /// The first one cannot list all terms of its tail, so its log will begin at a checkpoint, past the donor's start.
@@ -164,6 +169,20 @@ final class KeptPromotionTest {
         world.world.runFor(120 * SECOND);
 
         assertThat(first.leads()).isTrue();
+        assertThat(read(first)).isEqualTo(entries);
+    }
+
+    @Test
+    void a_promotion_lasts_as_long_as_kept_messages_arrive() {
+        world = copying(4_096);
+        first = world.node(0);
+        second = world.node(1);
+        var entries = diverge("e".repeat(3_000), 0);
+
+        var outcomes = promoteTheFirst();
+        world.world.runFor(120 * SECOND);
+
+        assertThat(outcomes).singleElement().isInstanceOf(PromoteOutcome.Promoted.class);
         assertThat(read(first)).isEqualTo(entries);
     }
 }

@@ -80,6 +80,11 @@ public final class AppendReceiver {
         return isAligned;
     }
 
+    /// Returns how much of an incomplete snapshot has arrived.
+    public long snapshotBytes() {
+        return snapshot.receivedBytes();
+    }
+
     /// Returns the known end of the leader's log.
     long leaderEnd() {
         return leaderEnd;
@@ -359,7 +364,10 @@ public final class AppendReceiver {
     }
 
     private void take(InstallSnapshot piece) throws IOException {
-        if (mustWaitForRoom(piece.total() + Spool.diskBytes(piece.total(), parts.tuning()))) return;
+        // A large snapshot is spooled while it arrives, and again while its file is written.
+        long spoolBytes = Spool.diskBytes(piece.total(), parts.tuning());
+        long usedBytes = Spool.diskBytes(snapshotBytes(), parts.tuning());
+        if (mustWaitForRoom(piece.total() + 2 * spoolBytes - usedBytes)) return;
         if (piece.link() != link || awaitsSnapshot) {
             link = piece.link();
             isAligned = false;

@@ -37,6 +37,8 @@ public final class SnapshotInstall {
     private Optional<LogPoint> awaited = Optional.empty();
     // The stored snapshot while it is being decoded, after the log has reached `awaited`.
     private Optional<HardStateStore.Snapshot> loading = Optional.empty();
+    private long stateBytes;
+    private boolean isFullReported;
 
     /// Receives the steps of a snapshot install.
     public interface Listener {
@@ -90,6 +92,7 @@ public final class SnapshotInstall {
                 isKept,
                 log.end());
         meter.add(ReplicationMetric.RESEEDED, 1);
+        stateBytes = snapshot.state().byteSize();
         if (!isKept) listener.beforeReset(snapshot.at().position());
         var begin = isKept ? log.pointAt(log.startPosition()) : snapshot.at();
         store.saveSnapshot(new HardStateStore.Snapshot(begin, snapshot.stateAt(), snapshot.state()));
@@ -129,7 +132,13 @@ public final class SnapshotInstall {
             return;
         }
         boolean wasReset = log.startPosition() == at.position();
+        if (!wasReset && !store.hasRoom()) {
+            // The old log is still valid, and a leader sends another snapshot once there is room for the reset.
+            store.clearSnapshot();
+            return;
+        }
         if (!wasReset) resetLog(at);
+        stateBytes = snapshot.get().state().byteSize();
         logger.info("broker={} snapshot={} state={} again=true reset={}", shard, at, stateAt, !wasReset);
         await(at, stateAt, false);
         if (isReady()) apply(matchingSnapshot(), _ -> true);
@@ -146,8 +155,26 @@ public final class SnapshotInstall {
         }
     }
 
-    private boolean isReady() {
-        return awaited.isPresent() && log.persistedEnd() >= awaited.get().position() && !kept.isIncomplete();
+    private boolean isReady() throws IOException {
+        return awaited.isPresent()
+                && log.persistedEnd() >= awaited.get().position()
+                && !kept.isIncomplete()
+                && hasRoom();
+    }
+
+    /// Returns true if the broker can write the state's checkpoint and indexes. The log may have taken the space
+    /// that was free when the snapshot arrived.
+    private boolean hasRoom() throws IOException {
+        long neededBytes = 2 * stateBytes;
+        boolean isFull = neededBytes > 0 && !store.hasRoom(neededBytes);
+        if (isFull) meter.add(ReplicationMetric.CUTS_PUT_OFF, 1);
+        if (isFull && !isFullReported)
+            logger.error(
+                    "broker={} not enough disk space to install a snapshot: free more than {} bytes",
+                    shard,
+                    neededBytes);
+        isFullReported = isFull;
+        return !isFull;
     }
 
     /// Returns the stored snapshot, or empty if the log has diverged from it.

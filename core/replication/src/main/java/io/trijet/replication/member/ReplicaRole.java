@@ -33,6 +33,9 @@ public interface ReplicaRole extends ReplicatedLog.Pass {
     /// Called when members are added or removed. `others` is the new member list without this member.
     default void membersChanged(List<NodeId> others) throws IOException {}
 
+    /// Called when a chunk of a file of kept messages has arrived.
+    default void keptChunkReceived() {}
+
     /// Called when another role replaces this one.
     void end(String why);
 }

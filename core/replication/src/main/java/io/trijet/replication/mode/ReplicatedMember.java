@@ -46,6 +46,7 @@ import io.trijet.replication.wire.MemberMessage.Takeover;
 import io.trijet.replication.wire.MemberMessage.ToFollower;
 import io.trijet.replication.wire.MemberMessage.ToLeader;
 import io.trijet.replication.wire.Voters;
+import io.trijet.storage.kept.KeptFetchResponse;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -238,7 +239,10 @@ abstract class ReplicatedMember
                 case FetchRange request -> repair.serve(from, request);
                 case Range range -> repair.received(from, range);
                 case FetchKept request -> kept.serve(from, request, isSourceOf(from));
-                case Kept response -> kept.received(response);
+                case Kept response -> {
+                    kept.received(response);
+                    if (response.answer() instanceof KeptFetchResponse.Piece) role().keptChunkReceived();
+                }
                 case CorruptionReport unsound -> local.log().suspect(unsound.position());
                 case Election _, ToFollower _, ToLeader _, Takeover _ -> onMessage(from, message);
             }

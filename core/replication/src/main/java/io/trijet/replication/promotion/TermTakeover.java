@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
 /// The role of a member that is about to open a term (`async`, `sync`): queries the state of all members, obtains their
 /// promise to acknowledge nothing older, fetches the tail that it lacks, and only then becomes the leader.
 ///
-/// Owned by the shard's lane. A restarted leader retries until all members agree; an operator's promotion ends within a
-/// bounded time, and its outcome is reported. If it is rejected after the first round, nothing has changed.
+/// Owned by the shard's lane. A restarted leader retries until all members agree; an operator's promotion fails once it
+/// stops progressing, and its outcome is reported. If it is rejected after the first round, nothing has changed.
 public final class TermTakeover implements ReplicaRole {
     private static final Logger logger = LoggerFactory.getLogger(TermTakeover.class);
     private static final int MAX_ROUNDS = 5;
@@ -83,10 +83,10 @@ public final class TermTakeover implements ReplicaRole {
     /// The promotion has succeeded or was rejected.
     private record Done() implements Phase {}
 
-    /// The end of the local log and the time at which it last grew, used to detect a stalled fetch of missing
-    /// records.
+    /// How much of the log and of a snapshot has arrived, and the time of the last progress.
     private static final class Moved {
         long end;
+        long snapshotBytes;
         long nanos;
 
         Moved(long nanos) {
@@ -315,10 +315,12 @@ public final class TermTakeover implements ReplicaRole {
         }
         long now = parts.clock().nanos();
         if (log.end() != moved.end
+                || receiver.snapshotBytes() != moved.snapshotBytes
                 || log.isResetting()
                 || parts.local().state().isLoading()
                 || parts.local().truncation().isBusy()) {
             moved.end = log.end();
+            moved.snapshotBytes = receiver.snapshotBytes();
             moved.nanos = now;
         }
         boolean isStuck = now - moved.nanos >= parts.config().pace().promotion().toNanos();
@@ -453,6 +455,12 @@ public final class TermTakeover implements ReplicaRole {
     @Override
     public void progressed() {
         if (phase instanceof Fetching fetching) fetching.receiver().progressed();
+    }
+
+    @Override
+    public void keptChunkReceived() {
+        if (phase instanceof Fetching fetching && !parts.local().state().isAvailable())
+            fetching.moved().nanos = parts.clock().nanos();
     }
 
     @Override

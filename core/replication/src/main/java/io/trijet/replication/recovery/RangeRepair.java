@@ -14,9 +14,11 @@ import io.trijet.replication.wire.MemberMessage.FetchRange;
 import io.trijet.replication.wire.MemberMessage.Range;
 import io.trijet.storage.CorruptRange;
 import io.trijet.storage.LogPoint;
+import io.trijet.storage.Spool;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +31,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Owned by the shard's lane. One range at a time, with each piece requested separately, so the serving member keeps no
 /// state. Term and link are irrelevant; only the points at both ends matter: two logs that have both points have the
-/// same records between them. The receiver verifies every record, and nothing is written until all have arrived. A
+/// same records between them. The receiver verifies every record, and spools them until all have arrived. A
 /// range that no member has because retention deleted it on the leader is discarded here too; in mode `raft`, while
 /// there is no leader, so is a range that retention deleted on any other member.
 public final class RangeRepair {
@@ -44,6 +46,7 @@ public final class RangeRepair {
     private final PeerHandshakes handshakes;
     private final ReplicaContext context;
     private final ColdRetry retry;
+    private final Spool spool;
     private @Nullable Fetching fetching;
     private int turn;
     private long backoffUntilNanos = Long.MIN_VALUE;
@@ -55,16 +58,17 @@ public final class RangeRepair {
         final CorruptRange corruptRange;
         final NodeId from;
         final long link;
-        final MemorySegment bytes;
         int receivedBytes;
         int attempts;
         long requestedNanos;
+        /// Doubles with each retransmission, so that repeated chunks do not congest a slow link.
+        long timeoutNanos;
 
-        Fetching(CorruptRange corruptRange, NodeId from, long link) {
+        Fetching(CorruptRange corruptRange, NodeId from, long link, long timeoutNanos) {
             this.corruptRange = corruptRange;
             this.from = from;
             this.link = link;
-            this.bytes = MemorySegment.ofArray(new byte[Math.toIntExact(corruptRange.bytes())]);
+            this.timeoutNanos = timeoutNanos;
         }
     }
 
@@ -74,6 +78,7 @@ public final class RangeRepair {
         this.handshakes = handshakes;
         this.context = context;
         retry = new ColdRetry(parts.local(), parts.lane(), parts.tuning());
+        spool = parts.store().newSpool(parts.tuning());
     }
 
     /// Returns a corrupt range that no other member could provide although all were reachable, if there is one.
@@ -88,8 +93,8 @@ public final class RangeRepair {
     /// Starts or retries a repair, unless the disk is full. Called with every heartbeat.
     public void tick(long nowNanos) throws IOException {
         var corruptRanges = parts.local().log().corruptRanges();
+        if (fetching != null && !corruptRanges.contains(fetching.corruptRange)) endFetch();
         var busy = fetching;
-        if (busy != null && !corruptRanges.contains(busy.corruptRange)) fetching = busy = null;
         if (corruptRanges.isEmpty() || !parts.store().hasRoom()) return;
         if (busy != null) retryIfDue(busy, nowNanos);
         else if (nowNanos >= backoffUntilNanos) begin(corruptRanges, nowNanos);
@@ -106,7 +111,11 @@ public final class RangeRepair {
             }
             var from = nextReachable();
             if (from == null) return;
-            var next = new Fetching(corruptRange, from, context.nextLink());
+            var next = new Fetching(
+                    corruptRange,
+                    from,
+                    context.nextLink(),
+                    parts.config().pace().retransmit().toNanos());
             fetching = next;
             sendRequest(next, nowNanos);
             return;
@@ -136,17 +145,21 @@ public final class RangeRepair {
 
     private void retryIfDue(Fetching wanted, long nowNanos) throws IOException {
         long waited = nowNanos - wanted.requestedNanos;
-        boolean isWritten = wanted.receivedBytes == wanted.bytes.byteSize();
-        long timeoutNanos =
-                isWritten ? backoffNanos() : parts.config().pace().retransmit().toNanos();
-        if (waited < timeoutNanos) return;
+        boolean isWritten = wanted.receivedBytes == wanted.corruptRange.bytes();
+        if (waited < (isWritten ? backoffNanos() : wanted.timeoutNanos)) return;
+        if (wanted.timeoutNanos < backoffNanos()) wanted.timeoutNanos *= 2;
         if (isWritten || wanted.attempts >= ATTEMPTS_PER_MEMBER) nextMember(wanted.corruptRange, nowNanos);
         else sendRequest(wanted, nowNanos);
     }
 
+    private void endFetch() throws IOException {
+        fetching = null;
+        spool.close();
+    }
+
     /// Tries the next reachable member immediately. If none is left, backs off and starts again with the first.
     private void nextMember(CorruptRange corruptRange, long nowNanos) throws IOException {
-        fetching = null;
+        endFetch();
         turn++;
         if (nextReachable() != null) {
             begin(List.of(corruptRange), nowNanos);
@@ -213,23 +226,42 @@ public final class RangeRepair {
         }
         long now = parts.clock().nanos();
         long size = range.records().byteSize();
-        boolean isPossible = size > 0 && size <= wanted.bytes.byteSize() - wanted.receivedBytes;
+        boolean isPossible = size > 0 && size <= wanted.corruptRange.bytes() - wanted.receivedBytes;
         if (!isPossible) {
             nextMember(wanted.corruptRange, now);
             return;
         }
-        wanted.bytes.asSlice(wanted.receivedBytes, size).copyFrom(range.records());
+        if (!canSpool(wanted.corruptRange)) {
+            endFetch();
+            backoffUntilNanos = now + backoffNanos();
+            report(wanted.corruptRange, "not enough disk space to fetch it: free some space");
+            return;
+        }
+        spool.append(range.records());
         wanted.receivedBytes += (int) size;
         wanted.attempts = 0;
-        if (wanted.receivedBytes < wanted.bytes.byteSize()) sendRequest(wanted, now);
+        if (wanted.receivedBytes < wanted.corruptRange.bytes()) sendRequest(wanted, now);
         else repair(wanted, now);
     }
 
+    private boolean canSpool(CorruptRange corruptRange) throws IOException {
+        long bytes = Spool.diskBytes(corruptRange.bytes(), parts.tuning());
+        return bytes == 0 || parts.local().log().hasSpare(bytes - Spool.diskBytes(spool.size(), parts.tuning()));
+    }
+
+    /// Moves the spooled records to the log. Returns false if they do not match it.
+    private boolean write(CorruptRange corruptRange) throws IOException {
+        try (spool;
+                var arena = Arena.ofConfined()) {
+            return parts.local().log().repair(corruptRange, spool.bytes(arena));
+        }
+    }
+
     private void repair(Fetching whole, long nowNanos) throws IOException {
-        assert whole.receivedBytes == whole.bytes.byteSize()
+        assert whole.receivedBytes == whole.corruptRange.bytes()
                 : "repairs " + whole.corruptRange + " with only " + whole.receivedBytes + " bytes";
         whole.requestedNanos = nowNanos;
-        if (parts.local().log().repair(whole.corruptRange, whole.bytes)) {
+        if (write(whole.corruptRange)) {
             parts.meter().add(ReplicationMetric.RANGES_FETCHED, 1);
             logger.info(
                     "broker={} fetched={} until={} from={}",

@@ -42,6 +42,11 @@ public final class SnapshotReceiver {
         state.close();
     }
 
+    /// Returns the size of the chunks received so far.
+    public long receivedBytes() {
+        return state.size();
+    }
+
     /// Frees the memory or disk space of the chunks received so far.
     public void discard() throws IOException {
         state.close();

@@ -31,6 +31,8 @@ public final class SnapshotSender {
     private final ReplicaContext context;
     private final HardStateStore.Snapshot snapshot;
     private long arrived;
+    /// The offset in the last response. It is below `arrived` if the follower has restarted, or a response was late.
+    private long reported;
     private long next;
     private long movedNanos;
     private boolean wasAnnounced;
@@ -90,11 +92,11 @@ public final class SnapshotSender {
     }
 
     public void tick(long nowNanos) {
-        boolean isLost =
-                nowNanos - movedNanos >= parts.config().pace().retransmit().toNanos();
+        boolean isLost = nowNanos - movedNanos >= timeoutNanos();
         if (wasAnnounced && !isLost) return;
         movedNanos = nowNanos;
         wasAnnounced = true;
+        arrived = reported;
         next = arrived;
         // Retransmitted even if everything has arrived: the follower may still be installing it, or its last
         // response was lost.
@@ -102,11 +104,20 @@ public final class SnapshotSender {
         ship();
     }
 
+    /// Returns a longer timeout while chunks are still queued, because copies of them would congest a slow link.
+    private long timeoutNanos() {
+        var config = parts.config();
+        boolean isQueued = next > arrived
+                && parts.channel().queuedBytes(to) >= config.shipping().chunkBytes();
+        return (isQueued ? config.pace().stall() : config.pace().retransmit()).toNanos();
+    }
+
     public void installed(SnapshotReceived installed) {
-        // The follower has restarted and lost the received chunks, so start over with the next retransmission.
-        if (installed.offset() == 0) arrived = 0;
-        if (installed.offset() > next || installed.offset() <= arrived) return;
-        arrived = installed.offset();
+        if (installed.offset() < 0 || installed.offset() > snapshot.state().byteSize()) return;
+        reported = installed.offset();
+        if (reported <= arrived) return;
+        arrived = reported;
+        next = Math.max(next, arrived);
         movedNanos = parts.clock().nanos();
         ship();
     }

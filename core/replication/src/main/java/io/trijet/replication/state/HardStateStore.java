@@ -139,7 +139,12 @@ public final class HardStateStore {
 
     /// Returns false while the disk is too full for the small files that make a deletion or repair crash-safe.
     public boolean hasRoom() throws IOException {
-        return disk.usableBytes() >= ROOM_BYTES;
+        return hasRoom(0);
+    }
+
+    /// Returns true if those small files fit in addition to `bytes`.
+    public boolean hasRoom(long bytes) throws IOException {
+        return disk.usableBytes() >= ROOM_BYTES + bytes;
     }
 
     /// Saves the hard state. Durable on return.

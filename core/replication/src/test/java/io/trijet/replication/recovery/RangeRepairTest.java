@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A record that rots on one disk comes back from another one, in its place, and meanwhile its member does not
 /// count.
-final class RangeRepairTest {
+public final class RangeRepairTest {
     private static ReplicatedShard filled(long seed, ReplicationMode mode, int size) {
         var cluster = ReplicatedShard.running(seed, mode, size);
         cluster.sendSafely(0, 100);
@@ -282,7 +282,7 @@ final class RangeRepairTest {
         assertThat(giver.failures).isEmpty();
     }
 
-    static void say(ShardMember from, ShardMember to, MemberMessage message) {
+    public static void say(ShardMember from, ShardMember to, MemberMessage message) {
         var head = MemberCodec.encode(
                 new BigEndianWriter(MemberCodec.MAX_HEAD_BYTES),
                 1,
