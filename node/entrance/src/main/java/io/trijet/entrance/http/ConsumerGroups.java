@@ -83,20 +83,32 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                 "deadLetters",
                 Comparator.comparingLong(name -> TopicPages.messages(view, Names.deadLetterTopic(name)))));
         var throttled = new MemberSurvey(cluster, view).ofThrottled();
-        var asked = part.page(part.sorted(found, orders)).stream()
-                .map(name -> queries(view, name, new AccountLookup(cluster, view).nearest(name)))
-                .toList();
         int replicas = view.shards().stream()
                 .mapToInt(shard -> shard.replication().voters().now().size())
                 .sum();
         var left = new AtomicInteger(MAX_QUERIES / Math.max(1, replicas));
+        var batches =
+                new GroupBatches(view, node.requiredNode().parts().clients().memberships());
+        var summaries = new ArrayList<ConsumerSummary>();
+        for (var batch : batches.split(part.page(part.sorted(found, orders))))
+            summaries.addAll(summaries(view, batch, throttled, isLate -> isLate && left.getAndDecrement() > 0));
+        return new ConsumerList(found.size(), summaries);
+    }
+
+    /// Queries the groups in parallel, and keeps only their summaries.
+    private List<ConsumerSummary> summaries(
+            NodeView view,
+            List<String> groups,
+            Supplier<List<Reply<NodeActivity>>> throttled,
+            Predicate<Boolean> asksReplicas) {
+        var asked = groups.stream()
+                .map(name -> queries(view, name, new AccountLookup(cluster, view).nearest(name)))
+                .toList();
         var answers = asked.stream()
-                .map(each -> new Responses(view, each, isLate -> isLate && left.getAndDecrement() > 0))
+                .map(each -> new Responses(view, each, asksReplicas))
                 .toList();
         var quotas = throttled.get();
-        return new ConsumerList(
-                found.size(),
-                answers.stream().map(each -> each.page(quotas).consumer()).toList());
+        return answers.stream().map(each -> each.page(quotas).consumer()).toList();
     }
 
     private static long owed(List<Function<String, List<Account>>> shards, String group) {

@@ -68,6 +68,25 @@ final class GroupPagesTest {
     }
 
     @Test
+    void groups_with_many_queues_or_subscriptions_are_queried_in_batches() throws Exception {
+        var node = cluster.start(directory, 1, "groups=a", "max-queues-per-topic=10000");
+        var client = node.connect();
+        client.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, "topic=T readQueueNums=10000 writeQueueNums=1 perm=6", "");
+        client.createGroup("e", "a", 0);
+        client.createGroup("f", "a", 0);
+        client.subscribe("g", "Other", MessageModel.CLUSTERING);
+        node.connect().subscribe("h", "T", MessageModel.CLUSTERING);
+        var groups = List.of("e", "f", "g", "h");
+
+        var page = node.get("/v1/console/consumers?sort=consumer");
+        var batches = new GroupBatches(
+                node.broker().view(), node.broker().parts().clients().memberships());
+
+        assertThat(page.at("/consumers").findValuesAsString("consumer")).isEqualTo(groups);
+        assertThat(batches.split(groups)).containsExactly(List.of("e", "f"), List.of("g", "h"));
+    }
+
+    @Test
     void the_metrics_count_clients_and_date_a_backlog_that_is_older_than_the_first_scrape() throws Exception {
         var node = cluster.start(directory, 1, "groups=a");
         var client = node.connect();
