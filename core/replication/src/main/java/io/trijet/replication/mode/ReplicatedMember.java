@@ -26,6 +26,7 @@ import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.PeerHandshakes;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.member.ReplicaRole;
+import io.trijet.replication.recovery.KeptDonor;
 import io.trijet.replication.recovery.KeptFetch;
 import io.trijet.replication.recovery.RangeRepair;
 import io.trijet.replication.recovery.RollbackDetector;
@@ -86,6 +87,7 @@ abstract class ReplicatedMember
     final PeerHandshakes handshakes;
     final RangeRepair repair;
     private final KeptFetch kept;
+    private final KeptDonor keptDonor;
     final RollbackDetector rollback;
     private final TreeSet<NodeId> reportedTerm = new TreeSet<>();
     final CurrentRole current;
@@ -122,6 +124,7 @@ abstract class ReplicatedMember
         rollback = new RollbackDetector(mode, given, parts, this);
         repair = new RangeRepair(membership, parts, handshakes, this);
         kept = new KeptFetch(membership, parts, handshakes, this, given.kept(), this::leadership);
+        keptDonor = new KeptDonor(parts, this, given.kept(), this::leadership);
         current = new CurrentRole(mode, membership, parts, this);
         heartbeat = new LaneHeartbeat(parts, detector, this::isEnded, this::tick);
     }
@@ -238,7 +241,7 @@ abstract class ReplicatedMember
                 when local.isSuperseded() -> meter.add(ReplicationMetric.OTHER_GENERATION, 1);
                 case FetchRange request -> repair.serve(from, request);
                 case Range range -> repair.received(from, range);
-                case FetchKept request -> kept.serve(from, request, isSourceOf(from));
+                case FetchKept request -> keptDonor.serve(from, request, isSourceOf(from));
                 case Kept response -> {
                     kept.received(response);
                     if (response.answer() instanceof KeptFetchResponse.Piece) role().keptChunkReceived();

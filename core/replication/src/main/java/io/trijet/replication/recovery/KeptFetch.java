@@ -5,7 +5,6 @@ import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.ReadPriority;
-import io.trijet.environment.Tunable;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationMetric;
@@ -29,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Fetches kept messages, which are stored outside the log, from other members, and serves them to other members: all
-/// of them for a new replica, and those of a damaged file or of a record that the log has lost.
+/// Fetches kept messages, which are stored outside the log, from other members (`KeptDonor`): all of them for a new
+/// replica, and those of a damaged file or of a record that the log has lost.
 ///
 /// Owned by the shard's lane. Each piece is requested separately, so the serving member keeps no state. A new replica
 /// retries until it has everything; until then it does not count, just as while it catches up on the log. A repair asks
@@ -46,9 +45,6 @@ public final class KeptFetch {
     /// The timeout, in heartbeats, for rewriting a corrupt file from fetched copies. If the rewrite stays blocked,
     /// for example by a full disk, the repair moves on so that the copies are eventually deleted.
     private static final int REWRITE_HEARTBEATS = 6000;
-
-    /// The read-ahead in a file that another member fetches.
-    private static final Tunable READ_AHEAD_BYTES = new Tunable("KeptFetch.READ_AHEAD_BYTES", 4 << 20, 0);
 
     private static final NodeId NOBODY = new NodeId("none");
 
@@ -425,36 +421,5 @@ public final class KeptFetch {
                 context.fail(e);
             }
         });
-    }
-
-    /// Serves another member's request for messages retained beyond the commit log. The response is empty while the
-    /// local state is incomplete. `isSource` is true if the requester replicates from this member, so that the
-    /// local log is the most recent.
-    public void serve(NodeId from, FetchKept ask, boolean isSource) throws IOException {
-        long term = parts.store().remembered().term();
-        try {
-            // A deposed leader would mistake records beyond its own log for a diverged history.
-            var answer = CachedReads.attempt(() -> answer(ask, isSource && ask.term() <= term));
-            if (answer instanceof KeptFetchResponse.Piece piece)
-                parts.meter()
-                        .add(ReplicationMetric.KEPT_BYTES_GIVEN, piece.bytes().byteSize());
-            context.send(from, new Kept(term, ask.link(), answer));
-        } catch (ColdReadException cold) {
-            var before = leadership.get();
-            cold.load(parts.lane(), ReadPriority.BACKGROUND, parts.tuning().get(READ_AHEAD_BYTES), () -> {
-                try {
-                    if (isRunning())
-                        serve(from, ask, isSource && leadership.get().equals(before));
-                } catch (IOException e) {
-                    context.fail(e);
-                }
-            });
-        }
-    }
-
-    private KeptFetchResponse answer(FetchKept ask, boolean isCurrent) throws IOException {
-        if (!parts.local().state().isAvailable()) return new KeptFetchResponse.Whole(0);
-        int max = parts.config().shipping().chunkBytes();
-        return isCurrent ? kept.handleFollowerFetch(ask.ask(), max) : kept.handleFetch(ask.ask(), max, false);
     }
 }
