@@ -47,11 +47,16 @@ final class KeptFixture {
 
     /// Kept files have at most `fileBytes`, or a little more.
     KeptFixture(long seed, long fileBytes) throws IOException {
+        this(seed, fileBytes, IndexMemory.standalone());
+    }
+
+    /// Fixtures with the same `memory` are like shards of one node, until they restart.
+    KeptFixture(long seed, long fileBytes, IndexMemory memory) throws IOException {
         this.fileBytes = fileBytes;
         fixture = new LogFixture(seed);
         log = fixture.format();
         queues = openQueues();
-        kept = KeptMessages.open(fixture.context(), KeptFixture::keys, IndexMemory.standalone());
+        kept = KeptMessages.open(fixture.context(), KeptFixture::keys, memory);
         keeper = keeper();
         exchange = exchange();
         fixture.on(() -> queues.topicBegins("audit", 0, 0));

@@ -16,6 +16,7 @@ public final class IndexMemory {
     private final MemoryBudget budget;
     private final long shareBytes;
     private final long maxResidentBytes;
+    private final DraftPermits draftPermits;
     private final AtomicLong allResidentBytes = new AtomicLong();
     private final AtomicInteger activeCount = new AtomicInteger();
 
@@ -23,6 +24,7 @@ public final class IndexMemory {
         this.budget = budget;
         shareBytes = budget.limitBytes(MemoryShare.INDEXES);
         maxResidentBytes = maxResidentBytes(budget.heapBytes());
+        draftPermits = new DraftPermits(budget.heapBytes());
     }
 
     private static long maxResidentBytes(long heapBytes) {
@@ -38,6 +40,10 @@ public final class IndexMemory {
     /// files, so they must all fit in memory, both on this node and on a replica whose heap size is `heapBytes`.
     public long maxKeysPerRecord(long heapBytes) {
         return Math.min(shareBytes, MemoryShare.INDEXES.reservedBytes(heapBytes)) / 4 / KeyEntries.BYTES;
+    }
+
+    public DraftPermits draftPermits() {
+        return draftPermits;
     }
 
     public Portion open() {

@@ -12,8 +12,8 @@ final class GrowingBytes {
     private byte[] all = new byte[FIRST_BYTES];
     private int size;
 
-    /// Returns the next length of a full array. It grows by only a quarter, because all shards of a node may hold
-    /// the index of a new kept file at once, outside the memory budget.
+    /// Returns the next length of a full array. It grows by only a quarter, because the index of a new kept file
+    /// is outside the memory budget.
     static int grown(int length) {
         return length + length / 4;
     }

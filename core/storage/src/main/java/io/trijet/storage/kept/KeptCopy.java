@@ -183,6 +183,11 @@ final class KeptCopy {
         return data + Math.min(4 * data, index) + (1 << 20);
     }
 
+    /// Requests the permit to write a file, which `step` needs. Returns false while other shards have all permits.
+    boolean tryAcquirePermit() {
+        return draft != null || kept.draftPermit().tryAcquire();
+    }
+
     /// Copies a batch of records. Returns false once the current file should be finished with `end`.
     boolean step(Clock clock, long untilNanos) throws IOException, ColdReadException {
         readAheadBytes = kept.tuning().get(ENTRIES_AHEAD_BYTES);
@@ -279,10 +284,13 @@ final class KeptCopy {
         if (ended == null) throw new IllegalStateException("no file was started");
         draft = null;
         from = end;
-        return ended.end(end);
+        var file = ended.end(end);
+        kept.draftPermit().release();
+        return file;
     }
 
     void abort() throws IOException {
+        kept.draftPermit().release();
         if (draft == null) return;
         draft.abort();
         draft = null;

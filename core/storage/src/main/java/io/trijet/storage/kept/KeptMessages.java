@@ -8,6 +8,7 @@ import io.trijet.storage.OlderRecords;
 import io.trijet.storage.SectorSalvage;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
+import io.trijet.storage.index.DraftPermits;
 import io.trijet.storage.index.IndexMemory;
 import io.trijet.storage.index.OlderKeys;
 import io.trijet.storage.index.OlderMessages;
@@ -45,6 +46,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     private final KeptDamage damage;
     private final KeptScrub scrub;
     private final PeerCopies peerCopies;
+    private final DraftPermits.Permit draftPermit;
     /// The number of added files whose queues' minimum offsets are still being recomputed.
     private int addingCount;
 
@@ -64,6 +66,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         damage = new KeptDamage(context, disk, directory, files);
         scrub = new KeptScrub(context.clock(), this);
         peerCopies = new PeerCopies(disk, directory);
+        draftPermit = memory.draftPermits().open();
         isIncomplete = disk.exists(INCOMPLETE);
     }
 
@@ -127,6 +130,10 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
 
     KeptScrub scrub() {
         return scrub;
+    }
+
+    DraftPermits.Permit draftPermit() {
+        return draftPermit;
     }
 
     PeerCopies peerCopies() {

@@ -35,6 +35,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// The duration of one copy step, after which the event loop serves its clients.
     private static final long STEP_NANOS = Duration.ofNanos(250_000).toNanos();
 
+    /// The interval at which a copy checks whether it may write its next file.
+    private static final long PERMIT_POLL_NANOS = Duration.ofMillis(5).toNanos();
+
     /// The interval between repair attempts while a file is damaged.
     private static final long REPAIR_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -302,7 +305,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private void continueCopy(KeptCopy copy, Runnable whenDone) {
         if (copying != copy) return;
         try {
-            if (!log.hasSpare(copy.maxBytes())) {
+            if (!copy.tryAcquirePermit()) {
+                context.lane().at(context.clock().nanos() + PERMIT_POLL_NANOS, () -> continueCopy(copy, whenDone));
+            } else if (!log.hasSpare(copy.maxBytes())) {
                 context.meter().add(StorageMetric.KEPT_PUT_OFF, 1);
                 if (!isFullReported)
                     LOG.error("not enough disk space for messages with a longer retention than the log,"
