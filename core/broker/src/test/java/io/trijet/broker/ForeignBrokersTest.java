@@ -318,6 +318,28 @@ class ForeignBrokersTest {
     }
 
     @Test
+    void a_broker_stays_registered_and_gets_an_error_if_the_ordered_topics_do_not_fit_in_memory() {
+        cluster.start();
+        var old = client();
+        for (int i = 0; i < 260; i++) {
+            var entry = Fields.of("namespace", "ORDER_TOPIC_CONFIG", "key", "t" + i, "value", "v".repeat(4096));
+            assertThat(old.ask(RequestCode.PUT_KV_CONFIG, entry).code()).isZero();
+        }
+        var memory = cluster.node(0).machine.environment().memory();
+        var others = memory.open(MemoryShare.REQUESTS);
+        others.set(memory.limitBytes(MemoryShare.REQUESTS) - (1 << 20));
+        var who = who(OLD, ADDRESS, 0);
+
+        var busy = register(old, who, version(1), topic("T", 4), topic("U", 4));
+
+        assertThat(busy.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(queues("U")).containsExactly("broker-old:4:6");
+        others.set(0);
+        var renewed = register(old, who, version(1), topic("T", 4), topic("U", 4));
+        assertThat(renewed.body().byteSize()).isGreaterThan(1 << 20);
+    }
+
+    @Test
     void the_names_of_lost_brokers_do_not_accumulate() {
         cluster.start();
         for (int i = 0; i < 10; i++) {

@@ -19,7 +19,6 @@ import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandler;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.StateMachine;
-import java.lang.foreign.MemorySegment;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -91,7 +90,7 @@ public final class ForeignRegistration implements Feature {
                     "foreign broker registered broker={} topics={}",
                     replica,
                     request.topics().topics().size());
-        exchange.answer(Response.ok(master(replica), orderedTopics()));
+        exchange.answer(response(replica));
     }
 
     private void watch(Connection connection) {
@@ -113,14 +112,15 @@ public final class ForeignRegistration implements Feature {
                 master.get().haAddress());
     }
 
-    /// Encodes the table of ordered topics for the response. Brokers mark the listed topics as ordered. A table
-    /// that is too large is omitted, because the registration itself has succeeded.
-    private MemorySegment orderedTopics() {
+    /// Returns the response to an accepted registration, with the topics that the broker must mark as ordered. If
+    /// they do not fit, returns an error, because no table means that there are none. The registration stays, so
+    /// that the broker keeps its routes.
+    private Response response(Replica replica) {
         var ordered = machine.state().keyValues(Names.ORDERED_TOPICS_NAMESPACE);
-        if (ordered.isEmpty()) return Response.NO_BODY;
-        return new BoundedResponses(context)
-                .encode(new KvTable(ordered).toJson(), "delete unused entries")
-                .body();
+        if (ordered.isEmpty()) return Response.ok(master(replica));
+        var table = new BoundedResponses(context)
+                .encode(new KvTable(ordered).toJson(), "delete unused entries of " + Names.ORDERED_TOPICS_NAMESPACE);
+        return table.code() == ResponseCode.SUCCESS ? Response.ok(master(replica), table.body()) : table;
     }
 
     private void version(RegistrationRequest.QueryDataVersion request, Exchange exchange) {
