@@ -178,3 +178,12 @@ size_node() {
   fi
   TRIJET_NODE_OPTIONS="$options $TRIJET_NODE_OPTIONS"
 }
+
+# Prepends the heap for 'backup' and 'restore' to TRIJET_NODE_OPTIONS, so that the operator's options win. Both hold
+# the state of a broker name, so they may take as much as a node: half of the memory, but at least 1 GiB.
+size_backup() {
+  local mib
+  mib=$(($(machine_mebibytes) / 2))
+  [ $mib -ge 1024 ] || mib=1024
+  TRIJET_NODE_OPTIONS="$(direct_memory_for "-Xmx${mib}m")-Xmx${mib}m $TRIJET_NODE_OPTIONS"
+}

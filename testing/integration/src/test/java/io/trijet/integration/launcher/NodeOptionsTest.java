@@ -62,6 +62,18 @@ final class NodeOptionsTest {
     }
 
     @Test
+    void backup_and_restore_may_take_as_much_heap_as_a_node() throws Exception {
+        var script = checkout.directory().resolve("package/jvm.sh");
+        Files.writeString(script, Files.readString(script) + "machine_mebibytes() { echo $MEMORY; }\n");
+
+        assertThat(checkout.run(Map.of("MEMORY", "16384"), "backup").lines())
+                .contains("-XX:MaxDirectMemorySize=16384m", "-Xmx8192m");
+        assertThat(checkout.run(Map.of("MEMORY", "1500"), "restore").lines()).contains("-Xmx1024m");
+        var chosen = checkout.run(Map.of("MEMORY", "16384", "TRIJET_NODE_HEAP", "300m"), "restore");
+        assertThat(chosen.lines()).containsSubsequence("-Xmx8192m", "-Xmx300m");
+    }
+
+    @Test
     void a_watchdog_may_raise_only_a_heap_that_the_launcher_chose() throws Exception {
         assertThat(String.join(" ", checkout.run(Map.of(), "server").lines()))
                 .containsPattern("-XX:MaxDirectMemorySize=[0-9]+m -Xmx[0-9]+m -Dtrijet.heap.ceiling=[0-9]+m ");
