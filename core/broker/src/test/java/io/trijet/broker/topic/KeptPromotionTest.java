@@ -185,4 +185,40 @@ final class KeptPromotionTest {
         assertThat(outcomes).singleElement().isInstanceOf(PromoteOutcome.Promoted.class);
         assertThat(read(first)).isEqualTo(entries);
     }
+
+    @Test
+    void a_replica_whose_donor_fails_does_not_take_the_discarded_messages_of_a_former_leader() {
+        world = ConsumerWorld.configured(ReplicationMode.ASYNC, 3, settings -> shortLog(settings, 200));
+        var former = world.node(0);
+        var leader = world.node(1);
+        var replica = world.node(2);
+        world.createTopic("audit", 1, "+reserve.time=720");
+        world.createTopic("logs", 1);
+        world.world.runFor(2 * SECOND);
+        leader.kill();
+        replica.kill();
+        write(former, "given up ", 24);
+        world.world.runFor(100 * SECOND);
+        former.kill();
+        leader.start();
+        leader.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
+        world.world.runFor(20 * SECOND);
+        var entries = write(leader, "e".repeat(400), 20);
+        world.world.runFor(100 * SECOND);
+        replica.start();
+        world.world.runFor(5 * SECOND);
+
+        leader.kill();
+        former.start();
+        world.world.runFor(100 * SECOND);
+        leader.start();
+        world.world.runFor(200 * SECOND);
+        leader.kill();
+        former.kill();
+        replica.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
+        world.world.runFor(20 * SECOND);
+
+        assertThat(replica.leads()).isTrue();
+        assertThat(read(replica)).isEqualTo(entries);
+    }
 }

@@ -15,6 +15,8 @@ import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.wire.MemberCodec;
 import io.trijet.replication.wire.MemberMessage.FetchKept;
 import io.trijet.replication.wire.MemberMessage.Kept;
+import io.trijet.replication.wire.MemberMessage.State;
+import io.trijet.storage.LogPoint;
 import io.trijet.storage.kept.KeptExchange;
 import io.trijet.storage.kept.KeptExchange.Damaged;
 import io.trijet.storage.kept.KeptFetchResponse;
@@ -175,10 +177,13 @@ public final class KeptFetch {
     /// have diverged after that record.
     private Fetch all() {
         var all = new Fetch(Goal.ALL, new Damaged(0, parts.local().log().startPosition()));
-        boolean mayHaveDiverged = parts.channel().identity().mode() == ReplicationMode.ASYNC
-                || parts.store().remembered().lossy() > 0;
-        if (mayHaveDiverged) all.provenTo = kept.lastFileStart().orElse(Long.MAX_VALUE);
+        if (mayHaveDiverged()) all.provenTo = kept.lastFileStart().orElse(Long.MAX_VALUE);
         return all;
+    }
+
+    private boolean mayHaveDiverged() {
+        return parts.channel().identity().mode() == ReplicationMode.ASYNC
+                || parts.store().remembered().lossy() > 0;
     }
 
     private void end() {
@@ -237,6 +242,11 @@ public final class KeptFetch {
             fetch.source = others.get(turn % others.size());
             if (parts.channel().versionOf(fetch.source) < MemberCodec.WITH_KEPT || !context.isReachable(fetch.source))
                 continue;
+            if (!fetch.isRepair() && !mayShareHistory(fetch.source)) {
+                // Its last handshake may be outdated.
+                context.sendHello(fetch.source);
+                continue;
+            }
             fetch.turn = turn;
             send(fetch);
             return;
@@ -244,6 +254,22 @@ public final class KeptFetch {
         if (fetch.isRepair()) backOff(fetch, nowNanos);
         // No member has completed a handshake yet, so retry at the next heartbeat.
         else fetch.timeoutNanos = 0;
+    }
+
+    /// Returns false if the member's files may hold messages that a failover has discarded. The checksum in a request
+    /// does not reveal that, because a new replica has no file yet, or has its files from that member.
+    private boolean mayShareHistory(NodeId member) throws IOException {
+        if (!mayHaveDiverged()) return true;
+        var log = parts.local().log();
+        var start = log.pointAt(log.startPosition());
+        return context.stateOf(member).filter(state -> mayLeadTo(state, start)).isPresent();
+    }
+
+    /// Returns true if a member's log has reached the term of `point`, and shows no other term at its position.
+    private static boolean mayLeadTo(State member, LogPoint point) {
+        if (member.last().term() < point.term()) return false;
+        if (point.position() < member.start().position()) return member.start().term() >= point.term();
+        return member.termBefore(point.position()).orElse(point.term()) == point.term();
     }
 
     private void send(Fetch fetch) {
