@@ -131,10 +131,21 @@ final class FailedSendBacksTest {
     }
 
     @Test
+    void a_go_consumer_keeps_a_message_that_undetected_damage_has_made_unrecognizable() {
+        var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+        long offset = receiveOne(world);
+        assertThat(world.leader().rot("\0\0\0\5fails")).as("the body's length").isTrue();
+
+        assertThat(sendBack(world, world.leader(), GO, offset)).isEmpty();
+        assertThat(sendBack(world, world.leader(), JAVA, offset)).contains(ResponseCode.SYSTEM_ERROR);
+    }
+
+    @Test
     void a_message_that_is_gone_does_not_block_a_go_consumer() {
         var world = ConsumerWorld.single();
+        long beyondEnd = receiveOne(world) + (1 << 30);
 
-        assertThat(sendBack(world, world.leader(), GO, receiveOne(world) + 1)).contains(ResponseCode.SYSTEM_ERROR);
+        assertThat(sendBack(world, world.leader(), GO, beyondEnd)).contains(ResponseCode.SYSTEM_ERROR);
     }
 
     /// Sends and pulls a message, and returns its physical offset.

@@ -106,6 +106,8 @@ public final class MessageFinder {
                 return Response.reject(ResponseCode.SYSTEM_BUSY, subject + " is not indexed yet; retry shortly");
             if (isCorrupt(position, offset))
                 return Response.reject(ResponseCode.SYSTEM_ERROR, subject + " is corrupt; retry once it is repaired");
+            if (mayBeCorrupt(position, offset))
+                return Response.reject(ResponseCode.SYSTEM_ERROR, AdminRequest.ViewMessage.NO_MESSAGE + offset);
         }
         return GoneMessages.rejection(AdminRequest.ViewMessage.NO_MESSAGE + offset);
     }
@@ -119,6 +121,15 @@ public final class MessageFinder {
                 .filter(claim -> claim.queueOffset >= queues.minOffset(claim.queue)
                         && claim.queueOffset < queues.maxOffset(claim.queue))
                 .isPresent();
+    }
+
+    /// Returns true if no message can be parsed at a position that was neither deleted nor rewritten. The consumer
+    /// may have read it from another replica, so that damage here is still undetected.
+    private boolean mayBeCorrupt(long position, long physicalOffset) {
+        return position >= log.startPosition()
+                && position < replication.safeEnd()
+                && !mayBeReused.test(position)
+                && claimAt(position, physicalOffset).isEmpty();
     }
 
     /// Returns an error response if the message id in a transaction decision or send-back does not match the stored
