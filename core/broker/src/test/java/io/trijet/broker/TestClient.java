@@ -44,6 +44,7 @@ final class TestClient implements SimulatedConnection.Client {
     private final int shard;
     private int opaque;
     boolean isClosed;
+    Language language = Language.JAVA;
     int version = FrameCodec.VERSION;
     /// Whose requests these are; nobody's if null.
     @Nullable
@@ -78,7 +79,7 @@ final class TestClient implements SimulatedConnection.Client {
     /// Sends a request and returns its number.
     int send(int code, Fields fields, MemorySegment body, int flag) {
         int number = ++opaque;
-        var request = new Frame(HeaderEncoding.JSON, code, Language.JAVA, version, number, flag, null, fields, body);
+        var request = new Frame(HeaderEncoding.JSON, code, language, version, number, flag, null, fields, body);
         var who = user;
         connection.send(FrameCodec.encode(
                 who == null ? request : new RequestSignature(who.secret()).sign(request, who.user())));

@@ -10,7 +10,6 @@ import io.trijet.environment.Environment;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
-import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.RequestSignature;
@@ -118,8 +117,8 @@ public final class AccessControl implements MessageAccess {
         return catalog.isKnown() && (catalog.isCurrent() || !isAwaited);
     }
 
-    /// Authenticates, parses and authorizes a client's frame. Returns empty if it is rejected; the client has then
-    /// received an error, or its connection was closed so that it retries.
+    /// Authenticates, parses and authorizes a client's frame. Returns empty if it is rejected; the client then
+    /// receives an error, or retries after a closed connection or a timeout.
     public Optional<ArrivedRequest> admit(Frame frame, Connection connection) {
         if (settings.mode() == AccessMode.DISABLED && !isGuarded(table(), frame.code()))
             return frames.read(frame, connection);
@@ -147,7 +146,7 @@ public final class AccessControl implements MessageAccess {
         meter.add(BrokerMetric.REQUESTS_DENIED, 1);
         boolean isServed = settings.mode() == AccessMode.PERMISSIVE && !isGuarded(table(), frame.code());
         log.denied(frame.fields().get(RequestSignature.ACCESS_KEY), frame.code(), connection.remote(), why, isServed);
-        if (!isServed && !frame.isOneWay()) connection.push(FrameCodec.encodeResponse(frame, denied(why)));
+        if (!isServed) RequestFrames.fail(frame, connection, denied(why));
         return !isServed;
     }
 

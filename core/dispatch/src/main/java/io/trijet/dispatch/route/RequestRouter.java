@@ -94,8 +94,8 @@ public final class RequestRouter {
     /// bytes are not retained after the call.
     public void handle(Frame frame, Connection connection, int address) {
         if (frame.isResponse()) shards.get(ShardSelector.FIRST).answered(frame, connection);
-        else if (!guard.run("a client's request", () -> admit(frame, connection, address)) && !frame.isOneWay())
-            connection.push(FrameCodec.encodeResponse(frame, RequestGuard.FAILED));
+        else if (!guard.run("a client's request", () -> admit(frame, connection, address)))
+            RequestFrames.fail(frame, connection, RequestGuard.FAILED);
     }
 
     /// Submits a version 5 client's request to a shard. It is authorized, throttled, forwarded and handled like a

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.request;
 
-import io.trijet.protocol.Request;
+import io.trijet.protocol.ReplyFormat;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.name.ClientVersion;
@@ -20,16 +21,21 @@ final class FailedSendBacks {
 
     /// Returns true if the result is a temporary failure that the client would take for success.
     static boolean wouldBeMisread(ArrivedRequest request, Result result) {
-        return request.content() instanceof Request.SendBack
-                && request.format().language() == Language.GO
-                && request.format().version() < VERSION_5
+        return wouldBeMisread(request.command().code(), request.format(), result);
+    }
+
+    static boolean wouldBeMisread(int requestCode, ReplyFormat client, Result result) {
+        return requestCode == RequestCode.CONSUMER_SEND_MSG_BACK
+                && client.language() == Language.GO
+                && client.version() < VERSION_5
                 && isTemporary(result);
     }
 
     /// A send-back that can never succeed, as for an expired message, must end. It would otherwise block its queue.
+    /// A missing permission counts as temporary, because an operator can grant it.
     private static boolean isTemporary(Result result) {
         return switch (result.code()) {
-            case ResponseCode.SYSTEM_BUSY, ResponseCode.SERVICE_NOT_AVAILABLE -> true;
+            case ResponseCode.SYSTEM_BUSY, ResponseCode.SERVICE_NOT_AVAILABLE, ResponseCode.NO_PERMISSION -> true;
             case ResponseCode.SYSTEM_ERROR -> !GoneMessages.isGone(result);
             default -> false;
         };

@@ -56,6 +56,13 @@ public final class RequestFrames {
         return ArrivedRequest.submitted(content, submission, connection, clock.nanos());
     }
 
+    /// Sends an error response to a frame that may not have been decoded, unless its client would take that for
+    /// success.
+    public static void fail(Frame frame, Connection connection, Response error) {
+        if (frame.isOneWay() || FailedSendBacks.wouldBeMisread(frame.code(), frame.replyFormat(), error)) return;
+        connection.push(FrameCodec.encodeResponse(frame, error));
+    }
+
     private static void reject(Frame frame, Connection connection, int code, String why) {
         if (!frame.isOneWay()) connection.push(FrameCodec.encodeResponse(frame, Response.reject(code, why)));
     }
