@@ -103,6 +103,26 @@ public final class ClusterDisks {
                 needed.stream().map(node -> pressure(node, shard)).toList());
     }
 
+    /// Returns those of the other `nodes` that have recently reported a disk too full for sends.
+    public List<NodeId> fullPeers(Collection<NodeId> nodes) {
+        int fullPermille = 10 * config.settings().retention().rejectPercent();
+        return nodes.stream()
+                .filter(node -> !node.equals(config.self()))
+                .filter(node -> reports.fresh(node)
+                        .filter(report -> report.disk().usedPermille() >= fullPermille)
+                        .isPresent())
+                .toList();
+    }
+
+    /// Returns the reason for a Raft leader to reject sends if every majority includes a full follower; otherwise
+    /// empty. Those followers need their remaining space to commit the record that deletes the log.
+    public Optional<String> followersRejection(Collection<NodeId> voters) {
+        var full = fullPeers(voters);
+        if (!config.electsLeaders() || full.isEmpty() || 2 * full.size() < voters.size()) return Optional.empty();
+        return Optional.of("the disks of the nodes " + full + " are full, so nothing can be stored;"
+                + " free up space outside their data directories, or lower retention, which deletes older messages");
+    }
+
     private Pressure pressure(NodeId node, int shard) {
         var limits = config.settings().retention();
         if (node.equals(config.self())) return DiskPressureRule.pressure(limits, own(), shard);

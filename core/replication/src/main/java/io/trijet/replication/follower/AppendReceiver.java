@@ -367,7 +367,12 @@ public final class AppendReceiver {
         // A large snapshot is spooled while it arrives, and again while its file is written.
         long spoolBytes = Spool.diskBytes(piece.total(), parts.tuning());
         long usedBytes = Spool.diskBytes(snapshotBytes(), parts.tuning());
-        if (mustWaitForRoom(piece.total() + 2 * spoolBytes - usedBytes)) return;
+        long neededBytes = piece.total() + 2 * spoolBytes - usedBytes;
+        // A small snapshot that replaces the whole log frees space, so it may use the reserve that the log has left.
+        boolean fitsReserve = spoolBytes == 0
+                && piece.at().position() > parts.local().log().end()
+                && parts.store().hasRoom(neededBytes);
+        if (!fitsReserve && mustWaitForRoom(neededBytes)) return;
         if (piece.link() != link || awaitsSnapshot) {
             link = piece.link();
             isAligned = false;

@@ -8,6 +8,7 @@ import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.environment.CachedReads;
 import io.trijet.environment.ColdReadException;
 import io.trijet.environment.Lane;
+import io.trijet.environment.NodeId;
 import io.trijet.environment.ReadPriority;
 import io.trijet.replication.Replication;
 import io.trijet.replication.detector.FailureDetector;
@@ -28,6 +29,7 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
@@ -46,6 +48,9 @@ public final class Housekeeping {
     private static final long RESERVED_BYTES = 1 << 16;
     /// The share of the disk, 1/100, that transactions leave for the files which log deletion must write first.
     private static final int TRANSACTION_HEADROOM_FRACTION = 100;
+    /// The share of the free disk space, 1/4, that the shards may fill with kept messages before they delete the
+    /// originals.
+    private static final int COPIES_FRACTION = 4;
     /// The number of index flush steps per second while unflushed indexes block log deletion. Flushing is normally
     /// triggered by new messages, so without these steps an idle log could never be deleted.
     private static final int INDEX_PIECES_PER_SECOND = 32;
@@ -75,6 +80,9 @@ public final class Housekeeping {
     private LongUnaryOperator reclaimableBelow = _ -> 0;
     private Retention.Fullness fullness = Retention.Fullness.ROOMY;
     private boolean hasRoom = true;
+    /// The reason to reject sends because of the followers' disks; empty if enough of them have space.
+    private Optional<String> followersRejection = Optional.empty();
+
     private double diskUsed;
     private long diskBytes;
     private long diskFreeBytes;
@@ -131,9 +139,16 @@ public final class Housekeeping {
         return sources.log.end() - sources.log.startPosition() + sources.keeper.keptBytes();
     }
 
-    /// Returns an error message if the disk has no space for a message of this size, otherwise null. Some space
-    /// stays reserved for records other than messages.
+    /// Returns an error message if this disk or too many of the followers' have no space for a message of this size,
+    /// otherwise null. Some space stays reserved for records other than messages.
     public @Nullable String rejection(long bytes) {
+        var own = ownRejection(bytes);
+        if (own != null || followersRejection.isEmpty()) return own;
+        context.meter().add(BrokerMetric.SENDS_REFUSED_DISK_FULL, 1);
+        return followersRejection.get();
+    }
+
+    private @Nullable String ownRejection(long bytes) {
         try {
             if (fullness != Retention.Fullness.FULL) {
                 if (sources.log.hasRoom(bytes + RESERVED_BYTES)) return null;
@@ -154,15 +169,15 @@ public final class Housekeeping {
             boolean isExempt = fullness == Retention.Fullness.FULL
                     && sources.log.hasSpare(diskBytes / TRANSACTION_HEADROOM_FRACTION)
                     && sources.log.hasRoom(bytes + RESERVED_BYTES);
-            return isExempt ? null : rejection(bytes);
+            return isExempt ? null : ownRejection(bytes);
         } catch (IOException e) {
             throw new UncheckedIOException("disk space of " + config.self(), e);
         }
     }
 
-    /// Returns an error message if the disk had no space for any message at the last measurement, otherwise empty.
+    /// Returns an error message if the disks had no space for any message at the last measurement, otherwise empty.
     public Optional<String> noRoom() {
-        return hasRoom ? Optional.empty() : Optional.of(rejection());
+        return hasRoom ? followersRejection : Optional.of(rejection());
     }
 
     private String rejection() {
@@ -264,8 +279,17 @@ public final class Housekeeping {
     private void retain() throws IOException {
         areIndexesAwaited = wantedStart > sources.indexes.durablePosition();
         if (sources.appender.isOpen()) logStart();
-        delete(Long.MAX_VALUE);
+        delete(copyableBelow());
         measureReclaimable();
+    }
+
+    /// Returns the position up to which the log may be deleted in one step. Messages with a longer retention are
+    /// stored twice during a step, so a larger one could fill the disk and never finish.
+    private long copyableBelow() {
+        if (!sources.keeper.mayCopyBelow(wantedStart)) return Long.MAX_VALUE;
+        long roomBytes = diskFreeBytes / COPIES_FRACTION / config.shards().size();
+        return sources.log.startPosition()
+                + Math.max(config.settings().storage().segmentBytes(), roomBytes);
     }
 
     private void measureReclaimable() {
@@ -302,6 +326,8 @@ public final class Housekeeping {
         var before = fullness;
         fullness = Retention.fullness(config.settings().retention(), total, usable);
         hasRoom = fullness != Retention.Fullness.FULL && sources.log.hasRoom(RESERVED_BYTES);
+        followersRejection =
+                sources.appender.isOpen() ? cluster.disks().followersRejection(voters()) : Optional.empty();
         if (before == fullness) return;
         logger.warn("disk={} was={} used={} node={}", fullness, before, diskUsed, config.self());
         boolean isFull = fullness == Retention.Fullness.FULL;
@@ -337,13 +363,25 @@ public final class Housekeeping {
     /// Returns the position up to which retention can delete the log now. If unflushed indexes prevent deleting
     /// more, schedules their flush, so that a later check can go further.
     private long nextStart() {
-        long needed = Math.min(sources.checkpoints.durablePosition(), sources.replication.lowestNeeded());
+        long needed = Math.min(sources.checkpoints.durablePosition(), neededByFollowers());
         needed = Math.min(needed, sources.indexes.oldestReferred());
         long indexed = sources.indexes.durablePosition();
         long start = below(needed);
         if (start <= indexed) return start;
         areIndexesAwaited = true;
         return below(Math.min(needed, indexed));
+    }
+
+    /// Returns the position from which the log is retained for lagging followers. Nothing is retained while a disk is
+    /// full. A full follower cannot receive the record that would free its disk, so only a snapshot can help it.
+    private long neededByFollowers() {
+        boolean isAnyFull = fullness == Retention.Fullness.FULL
+                || !cluster.disks().fullPeers(voters()).isEmpty();
+        return isAnyFull ? sources.replication.safeEnd() : sources.replication.lowestNeeded();
+    }
+
+    private Collection<NodeId> voters() {
+        return sources.replication.view().voters().now();
     }
 
     private long below(long needed) {
@@ -362,9 +400,7 @@ public final class Housekeeping {
     /// freed its space.
     private boolean deletesEarly() {
         if (isDeleting()) return false;
-        return cluster.disks()
-                .deletesEarly(
-                        context.number(), sources.replication.view().voters().now());
+        return cluster.disks().deletesEarly(context.number(), voters());
     }
 
     private void deleteUnneeded(long limit) throws IOException {
@@ -409,6 +445,8 @@ public final class Housekeeping {
         if (kept == start) return;
         sources.indexes.deleteBelow(kept);
         context.meter().add(BrokerMetric.LOG_BYTES_DELETED, kept - start);
+        // The next step of a large deletion does not wait for the retention interval.
+        if (copyableBelow() < wantedStart) hasRetained = false;
     }
 
     /// Resumes a deletion that has waited for reads, or for the copy of messages with a longer retention. It goes

@@ -120,6 +120,11 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 });
     }
 
+    /// Returns true if deleting the log below `position` may require copying messages out of it.
+    public boolean mayCopyBelow(long position) {
+        return queues.topicStarts().values().stream().anyMatch(start -> start < position);
+    }
+
     /// Returns the topics that have their own retention and whose start position is at or below `position`.
     private Set<String> topicsFrom(long position) {
         return queues.topicStarts().entrySet().stream()
