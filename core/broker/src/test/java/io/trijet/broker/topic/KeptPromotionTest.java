@@ -221,4 +221,98 @@ final class KeptPromotionTest {
         assertThat(replica.leads()).isTrue();
         assertThat(read(replica)).isEqualTo(entries);
     }
+
+    /// The former leader's file begins below the replica's log, and ends in what was discarded.
+    @Test
+    void a_replica_takes_no_file_from_a_former_leader_that_diverged_above_the_start_of_its_log() {
+        world = ConsumerWorld.configured(ReplicationMode.ASYNC, 3, settings -> shortLog(settings, 200));
+        var former = world.node(0);
+        var leader = world.node(1);
+        var replica = world.node(2);
+        world.createTopic("audit", 1, "+reserve.time=720");
+        world.createTopic("logs", 1);
+        world.world.runFor(2 * SECOND);
+        replica.kill();
+        var entries = new ArrayList<>(write(former, "e".repeat(400), 20));
+        world.world.runFor(100 * SECOND);
+        leader.kill();
+        write(former, "given up ", 24);
+        world.world.runFor(100 * SECOND);
+        former.kill();
+        leader.start();
+        leader.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
+        world.world.runFor(20 * SECOND);
+        replica.start();
+        world.world.runFor(5 * SECOND);
+
+        leader.kill();
+        former.start();
+        world.world.runFor(200 * SECOND);
+        former.kill();
+        leader.start();
+        leader.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
+        world.world.runFor(200 * SECOND);
+        leader.kill();
+        replica.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
+        world.world.runFor(20 * SECOND);
+        fillLog(replica);
+        fillLog(replica);
+        entries.addAll(write(replica, "later ", 20));
+        world.world.runFor(100 * SECOND);
+
+        assertThat(replica.leads()).isTrue();
+        assertThat(read(replica)).isEqualTo(entries);
+    }
+
+    /// Both logs have a message at the same position, and the last intact file is from before they diverged.
+    @Test
+    void a_damaged_file_is_not_repaired_with_the_discarded_message_of_a_former_leader() {
+        world = ConsumerWorld.configured(ReplicationMode.ASYNC, 3, settings -> shortLog(settings, 0));
+        var former = world.node(0);
+        var leader = world.node(1);
+        var replica = world.node(2);
+        world.createTopic("audit", 1, "+reserve.time=720");
+        world.createTopic("logs", 1);
+        world.world.runFor(2 * SECOND);
+        write(former, "e".repeat(100_000), 1);
+        fillLog(former);
+        leader.kill();
+        replica.kill();
+        former.kill();
+        former.start();
+        former.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
+        world.world.runFor(20 * SECOND);
+        write(former, "given up ", 1);
+        fillLog(former);
+        former.kill();
+        leader.start();
+        replica.start();
+        leader.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
+        world.world.runFor(20 * SECOND);
+        write(leader, "accepted ", 1);
+        fillLog(leader);
+
+        leader.kill();
+        former.start();
+        assertThat(replica.rot("accepted 0")).isTrue();
+        assertThat(read(replica)).hasSize(1);
+        world.world.runFor(20 * SECOND);
+        leader.start();
+        world.world.runFor(200 * SECOND);
+        leader.kill();
+        former.kill();
+        replica.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
+        world.world.runFor(20 * SECOND);
+
+        assertThat(read(replica).stream().skip(1)).containsExactly("accepted 0");
+    }
+
+    private void fillLog(ConsumerWorld.Node node) {
+        var line = world.connect();
+        for (int i = 0; i < 15; i++) {
+            world.postSend(node, line, "logs", 0, FILLER, "");
+            world.world.runFor(SECOND);
+        }
+        world.world.runFor(60 * SECOND);
+    }
 }

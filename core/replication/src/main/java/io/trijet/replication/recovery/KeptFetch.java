@@ -16,7 +16,6 @@ import io.trijet.replication.wire.MemberCodec;
 import io.trijet.replication.wire.MemberMessage.FetchKept;
 import io.trijet.replication.wire.MemberMessage.Kept;
 import io.trijet.replication.wire.MemberMessage.State;
-import io.trijet.storage.LogPoint;
 import io.trijet.storage.kept.KeptExchange;
 import io.trijet.storage.kept.KeptExchange.Damaged;
 import io.trijet.storage.kept.KeptFetchResponse;
@@ -242,10 +241,10 @@ public final class KeptFetch {
             fetch.source = others.get(turn % others.size());
             if (parts.channel().versionOf(fetch.source) < MemberCodec.WITH_KEPT || !context.isReachable(fetch.source))
                 continue;
-            if (!fetch.isRepair() && !mayShareHistory(fetch.source)) {
-                // Its last handshake may be outdated.
+            if (!mayShareHistory(fetch.source)) {
+                // Its last handshake may be outdated. A repair asks each member once, so it checks the response.
                 context.sendHello(fetch.source);
-                continue;
+                if (!fetch.isRepair()) continue;
             }
             fetch.turn = turn;
             send(fetch);
@@ -257,19 +256,24 @@ public final class KeptFetch {
     }
 
     /// Returns false if the member's files may hold messages that a failover has discarded. The checksum in a request
-    /// does not reveal that, because a new replica has no file yet, or has its files from that member.
+    /// does not reveal that, because its record can be older than the failover, or come from that member.
     private boolean mayShareHistory(NodeId member) throws IOException {
         if (!mayHaveDiverged()) return true;
+        var state = context.stateOf(member).orElse(null);
+        if (state == null) return false;
         var log = parts.local().log();
-        var start = log.pointAt(log.startPosition());
-        return context.stateOf(member).filter(state -> mayLeadTo(state, start)).isPresent();
+        // The member's files reach the start of its log, which can be far above the local one.
+        long position = Math.clamp(state.start().position(), log.startPosition(), log.end());
+        long term = log.pointAt(log.startPosition()).term();
+        for (var next : log.terms()) if (next.position() < position) term = next.term();
+        return mayLeadTo(state, term, position);
     }
 
-    /// Returns true if a member's log has reached the term of `point`, and shows no other term at its position.
-    private static boolean mayLeadTo(State member, LogPoint point) {
-        if (member.last().term() < point.term()) return false;
-        if (point.position() < member.start().position()) return member.start().term() >= point.term();
-        return member.termBefore(point.position()).orElse(point.term()) == point.term();
+    /// Returns true if a member's log has reached `term`, and shows no other term right before `position`.
+    private static boolean mayLeadTo(State member, long term, long position) {
+        if (member.last().term() < term) return false;
+        if (position < member.start().position()) return member.start().term() >= term;
+        return member.termBefore(position).orElse(term) == term;
     }
 
     private void send(Fetch fetch) {
@@ -323,7 +327,10 @@ public final class KeptFetch {
         }
         long nowNanos = parts.clock().nanos();
         switch (answer.answer()) {
-            case KeptFetchResponse.Piece piece -> take(fetch, piece);
+            case KeptFetchResponse.Piece piece -> {
+                if (mayShareHistory(fetch.source)) take(fetch, piece);
+                else finishMember(fetch, nowNanos);
+            }
             case KeptFetchResponse.Whole _, KeptFetchResponse.Unknown _
             when fetch.isRepair() -> onEmptyResponse(fetch, nowNanos);
             case KeptFetchResponse.Whole(long end) -> onEndOfFiles(fetch, end, nowNanos);
