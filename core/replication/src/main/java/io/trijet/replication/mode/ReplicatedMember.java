@@ -49,6 +49,7 @@ import io.trijet.replication.wire.MemberMessage.ToLeader;
 import io.trijet.replication.wire.Voters;
 import io.trijet.storage.kept.KeptFetchResponse;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
@@ -480,6 +481,11 @@ abstract class ReplicatedMember
         isClosed = true;
         local.close();
         rollback.close();
+        try {
+            repair.endFetch();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the temporary file of a repair", e);
+        }
     }
 
     /// Forwards the log's write and fsync notifications to the current role.

@@ -152,7 +152,8 @@ public final class RangeRepair {
         else sendRequest(wanted, nowNanos);
     }
 
-    private void endFetch() throws IOException {
+    /// Abandons the current fetch, and frees its memory or disk space.
+    public void endFetch() throws IOException {
         fetching = null;
         spool.close();
     }
