@@ -5,7 +5,9 @@ import io.trijet.api.answer.MessagePage.FoundMessage;
 import io.trijet.broker.admin.MessageSearch;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.message.MessageId;
+import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.view.NodeView;
 import java.util.ArrayList;
@@ -21,6 +23,11 @@ record MessageCopies(ClusterQueries cluster, NodeView view) {
     /// The system topics in which a message is stored before it reaches its destination topic.
     private static final List<String> WAITING_TOPICS =
             List.of(Names.TIMER_TOPIC, Names.SCHEDULE_TOPIC, Names.HALF_TOPIC, Names.TRANSACTION_CHECK_TOPIC);
+
+    /// The only properties that a found copy keeps. All of a message's properties can take over 500 KB of heap, and
+    /// each shard may return hundreds of copies.
+    private static final List<String> TRACED_PROPERTIES =
+            List.of(PropertyNames.UNIQUE_KEY, PropertyNames.REAL_TOPIC, PropertyNames.TIMER_DUE_MILLIS);
 
     /// The result of a search for a message's retries and dead letters. `copy` is the newest one found, and
     /// `maxTries` the highest retry count. `isComplete` is false if the search hit its result limit and may have
@@ -137,8 +144,16 @@ record MessageCopies(ClusterQueries cluster, NodeView view) {
                 .sum();
         return Optional.of(new Matches(
                 found.stream()
-                        .map(each -> MessageRow.of(each, shard, name, 0).message())
+                        .map(each -> MessageRow.of(withTracedProperties(each), shard, name, 0)
+                                .message())
                         .toList(),
                 found.size() == MessageSearch.MAX_HITS || 2 * bytes >= MessageSearch.MAX_RESPONSE_BYTES));
+    }
+
+    private static StoredMessage withTracedProperties(StoredMessage message) {
+        var kept = MessageProperties.NONE.edit();
+        for (var name : TRACED_PROPERTIES)
+            message.properties().get(name).ifPresent(value -> kept.setFromClient(name, value));
+        return message.with(kept.build());
     }
 }

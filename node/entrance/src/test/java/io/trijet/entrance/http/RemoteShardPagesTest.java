@@ -165,6 +165,22 @@ final class RemoteShardPagesTest {
         assertThat(state(tracer, "g")).isEqualTo("unread");
     }
 
+    @Test
+    void a_search_for_waiting_copies_does_not_hold_the_producers_properties() throws Exception {
+        var properties = new StringBuilder("TIMER_DELAY_SEC:600,KEYS:k,");
+        for (int i = 0; i < 4_000; i++) properties.append(i).append(":v,");
+        node.connect().send("b", "later", 0, properties.toString());
+        cluster.eventually(() ->
+                node.get("/v1/console/messages?topic=T&key=k&waiting=true").has("/messages/0/properties/3999", "'v'"));
+        var copies = new MessageCopies(
+                new ClusterQueries(node.queries()), node.broker().view());
+
+        var found = await(() -> copies.waitingFor("T", "k", _ -> {})).getFirst();
+
+        assertThat(MessageCopies.dueMillis(found)).isPositive();
+        assertThat(MessageRow.heapBytes(found)).isLessThan(1_000);
+    }
+
     private DeliveryTracer tracer(String id, boolean isUpgraded) throws Exception {
         node.get("/").is(200);
         var queries = new ClusterQueries(node.queries());
