@@ -87,12 +87,14 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                 .mapToInt(shard -> shard.replication().voters().now().size())
                 .sum();
         var left = new AtomicInteger(MAX_QUERIES / Math.max(1, replicas));
-        var batches =
-                new GroupBatches(view, node.requiredNode().parts().clients().memberships());
         var summaries = new ArrayList<ConsumerSummary>();
-        for (var batch : batches.split(part.page(part.sorted(found, orders))))
+        for (var batch : batches(view).split(part.page(part.sorted(found, orders))))
             summaries.addAll(summaries(view, batch, throttled, isLate -> isLate && left.getAndDecrement() > 0));
         return new ConsumerList(found.size(), summaries);
+    }
+
+    private GroupBatches batches(NodeView view) {
+        return new GroupBatches(view, node.requiredNode().parts().clients().memberships());
     }
 
     /// Queries the groups in parallel, and keeps only their summaries.
@@ -183,7 +185,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
 
     /// Collects the shards' responses about one consumer group, and builds the group's console page from them.
     /// Queue owners and rates need a further query to every replica; the constructor's predicate decides whether to
-    /// send it, given whether the group has an old backlog.
+    /// send it, given whether the group has an old backlog. It is never sent for a group with too many queues.
     private final class Responses {
         private final NodeView view;
         private final String group;
@@ -216,7 +218,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                     .min(Comparator.naturalOrder());
             long lateMillis = node.requiredNode().parts().clock().wallMillis() - BacklogCounter.STUCK_AFTER.toMillis();
             isLate = oldestMillis.filter(millis -> millis <= lateMillis).isPresent();
-            activity = asksReplicas.test(isLate)
+            activity = asksReplicas.test(isLate) && batches(view).hasRoomForActivity(group)
                     ? new MemberSurvey(cluster, view).ofReplicas(new ConsoleRequest.DescribeGroupActivity(group))
                     : List::of;
         }

@@ -16,12 +16,21 @@ record GroupBatches(NodeView view, SharedMemberships memberships) {
     /// bytes.
     private static final int MAX_ROWS = 20_000;
 
+    /// The maximum number of queues on which all replicas together report a group's activity.
+    private static final int MAX_ACTIVITY_ROWS = 60_000;
+
+    /// Returns whether the reports of all replicas on the group's queues may be on the heap together.
+    boolean hasRoomForActivity(String group) {
+        return queuesPerShard(group) * replicaCount() <= MAX_ACTIVITY_ROWS;
+    }
+
     /// Returns the batches, which keep the order of `groups`.
     List<List<String>> split(List<String> groups) {
         var batches = new ArrayList<List<String>>();
         long batchRows = 0;
         for (var group : groups) {
-            long rows = memberRows(group) + queueRows(group);
+            long rows =
+                    memberRows(group) + queuesPerShard(group) * view.shards().size();
             if (batches.isEmpty() || batchRows + rows > MAX_ROWS) {
                 batches.add(new ArrayList<>());
                 batchRows = 0;
@@ -36,17 +45,20 @@ record GroupBatches(NodeView view, SharedMemberships memberships) {
     private long memberRows(String group) {
         var members = memberships.of(group);
         if (members == null) return 0;
-        long replicaCount = view.shards().stream()
-                .mapToLong(
-                        shard -> Math.max(1, shard.replication().voters().now().size()))
-                .sum();
-        return replicaCount
+        return replicaCount()
                 * members.ids().size()
                 * (1 + members.subscriptions().size());
     }
 
+    private long replicaCount() {
+        return view.shards().stream()
+                .mapToLong(
+                        shard -> Math.max(1, shard.replication().voters().now().size()))
+                .sum();
+    }
+
     /// Estimates the queues of the topics that the group subscribes to or has consumed.
-    private long queueRows(String group) {
+    private long queuesPerShard(String group) {
         var topics = new HashSet<>(memberships.subscriptions(group).keySet());
         for (var shard : view.shards())
             for (var queue : shard.state().offsetsOf(group).keySet()) topics.add(queue.topic());
@@ -56,6 +68,6 @@ record GroupBatches(NodeView view, SharedMemberships memberships) {
             var topic = catalog.topic(name);
             if (topic != null) queueCount += topic.readQueues();
         }
-        return queueCount * view.shards().size();
+        return queueCount;
     }
 }

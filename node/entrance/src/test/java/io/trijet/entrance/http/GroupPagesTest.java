@@ -87,6 +87,28 @@ final class GroupPagesTest {
     }
 
     @Test
+    void the_replicas_are_not_asked_for_the_activity_of_a_group_with_too_many_queues() throws Exception {
+        var node = cluster.start(directory, 3, "max-queues-per-topic=10001");
+        var client = node.connect();
+        for (var shard : List.of("a", "b")) {
+            client.ask(
+                    RequestCode.UPDATE_AND_CREATE_TOPIC,
+                    "topic=T readQueueNums=10000 writeQueueNums=1 perm=6 bname=" + shard,
+                    "");
+            client.createGroup("g", shard, 0);
+        }
+        cluster.eventually(() -> node.get("/v1/console/consumer?name=g").has("/sentPerSecond", "0.0"));
+
+        for (var shard : List.of("a", "b"))
+            client.ask(
+                    RequestCode.UPDATE_AND_CREATE_TOPIC,
+                    "topic=T readQueueNums=10001 writeQueueNums=1 perm=6 bname=" + shard,
+                    "");
+
+        node.get("/v1/console/consumer?name=g").has("/sentPerSecond", "null");
+    }
+
+    @Test
     void the_metrics_count_clients_and_date_a_backlog_that_is_older_than_the_first_scrape() throws Exception {
         var node = cluster.start(directory, 1, "groups=a");
         var client = node.connect();
