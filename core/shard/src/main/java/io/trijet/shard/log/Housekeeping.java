@@ -288,8 +288,13 @@ public final class Housekeeping {
     private long copyableBelow() {
         if (!sources.keeper.mayCopyBelow(wantedStart)) return Long.MAX_VALUE;
         long roomBytes = diskFreeBytes / COPIES_FRACTION / config.shards().size();
-        return sources.log.startPosition()
-                + Math.max(config.settings().storage().segmentBytes(), roomBytes);
+        long segmentBytes = config.settings().storage().segmentBytes();
+        long limit = sources.log.startPosition() + Math.max(segmentBytes, roomBytes);
+        // The log cannot start inside a corrupt range, and that range may never be repaired.
+        for (var range : sources.log.corruptRanges())
+            if (range.before().position() < limit - limit % segmentBytes)
+                limit = Math.max(limit, range.after().position() + segmentBytes - 1);
+        return limit;
     }
 
     private void measureReclaimable() {
