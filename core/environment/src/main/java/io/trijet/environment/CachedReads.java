@@ -78,6 +78,15 @@ public final class CachedReads {
         if (!misses.isEmpty()) throw ColdReadException.of(misses);
     }
 
+    /// Runs `step` in the caller's mode. If it aborts an attempt, the load reads at least `bytes` ahead.
+    public static <E extends Exception> void withReadAhead(long bytes, Step<E> step) throws E {
+        try {
+            step.run();
+        } catch (Miss miss) {
+            throw miss.withReadAhead(bytes);
+        }
+    }
+
     /// Returns the result of `read`, which may wait for the disk. Use it only while the event loop serves nobody,
     /// or for a rare step that needs a blocking fsync anyway.
     public static <T extends @Nullable Object, E extends Exception> T blocking(Read<T, E> read) throws E {
@@ -116,6 +125,11 @@ public final class CachedReads {
         Miss(ColdRange range) {
             super("not in the page cache", null, false, false);
             this.range = range;
+        }
+
+        Miss withReadAhead(long minBytes) {
+            return new Miss(
+                    (priority, bytes, lane, loaded) -> range.load(priority, Math.max(minBytes, bytes), lane, loaded));
         }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.CachedReads;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.storage.Log.LogView;
@@ -223,13 +224,21 @@ final class MappedReads {
         crc.update(piece.asSlice(0, RecordLayout.BEFORE_CRC_BYTES).asByteBuffer());
         long from = RecordLayout.AFTER_CRC;
         for (long at = 0; at < size; at += read) {
-            if (at > 0) read(segment, position, position + at, piece.asSlice(0, Math.min(read, size - at)));
+            if (at > 0) readPiece(segment, position, position + at, size - at, piece);
             crc.update(piece.asSlice(from, Math.min(read, size - at) - from).asByteBuffer());
             from = 0;
         }
         int computed = (int) crc.getValue();
         if (computed != stored) throw new CorruptRecordException(position, RecordCheck.wrongChecksum(stored, computed));
         return new VerifiedHeader(length, previous);
+    }
+
+    /// Reads as much of a record's last `leftBytes` as fits into `piece`. A cold read loads all of them, because
+    /// each repeated attempt verifies the record from its start.
+    private static void readPiece(Segment segment, long record, long position, long leftBytes, MemorySegment piece)
+            throws CorruptRecordException {
+        var target = piece.asSlice(0, Math.min(piece.byteSize(), leftBytes));
+        CachedReads.withReadAhead(leftBytes - target.byteSize(), () -> read(segment, record, position, target));
     }
 
     private static void read(Segment segment, long record, long position, MemorySegment target)

@@ -4,6 +4,9 @@ package io.trijet.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.ColdReadException;
+import io.trijet.environment.ReadPriority;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
@@ -34,6 +37,31 @@ final class ColdLogTest {
 
     private long blockingCount() {
         return fixture.root().pageCache().blockingCount();
+    }
+
+    @Test
+    void the_first_message_of_a_large_batch_needs_few_loads() throws IOException {
+        int batchBytes = 4 << 20;
+        var large = new LogFixture(1);
+        var batches = large.format(StorageConfig.withSegments(2L * batchBytes));
+        large.on(() -> LogFixture.append(batches, 1, "x".repeat(batchBytes)));
+        large.persist(batches);
+        var cache = large.root().pageCache();
+        cache.coldReadTakes(1_000_000);
+        cache.evictAll();
+
+        String message = "";
+        while (message.isEmpty()) {
+            try (var view = CachedReads.attempt(() -> batches.read(0, RecordLayout.HEADER_BYTES, 3))) {
+                message = LogFixture.string(view.bytes());
+            } catch (ColdReadException cold) {
+                cold.load(large.lane(), ReadPriority.CLIENT, () -> {});
+                large.settle();
+            }
+        }
+        assertThat(message).isEqualTo("xxx");
+        assertThat(cache.bytesRead()).isLessThan(2L * batchBytes);
+        assertThat(cache.loadCount()).isLessThanOrEqualTo(3);
     }
 
     @Test
