@@ -180,6 +180,9 @@ public final class NodeListRule {
         if (replicationFactor != 0 && (replicationFactor < 3 || replicationFactor % 2 == 0))
             return Optional.of(replicationFactor + " replicas tolerate no more failures than "
                     + Math.max(1, replicationFactor - 1) + ": choose 3, 5 or 7, or a replica on every node");
+        if (Math.min(replicationFactor, next.with(Role.VOTER).size()) > VotingConfiguration.MAX_VOTERS)
+            return Optional.of("a broker name can have at most " + VotingConfiguration.MAX_VOTERS
+                    + " voters, but the replication factor is " + replicationFactor + ": choose 3, 5 or 7");
         return next.isPlaced(shards)
                 ? Optional.empty()
                 : Optional.of("the list does not assign replicas for each of the " + shards + " broker names");

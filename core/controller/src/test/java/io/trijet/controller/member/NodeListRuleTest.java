@@ -81,6 +81,17 @@ final class NodeListRuleTest {
     }
 
     @Test
+    void no_replication_factor_gives_a_broker_name_more_than_nine_voters() {
+        var ten = list(5, "v0 v1 v2 v3 v4 v5 v6 v7 v8 v9");
+        assertThat(NodeListRule.replicationFactor(ten.withReplicationFactor(9, 3), 3))
+                .isEmpty();
+        assertThat(NodeListRule.replicationFactor(list(5, "v0 v1 v2").withReplicationFactor(11, 3), 3))
+                .isEmpty();
+        assertThat(NodeListRule.replicationFactor(ten.withReplicationFactor(11, 3), 3))
+                .hasValueSatisfying(why -> assertThat(why).contains("at most 9 voters"));
+    }
+
+    @Test
     void names_and_addresses_must_fit_into_files_and_messages() {
         assertThat(objection("v0 v1 v2", "v0 v1 v2 v" + "3".repeat(1_693))).isEmpty();
         assertThat(objection("v0 v1 v2", "v0 v1 v2 v" + "3".repeat(1_694))).contains("the maximum is 1700");
