@@ -189,6 +189,23 @@ final class SendingTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"120", "127"})
+    void a_producer_of_a_topic_with_a_long_name_gets_the_checks_of_all_its_topics(int chars) {
+        var topic = "t".repeat(chars);
+        cluster.createTopic(topic, 1, "");
+        var stream = client.stream(Settings.newBuilder()
+                .setPublishing(Publishing.newBuilder().addTopics(named(TOPIC)).addTopics(named(topic))));
+        for (var each : List.of(TOPIC, topic))
+            client.send(each, system -> system.setMessageType(MessageType.TRANSACTION));
+
+        cluster.pass(Duration.ofSeconds(70));
+
+        assertThat(checks(stream))
+                .extracting(check -> check.getMessage().getTopic().getName())
+                .contains(TOPIC, topic);
+    }
+
+    @ParameterizedTest
     @CsvSource({"false, 0", "true, 1"})
     void checks_count_only_while_the_sender_is_connected(boolean hasStream, long givenUp) {
         var settings =

@@ -117,7 +117,7 @@ public final class HeartbeatHandler implements Feature {
                         .principal()
                         .map(sender -> ClientVersion.number(sender.release()))
                         .orElse(exchange.request().format().version()));
-        var badName = NameRules.validateClientId(client.id()).or(() -> firstBadName(client));
+        var badName = NameRules.validateClientId(client.id()).or(() -> firstBadName(client, exchange.connection()));
         if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, badName)) return;
         register(heartbeat, pushes.permissions().identified(client, exchange.request()), exchange);
     }
@@ -162,12 +162,16 @@ public final class HeartbeatHandler implements Feature {
                 Fields.of("IS_SUPPORT_HEART_BEAT_V2", "true", "IS_SUB_CHANGE", Boolean.toString(subscriptionsChanged)));
     }
 
-    private Optional<String> firstBadName(Client client) {
+    /// Validates the names of the client's groups. A gRPC producer's groups are named after its topics, whose names
+    /// can be longer.
+    private Optional<String> firstBadName(Client client, Connection connection) {
         var protocol = context.config().settings().protocol();
-        return Stream.concat(client.memberships().keySet().stream(), client.producerGroups().stream())
-                .map(group -> NameRules.validateGroup(group, protocol))
-                .flatMap(Optional::stream)
-                .findFirst();
+        var consumers = client.memberships().keySet().stream().map(group -> NameRules.validateGroup(group, protocol));
+        var producers = client.producerGroups().stream()
+                .map(group -> connection instanceof SessionConnection
+                        ? NameRules.validateTopic(group, protocol)
+                        : NameRules.validateGroup(group, protocol));
+        return Stream.concat(consumers, producers).flatMap(Optional::stream).findFirst();
     }
 
     private Client withoutUnknownGroups(Client client) {
