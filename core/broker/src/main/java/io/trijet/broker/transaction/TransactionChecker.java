@@ -59,6 +59,10 @@ final class TransactionChecker implements Feature {
     private final ArrayDeque<PendingTransaction> due = new ArrayDeque<>();
 
     private Iterator<PendingTransaction> left = Collections.emptyIterator();
+    /// Whether the round has used up this second's reads. It continues where it stopped, because starting again
+    /// would let the oldest transactions starve the others.
+    private boolean isPaused;
+
     private int readCount;
     private long readBytes;
 
@@ -83,8 +87,9 @@ final class TransactionChecker implements Feature {
     public void everySecond() {
         boolean isReady = decisions.isReady();
         gauges.set(BrokerMetric.TRANSACTIONS_PENDING, context.number(), isReady ? pending.count() : 0);
-        if (!isReady || isInRound()) return;
-        left = pending.all().iterator();
+        if (!isPaused && (!isReady || isInRound())) return;
+        isPaused = false;
+        if (!isInRound()) left = pending.all().iterator();
         readCount = 0;
         readBytes = 0;
         continueRound();
@@ -104,9 +109,9 @@ final class TransactionChecker implements Feature {
         if (due.isEmpty()) findDue();
         var checks = new ArrayList<Check>();
         var cold = prepareChecks(checks);
-        if (!sendChecks(checks)
-                || readCount >= context.tuned(ROUND_READ)
-                || readBytes >= context.tuned(ROUND_READ_BYTES)) endRound();
+        if (!sendChecks(checks)) endRound();
+        else if (readCount >= context.tuned(ROUND_READ) || readBytes >= context.tuned(ROUND_READ_BYTES))
+            isPaused = true;
         else if (cold.isPresent()) cold.get().load(context.lane(), ReadPriority.CLIENT, this::continueRound);
         else if (isInRound()) context.lane().yieldThen(this::continueRound);
     }

@@ -422,4 +422,22 @@ class TransactionTest {
         assertThat(delivered(Names.TRANSACTION_CHECK_TOPIC)).containsExactly("the sound order");
         assertThat(delivered("orders")).isEmpty();
     }
+
+    @Test
+    void the_transactions_of_an_absent_group_do_not_starve_other_checks() {
+        var limits = new TransactionLimits(Duration.ofSeconds(1), Duration.ofSeconds(2), 5);
+        world = ConsumerWorld.configured(ReplicationMode.SINGLE, 1, settings -> settings.with(limits));
+        world.createTopic("orders", 1);
+        for (int i = 0; i < 3_200; i++)
+            world.send("orders", 0, "x", half("o" + i).replace("payers", "absent"));
+        var line = producer(world.leader());
+        world.send("orders", 0, "order", half("k1"));
+
+        for (int second = 0; second < 10; second++) {
+            beat(world.leader(), line);
+            world.world.runFor(ConsumerWorld.SECOND);
+        }
+
+        assertThat(checks(line)).isNotEmpty();
+    }
 }
