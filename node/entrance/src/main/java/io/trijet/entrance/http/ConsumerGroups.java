@@ -218,7 +218,8 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
                     .min(Comparator.naturalOrder());
             long lateMillis = node.requiredNode().parts().clock().wallMillis() - BacklogCounter.STUCK_AFTER.toMillis();
             isLate = oldestMillis.filter(millis -> millis <= lateMillis).isPresent();
-            activity = asksReplicas.test(isLate) && batches(view).hasRoomForActivity(group)
+            long heapBytes = node.requiredNode().parts().environment().memory().heapBytes();
+            activity = asksReplicas.test(isLate) && batches(view).hasRoomForActivity(group, heapBytes)
                     ? new MemberSurvey(cluster, view).ofReplicas(new ConsoleRequest.DescribeGroupActivity(group))
                     : List::of;
         }

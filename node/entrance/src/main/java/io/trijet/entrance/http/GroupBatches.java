@@ -16,12 +16,15 @@ record GroupBatches(NodeView view, SharedMemberships memberships) {
     /// bytes.
     private static final int MAX_ROWS = 20_000;
 
-    /// The maximum number of queues on which all replicas together report a group's activity.
+    /// The maximum number of queues on which all replicas together report a group's activity, per `HEAP_UNIT_BYTES`.
     private static final int MAX_ACTIVITY_ROWS = 60_000;
 
+    private static final long HEAP_UNIT_BYTES = 256L << 20;
+
     /// Returns whether the reports of all replicas on the group's queues may be on the heap together.
-    boolean hasRoomForActivity(String group) {
-        return queuesPerShard(group) * replicaCount() <= MAX_ACTIVITY_ROWS;
+    boolean hasRoomForActivity(String group, long heapBytes) {
+        long maxRows = MAX_ACTIVITY_ROWS * Math.max(heapBytes, HEAP_UNIT_BYTES) / HEAP_UNIT_BYTES;
+        return queuesPerShard(group) * replicaCount() <= maxRows;
     }
 
     /// Returns the batches, which keep the order of `groups`.
