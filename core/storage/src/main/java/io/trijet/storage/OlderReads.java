@@ -5,6 +5,7 @@ import io.trijet.storage.Log.LogView;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordLayout;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 
 /// Serves reads below the log's start from kept records, as ordinary `LogView`s. Owned by the log's lane.
 final class OlderReads {
@@ -39,7 +40,10 @@ final class OlderReads {
         if (!isInside)
             throw new IllegalArgumentException(
                     "bytes " + position + " + " + length + " are not in the payload of the kept record at " + record);
-        return new Copied(bytes.asSlice(at, length));
+        var part = bytes.asSlice(at, length);
+        // A slice keeps its whole record on the heap, and a response can have many slices of large batches.
+        boolean isSmallPart = length < bytes.byteSize() / 2;
+        return new Copied(isSmallPart ? MemorySegment.ofArray(part.toArray(ValueLayout.JAVA_BYTE)) : part);
     }
 
     private MemorySegment recordAt(long position) throws CorruptRecordException {
