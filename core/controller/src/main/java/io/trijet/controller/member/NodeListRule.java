@@ -82,6 +82,10 @@ public final class NodeListRule {
                 next.added().subList(before.added().size(), next.added().size())) {
             var fault = NodeConfig.shardNameError(shard.name());
             if (fault.isPresent()) return fault;
+            // A restore needs the name in the key `groups`, which allows only these characters.
+            if (!shard.name().matches("[A-Za-z0-9_.-]+"))
+                return Optional.of("a new broker name may contain only letters, digits, dots, dashes and underscores,"
+                        + " was '" + shard.name() + "'");
             if (!names.add(shard.name())) return Optional.of("broker name " + shard.name() + " already exists");
         }
         return names.size() > NodeConfig.MAX_SHARDS

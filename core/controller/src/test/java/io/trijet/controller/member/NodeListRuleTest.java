@@ -91,6 +91,17 @@ final class NodeListRuleTest {
                 .hasValueSatisfying(why -> assertThat(why).contains("at most 9 voters"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"Broker_d-1.eu, true", "eu/d, false", "d:10911, false", "d;e, false", "d@eu, false"})
+    void a_new_broker_name_must_be_valid_in_a_configuration_file(String name, boolean isAccepted) {
+        var before = list(4, "v0 v1 v2");
+        var added = before.withShard(name);
+        assertThat(NodeListRule.newShards(before, added, List.of("a")).isEmpty())
+                .isEqualTo(isAccepted);
+        assertThat(NodeListRule.newShards(added, added.withShard("e"), List.of("a")))
+                .isEmpty();
+    }
+
     @Test
     void names_and_addresses_must_fit_into_files_and_messages() {
         assertThat(objection("v0 v1 v2", "v0 v1 v2 v" + "3".repeat(1_693))).isEmpty();
