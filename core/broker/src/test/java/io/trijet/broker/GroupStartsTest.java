@@ -3,6 +3,7 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
@@ -27,8 +28,7 @@ final class GroupStartsTest {
     private static final String B = "broker-b";
     private static final String NEW = "broker-c";
 
-    private final TestCluster cluster =
-            new TestCluster(ReplicationMode.RAFT, 3, List.of(A, B), UnaryOperator.identity());
+    private TestCluster cluster = new TestCluster(ReplicationMode.RAFT, 3, List.of(A, B), UnaryOperator.identity());
 
     @BeforeEach
     void start() {
@@ -154,6 +154,25 @@ final class GroupStartsTest {
         commit(A, 0, 0);
         overflow(B, 0);
         assertThat(offset(query(B, 0))).isEqualTo(oldest(B, 0));
+    }
+
+    @Test
+    void a_group_whose_offset_cannot_be_stored_skips_nothing() {
+        cluster = new TestCluster(
+                ReplicationMode.RAFT,
+                3,
+                List.of(A, B),
+                settings -> settings.with(settings.limits().with(Limit.MAX_CONSUMER_OFFSETS, 1)));
+        start();
+        commit(A, 0, offset(query(A, 0)));
+        var progress = queue("pulls", 1).add("commitOffset", offset(query(A, 1)));
+        assertThat(ask(A, RequestCode.UPDATE_CONSUMER_OFFSET, progress).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+
+        overflow(A, 1);
+
+        assertThat(offset(query(A, 1))).isEqualTo(oldest(A, 1));
+        var strict = queue("pulls", 1).add("setZeroIfNotFound", false);
+        assertThat(ask(A, RequestCode.QUERY_CONSUMER_OFFSET, strict).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
     }
 
     @Test

@@ -78,6 +78,11 @@ public final class ConsumerOffsets {
         return Optional.empty();
     }
 
+    /// Returns whether the limits allow storing the group's offset in the queue.
+    boolean hasRoom(String group, QueueKey queue) {
+        return machine.fault(group, List.of(queue)).isEmpty();
+    }
+
     private void remember(OffsetKey key, long queueOffset) {
         if (!remembered.containsKey(key)) {
             int bytes =

@@ -134,8 +134,11 @@ public final class OffsetHandler implements Feature {
     /// Responds with the minimum offset if the queue was added after the group started, or belongs to its retry
     /// topic, so that no message is skipped. Otherwise responds with "not found", and the client applies its own
     /// start policy.
+    ///
+    /// A group whose offset cannot be stored also gets the minimum. It may have consumed the queue
+    /// without a commit, and would skip its backlog at each restart or rebalance.
     private void startIfAdded(String group, QueueKey queue, Exchange exchange) {
-        if (queue.topic().equals(Names.retryTopic(group))) {
+        if (queue.topic().equals(Names.retryTopic(group)) || !offsets.hasRoom(group, queue)) {
             exchange.answer(OffsetRequests.response(queues.minOffset(queue)));
             return;
         }
