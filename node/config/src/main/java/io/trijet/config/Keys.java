@@ -2,6 +2,7 @@
 package io.trijet.config;
 
 import io.trijet.cluster.config.DelayLevels;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.text.BooleanWords;
@@ -347,7 +348,12 @@ public final class Keys {
 
     private static List<String> names(String text) {
         if (text.isBlank()) return List.of();
-        return List.of(text.split(",", -1)).stream().map(Keys::name).toList();
+        return List.of(text.split(",", -1)).stream().map(Keys::brokerName).toList();
+    }
+
+    /// Accepts every name that a running cluster can add, because a restore must list it.
+    private static String brokerName(String text) {
+        return NodeConfig.shardNameError(text.strip()).isEmpty() ? text.strip() : name(text);
     }
 
     private static ReplicationMode mode(String text) {

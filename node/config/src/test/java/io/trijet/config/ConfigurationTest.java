@@ -114,6 +114,7 @@ class ConfigurationTest {
         "brokerRole, ASYNC_MASTER, mode, single",
         "enableDLegerCommitLog, true, mode, raft",
         "brokerName, broker-x, groups, broker-x",
+        "brokerName, eu/d, groups, eu/d",
         "flushDiskType, ASYNC_FLUSH, flush, async",
         "flushDiskType, SYNC_FLUSH, flush, sync",
         "storePathRootDir, /var/lib/x, data, /var/lib/x",

@@ -82,10 +82,8 @@ public final class NodeListRule {
                 next.added().subList(before.added().size(), next.added().size())) {
             var fault = NodeConfig.shardNameError(shard.name());
             if (fault.isPresent()) return fault;
-            // A restore needs the name in the key `groups`, which allows only these characters.
-            if (!shard.name().matches("[A-Za-z0-9_.-]+"))
-                return Optional.of("a new broker name may contain only letters, digits, dots, dashes and underscores,"
-                        + " was '" + shard.name() + "'");
+            // The transport's keepalive channel has this name. A node without peers may still use it.
+            if (shard.name().equals("alive")) return Optional.of("a broker name cannot be alive: choose another name");
             if (!names.add(shard.name())) return Optional.of("broker name " + shard.name() + " already exists");
         }
         return names.size() > NodeConfig.MAX_SHARDS

@@ -92,8 +92,8 @@ final class NodeListRuleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Broker_d-1.eu, true", "eu/d, false", "d:10911, false", "d;e, false", "d@eu, false"})
-    void a_new_broker_name_must_be_valid_in_a_configuration_file(String name, boolean isAccepted) {
+    @CsvSource({"Broker_d-1.eu, true", "eu/d, true", "alive, false"})
+    void a_new_broker_name_must_not_be_the_keepalive_channel(String name, boolean isAccepted) {
         var before = list(4, "v0 v1 v2");
         var added = before.withShard(name);
         assertThat(NodeListRule.newShards(before, added, List.of("a")).isEmpty())
