@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.world.LinkQuality;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Promotions and restarts in `async` and `sync`: who leads afterwards, and what that may cost.
 final class PromotionTest {
@@ -45,6 +47,32 @@ final class PromotionTest {
         cluster.member(0).start();
         cluster.awaitInSync(1);
         cluster.assertSameBytes();
+    }
+
+    /// The term is saved before the fetched tail is fsynced.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void a_leader_that_lost_its_fetched_tail_does_not_replace_two_missing_members(int promoted) {
+        var cluster = ReplicatedShard.running(2, ReplicationMode.SYNC, 4);
+        cluster.network.cut(cluster.member(0).id(), cluster.member(1).id());
+        cluster.network.cut(cluster.member(0).id(), cluster.member(3).id());
+        cluster.sendSafely(0, 20);
+        cluster.member(0).node.cutPower();
+        cluster.run(SECOND);
+        cluster.member(1).disk().fsyncTakes(100 * MILLI, 100 * MILLI);
+        assertThat(cluster.promote(1, false)).isInstanceOf(PromoteOutcome.Promoted.class);
+        for (int i = 1; i < 4; i++) cluster.member(i).node.cutPower();
+        cluster.member(1).start();
+        cluster.member(3).start();
+        cluster.run(SECOND);
+        assertThat(cluster.lost(1)).isPositive();
+        assertThat(cluster.lost(3)).isPositive();
+        assertThat(cluster.promote(promoted, false)).isInstanceOf(PromoteOutcome.Rejected.class);
+
+        cluster.member(2).start();
+        cluster.run(SECOND);
+        assertThat(cluster.promote(promoted, false)).isInstanceOf(PromoteOutcome.Promoted.class);
+        cluster.assertNothingLost(promoted);
     }
 
     /// Soak seed 2208.

@@ -252,7 +252,10 @@ public final class TermTakeover implements ReplicaRole {
         return PromotionRule.decide(new PromotionRule.Facts(mode, cause, others, missing, isLeaderHere, isOver));
     }
 
+    /// A leader counts only if its log reaches its term. It saves the term before its log is fsynced, so a power
+    /// failure can cost it records that earlier leaders acknowledged.
     private boolean isIntactLeaderOf(long term) {
+        if (parts.local().log().lastPoint().term() != term) return false;
         var remembered = parts.store().remembered();
         return mode == ReplicationMode.SYNC && remembered.opened() == term && remembered.isConfirmed();
     }
@@ -261,6 +264,7 @@ public final class TermTakeover implements ReplicaRole {
     /// leader counts only if it still leads.
     private boolean isLastLeader(Hello hello, long term) {
         return hello.state().opened() == term
+                && hello.state().last().term() == term
                 && (mode == ReplicationMode.SYNC || hello.state().leads());
     }
 
