@@ -145,11 +145,12 @@ public final class ResetHandler implements Feature {
         if (exchange.rejectIfPresent(ResponseCode.SYSTEM_BUSY, fault)) return;
         rejectOvertaken(request, exchange);
         searching.remove(exchange);
-        LOG.info("node={} offsets reset: {}", context.config().self(), targets);
-        changes.proposeIgnoringBudget(
+        boolean isProposed = changes.proposeIgnoringBudget(
                 List.of(new StateChange.OffsetsReset(targets)),
                 exchange,
                 Response.ok(table(targets).encode()));
+        if (!isProposed) return;
+        LOG.info("node={} offsets reset: {}", context.config().self(), targets);
         for (var target : targets) resets.proposed(target.group(), target.queue());
     }
 

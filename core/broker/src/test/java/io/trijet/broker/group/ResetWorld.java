@@ -26,16 +26,23 @@ import java.util.stream.IntStream;
 abstract class ResetWorld {
     static final MessageQueue QUEUE = new MessageQueue("T", ConsumerWorld.SHARD, 0);
 
-    final ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
-    final ConsumerWorld.Node node = IntStream.range(0, 3)
-            .mapToObj(world::node)
-            .filter(each -> !each.leads())
-            .findFirst()
-            .orElseThrow();
-    final ClientLine consumer = world.connect();
+    final ConsumerWorld world;
+    final ConsumerWorld.Node node;
+    final ClientLine consumer;
     String group = "g";
 
     ResetWorld() {
+        this(ConsumerWorld.of(ReplicationMode.RAFT, 3));
+    }
+
+    ResetWorld(ConsumerWorld world) {
+        this.world = world;
+        node = IntStream.range(0, 3)
+                .mapToObj(world::node)
+                .filter(each -> !each.leads())
+                .findFirst()
+                .orElseThrow();
+        consumer = world.connect();
         world.createTopic("T", 1);
         for (int i = 0; i < 10; i++) world.send("T", 0, "m" + i);
         pass(5, () -> {});
@@ -51,9 +58,12 @@ abstract class ResetWorld {
     }
 
     void reset(long offset) {
+        assertThat(tryReset(offset).code()).isZero();
+    }
+
+    Frame tryReset(long offset) {
         var fields = Fields.of("topic", "T", "group", group, "timestamp", "0", "queueId", "0", "offset", "" + offset);
-        var answer = world.ask(world.leader(), world.connect(), RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields);
-        assertThat(answer.code()).isZero();
+        return world.ask(world.leader(), world.connect(), RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields);
     }
 
     Fields.Builder queue() {

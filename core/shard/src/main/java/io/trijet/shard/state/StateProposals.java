@@ -61,34 +61,35 @@ public final class StateProposals {
     }
 
     /// Like `propose`, but without the memory check, so that deletions and resets still work when state memory is
-    /// exhausted.
-    public void proposeIgnoringBudget(List<StateChange> changes, Exchange exchange, Response whenSafe) {
-        commit(changes, changes, exchange, () -> exchange.answer(whenSafe));
+    /// exhausted. Returns true if any change was proposed.
+    public boolean proposeIgnoringBudget(List<StateChange> changes, Exchange exchange, Response whenSafe) {
+        return commit(changes, changes, exchange, () -> exchange.answer(whenSafe));
     }
 
     /// Proposes the changes, and runs `whenSafe` once they are committed; otherwise responds with an error. If any
     /// change is rejected, none is proposed. `shown` lists those to report in the cluster's event history.
     ///
     /// With no changes, this only waits until earlier metadata changes are committed and this node has verified
-    /// that it is still the leader.
-    public void commit(List<StateChange> changes, List<StateChange> shown, Exchange exchange, Runnable whenSafe) {
+    /// that it is still the leader. Returns true if any change was proposed.
+    public boolean commit(List<StateChange> changes, List<StateChange> shown, Exchange exchange, Runnable whenSafe) {
         if (changes.isEmpty()) {
             confirmCatalog(exchange, appender.untilServed(outcome -> report(outcome, exchange, whenSafe)));
-            return;
+            return false;
         }
         if (!waiting.hasRoom(0)) {
             exchange.answer(OVERLOADED);
-            return;
+            return false;
         }
         var fault =
                 changes.stream().map(machine::fault).flatMap(Optional::stream).findFirst();
-        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault)) return;
+        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault)) return false;
         for (var before : changes.subList(0, changes.size() - 1)) machine.propose(before, AppendListener.NOBODY);
         boolean proposed = machine.propose(changes.getLast(), appender.untilServed(outcome -> {
             if (outcome != AppendOutcome.UNKNOWN) events.recordChanges(shown, exchange.request());
             report(outcome, exchange, whenSafe);
         }));
         if (!proposed) exchange.answer(leadership.notLeader());
+        return proposed;
     }
 
     /// Runs `respond` once it is safe to return the metadata just read: it is committed, and this node has verified
