@@ -10,6 +10,7 @@ import io.trijet.replication.state.HardStateStore;
 import io.trijet.storage.Log;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.kept.KeptExchange;
+import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
@@ -141,7 +142,11 @@ public final class SnapshotInstall {
         stateBytes = snapshot.get().state().byteSize();
         logger.info("broker={} snapshot={} state={} again=true reset={}", shard, at, stateAt, !wasReset);
         await(at, stateAt, false);
-        if (isReady()) apply(matchingSnapshot(), _ -> true);
+        try {
+            if (isReady()) apply(matchingSnapshot(), _ -> true);
+        } catch (CorruptRecordException _) {
+            // The log has noted the damage. `applyIfReady` continues after the repair.
+        }
     }
 
     /// Applies the snapshot's state once the log is durable up to the snapshot's position, and all messages
@@ -152,6 +157,9 @@ public final class SnapshotInstall {
             else loading = Optional.empty();
         } catch (ColdReadException cold) {
             retry.after(cold, this::applyIfReady);
+        } catch (CorruptRecordException _) {
+            // The log has noted the damage. Its repair runs later in the same heartbeat, which must not be aborted.
+            loading = Optional.empty();
         }
     }
 

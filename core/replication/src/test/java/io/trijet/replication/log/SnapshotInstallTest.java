@@ -14,6 +14,7 @@ import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ShardMember;
+import io.trijet.replication.recovery.RangeRepairTest;
 import io.trijet.world.LinkQuality;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -347,6 +348,35 @@ final class SnapshotInstallTest {
 
     /// Soak seed 1358: the next leader thought it had nothing in common with a log that had not begun yet,
     /// and wanted it cut to the very beginning.
+    /// The snapshot is compared with the record at its position, which cannot be read inside a corrupt range.
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 0", "false, 2", "true, 2"})
+    void damage_around_the_position_of_a_snapshot_is_repaired(boolean restarts, int recordsAway) {
+        var cluster = withoutBeginning(20);
+        cluster.sendSafely(0, 1);
+        cluster.member(0).checkpoint();
+        int last = cluster.acked.size() - 1;
+        // More than the log keeps in memory.
+        cluster.sendSafely(0, 150);
+        var installed = cluster.member(1);
+        installed.start();
+        long end = cluster.member(0).log().end();
+        cluster.await("the log is here", () -> installed.log().persistedEnd() == end);
+        assertThat(installed.restorations).isEmpty();
+        if (restarts) {
+            cluster.run(SECOND);
+            installed.node.kill();
+        }
+        for (int i = 0; i < 2; i++) RangeRepairTest.rot(cluster, 1, last - recordsAway + i);
+        if (restarts) installed.start();
+
+        cluster.run(10 * SECOND);
+        assertThat(installed.failures).isEmpty();
+        assertThat(installed.log().corruptRanges()).isEmpty();
+        cluster.awaitInSync(0);
+        cluster.assertSameBytes();
+    }
+
     @Test
     void a_replica_that_was_just_installed_goes_on_with_another_leader() {
         var cluster = withoutBeginning(7);

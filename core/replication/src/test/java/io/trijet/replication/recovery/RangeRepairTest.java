@@ -40,7 +40,7 @@ public final class RangeRepairTest {
     }
 
     /// A bit within the payload of the message that was acknowledged as the `number`th.
-    private static long rot(ReplicatedShard cluster, int member, int number) {
+    public static long rot(ReplicatedShard cluster, int member, int number) {
         long position = cluster.acked.get(number).end() - 100;
         rotAt(cluster, member, position);
         return position;
