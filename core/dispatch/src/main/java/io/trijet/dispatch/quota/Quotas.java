@@ -174,7 +174,7 @@ public final class Quotas {
     }
 
     private @Nullable String clientId(ArrivedRequest request) {
-        return request.principal().map(Principal::clientId).orElseGet(() -> clients.at(request.remote()));
+        return request.principal().map(Principal::clientId).orElseGet(() -> clients.of(request.connection()));
     }
 
     private void add(List<Entity> entities, QuotaTable quotas, Kind kind, @Nullable String name, int shard) {
