@@ -141,6 +141,40 @@ final class FailedSendBacksTest {
     }
 
     @Test
+    void a_go_consumer_keeps_a_message_in_which_undetected_damage_names_another_queue() {
+        var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+        long offset = receiveOne(world, "k\1" + "v".repeat(300) + "\2");
+        assertThat(world.leader().rot("T\1"))
+                .as("the topic, before the properties' length")
+                .isTrue();
+
+        assertThat(sendBack(world, world.leader(), JAVA, offset)).contains(ResponseCode.SYSTEM_ERROR);
+        assertThat(sendBack(world, world.leader(), GO, offset)).isEmpty();
+    }
+
+    @Test
+    void a_go_consumer_keeps_a_message_whose_properties_are_too_full_for_a_retry() {
+        var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+        long offset = receiveOne(world, "k\1" + "v".repeat(32_620) + "\2");
+
+        for (var node : List.of(world.node(0), world.node(1), world.node(2))) {
+            assertThat(sendBack(world, node, JAVA, offset)).contains(ResponseCode.MESSAGE_ILLEGAL);
+            assertThat(sendBack(world, node, GO, offset)).isEmpty();
+        }
+    }
+
+    @Test
+    void a_message_of_a_deleted_topic_does_not_block_a_go_consumer() {
+        var world = ConsumerWorld.single();
+        long offset = receiveOne(world);
+        world.ask(world.leader(), world.connect(), RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", "T"));
+        world.createTopic("T", 1);
+        world.send("T", 0, "new");
+
+        assertThat(sendBack(world, world.leader(), GO, offset)).contains(ResponseCode.SYSTEM_ERROR);
+    }
+
+    @Test
     void a_message_that_is_gone_does_not_block_a_go_consumer() {
         var world = ConsumerWorld.single();
         long beyondEnd = receiveOne(world) + (1 << 30);
@@ -148,10 +182,14 @@ final class FailedSendBacksTest {
         assertThat(sendBack(world, world.leader(), GO, beyondEnd)).contains(ResponseCode.SYSTEM_ERROR);
     }
 
-    /// Sends and pulls a message, and returns its physical offset.
     private static long receiveOne(ConsumerWorld world) {
+        return receiveOne(world, "");
+    }
+
+    /// Sends and pulls a message, and returns its physical offset.
+    private static long receiveOne(ConsumerWorld world, String properties) {
         world.createTopic("T", 1);
-        world.send("T", 0, "fails");
+        world.send("T", 0, "fails", properties);
         var pull = ConsumerWorld.pull("g", "T", 0, 0, 4, 0, "*", 0);
         var response = world.ask(world.leader(), world.connect(), RequestCode.PULL_MESSAGE, pull);
         world.world.runFor(SECOND);

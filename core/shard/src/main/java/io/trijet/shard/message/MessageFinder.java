@@ -123,13 +123,15 @@ public final class MessageFinder {
                 .isPresent();
     }
 
-    /// Returns true if no message can be parsed at a position that was neither deleted nor rewritten. The consumer
-    /// may have read it from another replica, so that damage here is still undetected.
+    /// Returns true if an unreadable message was neither deleted nor rewritten. The consumer may have read it from
+    /// another replica, so that damage here is still undetected. Damaged bytes can also name a wrong queue.
     private boolean mayBeCorrupt(long position, long physicalOffset) {
         return position >= log.startPosition()
                 && position < replication.safeEnd()
                 && !mayBeReused.test(position)
-                && claimAt(position, physicalOffset).isEmpty();
+                && claimAt(position, physicalOffset)
+                        .filter(claim -> position < queues.servedFrom(claim.queue.topic()))
+                        .isEmpty();
     }
 
     /// Returns an error response if the message id in a transaction decision or send-back does not match the stored

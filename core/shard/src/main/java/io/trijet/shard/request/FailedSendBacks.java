@@ -19,7 +19,7 @@ final class FailedSendBacks {
 
     private FailedSendBacks() {}
 
-    /// Returns true if the result is a temporary failure that the client would take for success.
+    /// Returns true if the result is a failure that would lose the message if the client took it for success.
     static boolean wouldBeMisread(ArrivedRequest request, Result result) {
         return wouldBeMisread(request.command().code(), request.format(), result);
     }
@@ -28,14 +28,16 @@ final class FailedSendBacks {
         return requestCode == RequestCode.CONSUMER_SEND_MSG_BACK
                 && client.language() == Language.GO
                 && client.version() < VERSION_5
-                && isTemporary(result);
+                && isStillOwed(result);
     }
 
-    /// A send-back that can never succeed, as for an expired message, must end. It would otherwise block its queue.
-    /// A missing permission counts as temporary, because an operator can grant it.
-    private static boolean isTemporary(Result result) {
+    /// Returns true if the group must still receive the message after this result. The send-back of a message that
+    /// is gone must end, because it would otherwise block its queue.
+    private static boolean isStillOwed(Result result) {
         return switch (result.code()) {
             case ResponseCode.SYSTEM_BUSY, ResponseCode.SERVICE_NOT_AVAILABLE, ResponseCode.NO_PERMISSION -> true;
+            // The retry is too large to store, so only the consumer can repeat the message.
+            case ResponseCode.MESSAGE_ILLEGAL -> true;
             case ResponseCode.SYSTEM_ERROR -> !GoneMessages.isGone(result);
             default -> false;
         };
