@@ -3,6 +3,7 @@ package io.trijet.dispatch.forward;
 
 import io.trijet.environment.Address;
 import io.trijet.protocol.HeapBytes;
+import io.trijet.protocol.Limits;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,19 @@ import java.util.Optional;
 /// `boot` identifies the requesting process and `id` its request.
 sealed interface ForwardedMessage {
     int HEAD_BYTES = 17;
+
+    /// The limits for decoding a `frame`. Those for clients apply only where a request enters the cluster: a gRPC
+    /// filter can make a header of 6 MiB, forwarding adds fields, and a response can exceed `frame-limit`.
+    Limits FRAME_LIMITS = new Limits(
+            32 << 20,
+            8 << 20,
+            2 * Limits.DEFAULT.headerFields(),
+            Limits.DEFAULT.bodyBytes(),
+            Limits.DEFAULT.propertiesBytes(),
+            Limits.DEFAULT.topicChars(),
+            Limits.DEFAULT.derivedTopicChars(),
+            Limits.DEFAULT.groupChars(),
+            Limits.DEFAULT.batchMessages());
 
     long boot();
 

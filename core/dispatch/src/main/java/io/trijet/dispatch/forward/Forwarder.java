@@ -11,7 +11,6 @@ import io.trijet.environment.Meter;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.FrameCodec;
-import io.trijet.protocol.Limits;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestFrames;
@@ -61,7 +60,6 @@ public final class Forwarder {
     private final RequestRoom room;
     private final long budgetNanos;
     private final long boot;
-    private final Limits frameLimits;
     private final Map<Long, Waiting> waiting = new HashMap<>();
     private final Set<NodeId> connected = new HashSet<>();
     private final ServedRequests served;
@@ -78,13 +76,12 @@ public final class Forwarder {
         clock = environment.clock();
         meter = environment.meter();
         lane = environment.lanes().apply(CHANNEL);
-        served = new ServedRequests(config, environment, lane);
+        served = new ServedRequests(environment, lane);
         var limits = config.limits();
         var limit = new PendingRequestLimit(
                 "forwarded", limits.count(Limit.MAX_FORWARDED), limits.get(Limit.MAX_FORWARDED_BYTES));
         room = new RequestRoom(limit, environment.memory());
         oneWay = new OneWayRequests(limits, meter);
-        frameLimits = config.settings().protocol();
         electsLeaders = config.electsLeaders();
         budgetNanos = limits.get(Limit.REQUEST_BUDGET);
         boot = environment.randomness().nextLong();
@@ -238,7 +235,7 @@ public final class Forwarder {
 
     private void answered(NodeId from, ForwardedMessage.Answer answer) {
         var one = takeMatching(from, answer);
-        if (one != null) one.request.relay(answer.frame(), frameLimits);
+        if (one != null) one.request.relay(answer.frame(), ForwardedMessage.FRAME_LIMITS);
     }
 
     private void closed(NodeId from, ForwardedMessage.Closed closed) {

@@ -2,7 +2,6 @@
 package io.trijet.dispatch.forward;
 
 import io.trijet.cluster.BrokerMetric;
-import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
@@ -27,7 +26,6 @@ final class ServedRequests {
     /// A request in progress. The forwarding node waits for its response until `endNanos`.
     private record Served(ForwardedConnection connection, long endNanos) {}
 
-    private final NodeConfig config;
     private final Network network;
     private final Clock clock;
     private final Meter meter;
@@ -37,8 +35,7 @@ final class ServedRequests {
     private final ArrayDeque<Served> served = new ArrayDeque<>();
     private Lane.@Nullable Timer sweep;
 
-    ServedRequests(NodeConfig config, Environment environment, Lane lane) {
-        this.config = config;
+    ServedRequests(Environment environment, Lane lane) {
         this.lane = lane;
         network = environment.network();
         clock = environment.clock();
@@ -59,7 +56,7 @@ final class ServedRequests {
             return;
         }
         try {
-            var frame = FrameCodec.decode(request.frame(), config.settings().protocol());
+            var frame = FrameCodec.decode(request.frame(), ForwardedMessage.FRAME_LIMITS);
             remember(new Served(connection, clock.nanos() + 1_000_000L * request.budgetMillis()));
             frames.read(frame, connection).ifPresent(shards.get(request.shard())::handle);
         } catch (MalformedFrameException _) {

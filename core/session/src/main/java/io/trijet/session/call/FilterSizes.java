@@ -9,8 +9,8 @@ import io.trijet.grpc.wire.TelemetryCommand;
 public final class FilterSizes {
     private static final int TAG_BYTES = 72;
 
-    /// The largest estimate that is split into tags, which takes several times that memory meanwhile. A filter that
-    /// fits in the header of a forwarded request is smaller.
+    /// The largest estimate that is split into tags, which takes several times that memory meanwhile. Such a filter
+    /// must fit in the header of a forwarded request.
     private static final int MAX_BYTES = 4 << 20;
 
     private FilterSizes() {}
