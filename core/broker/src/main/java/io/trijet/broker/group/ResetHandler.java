@@ -95,7 +95,7 @@ public final class ResetHandler implements Feature {
     }
 
     /// Returns the queues to reset. Rejects the request and returns empty if its group, topic or queue does not
-    /// exist.
+    /// exist, or if the queue is not readable.
     private Optional<List<QueueKey>> queuesOrReject(CatalogRequest.ResetOffset request, Exchange exchange) {
         var topic = topics.find(request.topic());
         if (!groups.exists(request.group())) {
@@ -103,6 +103,11 @@ public final class ResetHandler implements Feature {
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + request.group());
         } else if (topic == null) {
             exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + request.topic());
+        } else if (request.queueId().orElse(-1) >= topic.readQueues()) {
+            exchange.reject(
+                    ResponseCode.INVALID_PARAMETER,
+                    "queue " + request.queueId().orElseThrow() + " of topic " + request.topic()
+                            + " does not exist for consumers: choose one below readQueueNums, " + topic.readQueues());
         } else if (request.queueId().isEmpty()
                 || requests.exists(request.topic(), request.queueId().getAsInt(), exchange)) {
             return Optional.of(IntStream.range(0, topic.readQueues())

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.config.Limit;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.ReplicationMode;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// An operator repeats an offset reset while the leader is at `max-unacknowledged-count`.
+/// Offset resets that the leader rejects: at `max-unacknowledged-count`, or for a queue that is not readable.
 final class RejectedResetsTest extends ResetWorld {
     private static final int MAX_UNACKNOWLEDGED = 4;
 
@@ -33,5 +36,19 @@ final class RejectedResetsTest extends ResetWorld {
 
         commit(consumer, 9);
         assertThat(committed()).isEqualTo(4);
+    }
+
+    @Test
+    void a_reset_of_a_queue_that_is_only_writable_is_rejected() {
+        var topic = Fields.of("topic", "W", "readQueueNums", "1", "writeQueueNums", "2", "perm", "6");
+        assertThat(world.ask(world.leader(), consumer, RequestCode.UPDATE_AND_CREATE_TOPIC, topic)
+                        .code())
+                .isZero();
+
+        var reset = Fields.of("topic", "W", "group", group, "timestamp", "0", "queueId", "1", "offset", "0");
+        var answer = world.ask(world.leader(), consumer, RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, reset);
+
+        assertThat(answer.code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
+        assertThat(answer.remark()).contains("readQueueNums");
     }
 }
