@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.retry.Redrive;
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
@@ -29,8 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RedriveTest {
     private static final String RETRIES = "%RETRY%g";
 
-    private final ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
-    private final PoppingClient consumer = new PoppingClient(world, "g");
+    private ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+    private PoppingClient consumer = new PoppingClient(world, "g");
 
     RedriveTest() {
         world.createTopic("T", 2);
@@ -348,5 +349,22 @@ final class RedriveTest {
         assertThat(bodies(popped)).containsExactly("a");
         consumer.acknowledgeAll(popped);
         assertThat(consumer.lag(RETRIES)).isEqualTo(2);
+    }
+
+    @Test
+    void at_the_limit_of_offsets_they_wait_as_lag_until_there_is_room() {
+        world = ConsumerWorld.of(ReplicationMode.RAFT, 3, limits -> limits.with(Limit.MAX_CONSUMER_OFFSETS, 2));
+        world.createTopic("T", 1);
+        consumer = new PoppingClient(world, "g");
+        consumer.configure("\"retryMaxTimes\":1");
+        assertThat(new PoppingClient(world, "unused").popBodies("T")).isEmpty();
+        deadLetter("T", "a");
+        redriveAll();
+        assertThat(consumer.popBodies("T")).isEmpty();
+        assertThat(consumer.lag(RETRIES)).isOne();
+
+        var unused = Fields.of("groupName", "unused", "cleanOffset", "true");
+        world.ask(world.leader(), world.connect(), RequestCode.DELETE_SUBSCRIPTIONGROUP, unused);
+        assertThat(consumer.popBodies("T")).containsExactly("a");
     }
 }
