@@ -14,6 +14,9 @@ public interface Network {
     /// members.
     String JOINING = "cluster joining";
 
+    /// The channel that the real network reserves for its keep-alives. Its messages reach no receiver.
+    String KEEP_ALIVE = "alive";
+
     /// Sends one message: `head` followed by `body`. Never blocks or throws: a message that cannot be sent counts
     /// as lost. Both buffers may be reused once the call returns. Thread-safe.
     void send(NodeId to, String channel, MemorySegment head, MemorySegment body);

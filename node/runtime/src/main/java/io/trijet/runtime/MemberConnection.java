@@ -6,6 +6,7 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.concurrent.Future;
+import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.runtime.HandshakeSide.Step;
 import io.trijet.runtime.MemberFrame.BadFrameException;
@@ -141,7 +142,7 @@ final class MemberConnection extends ByteToMessageDecoder {
         }
         try {
             var message = MemberFrame.read(frame, known.receiving());
-            if (message.channel().equals(MemberSilence.CHANNEL)) silence.expect();
+            if (message.channel().equals(Network.KEEP_ALIVE)) silence.expect();
             else owner.received(this, known.peer(), message);
         } catch (BadFrameException e) {
             reject("sent an invalid frame: " + e.getMessage());

@@ -3,6 +3,7 @@ package io.trijet.runtime;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.Future;
+import io.trijet.environment.Network;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -14,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// The first such message shows that the other end supports keep-alives. An older version sends none and ignores those
 /// it receives, so its silence means nothing. Owned by the connection's loop.
 final class MemberSilence {
-    static final String CHANNEL = "alive";
-
     private static final int KEEP_ALIVES = 4;
 
     private final Duration limit;
@@ -33,7 +32,7 @@ final class MemberSilence {
     }
 
     static byte[] channel() {
-        return CHANNEL.getBytes(StandardCharsets.UTF_8);
+        return Network.KEEP_ALIVE.getBytes(StandardCharsets.UTF_8);
     }
 
     void begin(ChannelHandlerContext context) {

@@ -7,6 +7,7 @@ import io.trijet.cluster.config.NodeList;
 import io.trijet.cluster.config.NodeList.Listed;
 import io.trijet.cluster.config.NodeList.Role;
 import io.trijet.consensus.VotingConfiguration;
+import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.VotersView;
@@ -83,7 +84,8 @@ public final class NodeListRule {
             var fault = NodeConfig.shardNameError(shard.name());
             if (fault.isPresent()) return fault;
             // The transport's keepalive channel has this name. A node without peers may still use it.
-            if (shard.name().equals("alive")) return Optional.of("a broker name cannot be alive: choose another name");
+            if (shard.name().equals(Network.KEEP_ALIVE))
+                return Optional.of("a broker name cannot be " + shard.name() + ": choose another name");
             if (!names.add(shard.name())) return Optional.of("broker name " + shard.name() + " already exists");
         }
         return names.size() > NodeConfig.MAX_SHARDS
