@@ -40,6 +40,17 @@ final class KeptPromotionTest {
                 .with(new ReplicationConfig(usual.flush(), usual.pace(), slow, limits, usual.elections()));
     }
 
+    private void createTopics() {
+        world.createTopic("audit", 1, "+reserve.time=720");
+        world.createTopic("logs", 1);
+        world.world.runFor(2 * SECOND);
+    }
+
+    private void promoteAcceptingLoss(ConsumerWorld.Node node) {
+        node.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
+        world.world.runFor(20 * SECOND);
+    }
+
     private List<String> write(ConsumerWorld.Node node, String name, int count) {
         var line = world.connect();
         var entries = new ArrayList<String>();
@@ -65,14 +76,11 @@ final class KeptPromotionTest {
 
     /// Both lead for a while, and the second one's log no longer has the place where they parted. Returns what is kept.
     private List<String> diverge(String body, int lostTermCount) {
-        world.createTopic("audit", 1, "+reserve.time=720");
-        world.createTopic("logs", 1);
-        world.world.runFor(2 * SECOND);
+        createTopics();
         world.network.isolate(first.config.self());
         write(first, "given up ", 16);
         if (lostTermCount > 0) leadAlone(lostTermCount);
-        second.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
-        world.world.runFor(20 * SECOND);
+        promoteAcceptingLoss(second);
         var entries = write(second, body, 20);
         world.world.runFor(200 * SECOND);
         first.kill();
@@ -129,9 +137,7 @@ final class KeptPromotionTest {
     /// A file takes 20 seconds to fetch, and the leader writes one every 10.
     @Test
     void a_replica_becomes_complete_although_kept_files_appear_faster_than_it_fetches_them() {
-        world.createTopic("audit", 1, "+reserve.time=720");
-        world.createTopic("logs", 1);
-        world.world.runFor(2 * SECOND);
+        createTopics();
         second.kill();
         var body = "e".repeat(1_500);
         var entries = new ArrayList<>(write(first, body, 14));
@@ -192,17 +198,14 @@ final class KeptPromotionTest {
         var former = world.node(0);
         var leader = world.node(1);
         var replica = world.node(2);
-        world.createTopic("audit", 1, "+reserve.time=720");
-        world.createTopic("logs", 1);
-        world.world.runFor(2 * SECOND);
+        createTopics();
         leader.kill();
         replica.kill();
         write(former, "given up ", 24);
         world.world.runFor(100 * SECOND);
         former.kill();
         leader.start();
-        leader.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
-        world.world.runFor(20 * SECOND);
+        promoteAcceptingLoss(leader);
         var entries = write(leader, "e".repeat(400), 20);
         world.world.runFor(100 * SECOND);
         replica.start();
@@ -215,8 +218,7 @@ final class KeptPromotionTest {
         world.world.runFor(200 * SECOND);
         leader.kill();
         former.kill();
-        replica.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
-        world.world.runFor(20 * SECOND);
+        promoteAcceptingLoss(replica);
 
         assertThat(replica.leads()).isTrue();
         assertThat(read(replica)).isEqualTo(entries);
@@ -229,9 +231,7 @@ final class KeptPromotionTest {
         var former = world.node(0);
         var leader = world.node(1);
         var replica = world.node(2);
-        world.createTopic("audit", 1, "+reserve.time=720");
-        world.createTopic("logs", 1);
-        world.world.runFor(2 * SECOND);
+        createTopics();
         replica.kill();
         var entries = new ArrayList<>(write(former, "e".repeat(400), 20));
         world.world.runFor(100 * SECOND);
@@ -240,8 +240,7 @@ final class KeptPromotionTest {
         world.world.runFor(100 * SECOND);
         former.kill();
         leader.start();
-        leader.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
-        world.world.runFor(20 * SECOND);
+        promoteAcceptingLoss(leader);
         replica.start();
         world.world.runFor(5 * SECOND);
 
@@ -253,8 +252,7 @@ final class KeptPromotionTest {
         leader.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
         world.world.runFor(200 * SECOND);
         leader.kill();
-        replica.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
-        world.world.runFor(20 * SECOND);
+        promoteAcceptingLoss(replica);
         fillLog(replica);
         fillLog(replica);
         entries.addAll(write(replica, "later ", 20));
@@ -271,24 +269,20 @@ final class KeptPromotionTest {
         var former = world.node(0);
         var leader = world.node(1);
         var replica = world.node(2);
-        world.createTopic("audit", 1, "+reserve.time=720");
-        world.createTopic("logs", 1);
-        world.world.runFor(2 * SECOND);
+        createTopics();
         write(former, "e".repeat(100_000), 1);
         fillLog(former);
         leader.kill();
         replica.kill();
         former.kill();
         former.start();
-        former.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
-        world.world.runFor(20 * SECOND);
+        promoteAcceptingLoss(former);
         write(former, "given up ", 1);
         fillLog(former);
         former.kill();
         leader.start();
         replica.start();
-        leader.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
-        world.world.runFor(20 * SECOND);
+        promoteAcceptingLoss(leader);
         write(leader, "accepted ", 1);
         fillLog(leader);
 
@@ -301,8 +295,7 @@ final class KeptPromotionTest {
         world.world.runFor(200 * SECOND);
         leader.kill();
         former.kill();
-        replica.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
-        world.world.runFor(20 * SECOND);
+        promoteAcceptingLoss(replica);
 
         assertThat(read(replica).stream().skip(1)).containsExactly("accepted 0");
     }
