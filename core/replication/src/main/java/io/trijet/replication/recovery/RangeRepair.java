@@ -20,8 +20,11 @@ import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,8 +53,11 @@ public final class RangeRepair {
     private @Nullable Fetching fetching;
     private int turn;
     private long backoffUntilNanos = Long.MIN_VALUE;
-    private @Nullable CorruptRange reported;
-    private @Nullable CorruptRange missing;
+    /// The start of the range whose repair failed last, or -1.
+    private long failedPosition = -1;
+
+    private final Set<CorruptRange> reported = new HashSet<>();
+    private final Set<CorruptRange> missing = new HashSet<>();
 
     /// Fetch of one corrupt range from one member.
     private static final class Fetching {
@@ -81,9 +87,11 @@ public final class RangeRepair {
         spool = parts.store().newSpool(parts.tuning());
     }
 
-    /// Returns a corrupt range that no other member could provide although all were reachable, if there is one.
+    /// Returns the newest corrupt range that no other member could provide although all were reachable, if any.
     public Optional<CorruptRange> missing() {
-        return Optional.ofNullable(missing).filter(parts.local().log().corruptRanges()::contains);
+        return parts.local().log().corruptRanges().reversed().stream()
+                .filter(missing::contains)
+                .findFirst();
     }
 
     private boolean areAllReachable() {
@@ -95,9 +103,22 @@ public final class RangeRepair {
         var corruptRanges = parts.local().log().corruptRanges();
         if (fetching != null && !corruptRanges.contains(fetching.corruptRange)) endFetch();
         var busy = fetching;
+        if (corruptRanges.isEmpty()) failedPosition = -1;
         if (corruptRanges.isEmpty() || !parts.store().hasRoom()) return;
         if (busy != null) retryIfDue(busy, nowNanos);
-        else if (nowNanos >= backoffUntilNanos) begin(corruptRanges, nowNanos);
+        else if (nowNanos >= backoffUntilNanos) nextRange(corruptRanges, nowNanos);
+    }
+
+    /// Starts a repair with the first member. The ranges after the one that failed last come first, so that a range
+    /// that cannot be repaired does not block them.
+    private void nextRange(List<CorruptRange> corruptRanges, long nowNanos) {
+        var known = new HashSet<>(corruptRanges);
+        reported.retainAll(known);
+        missing.retainAll(known);
+        turn = 0;
+        var triedLast =
+                Comparator.comparing((CorruptRange range) -> range.before().position() <= failedPosition);
+        begin(corruptRanges.stream().sorted(triedLast).toList(), nowNanos);
     }
 
     private void begin(List<CorruptRange> corruptRanges, long nowNanos) {
@@ -129,7 +150,6 @@ public final class RangeRepair {
             if (context.isReachable(member)) return member;
             turn++;
         }
-        turn = 0;
         return null;
     }
 
@@ -158,7 +178,7 @@ public final class RangeRepair {
         spool.close();
     }
 
-    /// Tries the next reachable member immediately. If none is left, backs off and starts again with the first.
+    /// Tries the next reachable member immediately. If none is left, backs off.
     private void nextMember(CorruptRange corruptRange, long nowNanos) throws IOException {
         endFetch();
         turn++;
@@ -166,8 +186,7 @@ public final class RangeRepair {
             begin(List.of(corruptRange), nowNanos);
             return;
         }
-        turn = 0;
-        backoffUntilNanos = nowNanos + backoffNanos();
+        backOff(corruptRange, nowNanos);
         var kept = handshakes
                 .leadersStart()
                 .or(handshakes::furthestStart)
@@ -176,7 +195,8 @@ public final class RangeRepair {
             giveUp(corruptRange, kept.get());
             return;
         }
-        missing = areAllReachable() ? corruptRange : null;
+        if (areAllReachable()) missing.add(corruptRange);
+        else missing.clear();
         report(
                 corruptRange,
                 "no reachable member has it: start the other members."
@@ -199,13 +219,17 @@ public final class RangeRepair {
         parts.meter().add(ReplicationMetric.RANGES_GIVEN_UP, 1);
     }
 
+    private void backOff(CorruptRange failed, long nowNanos) {
+        failedPosition = failed.before().position();
+        backoffUntilNanos = nowNanos + backoffNanos();
+    }
+
     private long backoffNanos() {
         return BACKOFF_HEARTBEATS * parts.config().pace().heartbeat().toNanos();
     }
 
     private void report(CorruptRange corruptRange, String why) {
-        if (corruptRange.equals(reported)) return;
-        reported = corruptRange;
+        if (!reported.add(corruptRange)) return;
         logger.error(
                 "broker={} damaged={} until={} not repaired: {}",
                 parts.shard(),
@@ -234,7 +258,7 @@ public final class RangeRepair {
         }
         if (!canSpool(wanted.corruptRange)) {
             endFetch();
-            backoffUntilNanos = now + backoffNanos();
+            backOff(wanted.corruptRange, now);
             report(wanted.corruptRange, "not enough disk space to fetch it: free some space");
             return;
         }

@@ -614,4 +614,30 @@ final class SnapshotInstallTest {
         }
         cluster.run(300 * MILLI);
     }
+
+    @Test
+    void damage_that_retention_overtakes_during_an_install_is_given_up_afterwards() {
+        var cluster = withoutBeginning(20);
+        cluster.sendSafely(0, 1);
+        cluster.member(0).checkpoint();
+        int last = cluster.acked.size() - 1;
+        cluster.sendSafely(0, 300);
+        var installed = cluster.member(1);
+        installed.start();
+        long end = cluster.member(0).log().end();
+        cluster.await("the log is here", () -> installed.log().persistedEnd() == end);
+        cluster.member(2).node.kill();
+        RangeRepairTest.rot(cluster, 1, last - 2);
+        cluster.run(5 * MILLI);
+        cluster.member(0).checkpoint();
+        cluster.member(0).deleteWhatIsNotNeeded();
+        assertThat(cluster.member(0).log().startPosition())
+                .isGreaterThan(cluster.acked.get(last).end());
+        assertThat(installed.restorations).isEmpty();
+
+        cluster.run(30 * SECOND);
+        assertThat(installed.failures).isEmpty();
+        assertThat(installed.log().corruptRanges()).isEmpty();
+        assertThat(installed.count(ReplicationMetric.RANGES_GIVEN_UP)).isOne();
+    }
 }

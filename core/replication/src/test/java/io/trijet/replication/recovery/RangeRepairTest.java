@@ -321,4 +321,36 @@ public final class RangeRepairTest {
         cluster.awaitInSync(0);
         cluster.assertSameBytes();
     }
+
+    @Test
+    void a_range_that_no_member_has_does_not_block_the_repair_of_later_ones() {
+        var cluster = filled(24, ReplicationMode.SYNC, 3);
+        cluster.member(2).node.kill();
+        for (int i = 0; i < 2; i++) rot(cluster, i, 17);
+        rot(cluster, 1, 60);
+        cluster.run(10 * SECOND);
+
+        assertThat(readId(cluster.member(1), cluster.acked.get(60)))
+                .isEqualTo(cluster.acked.get(60).id());
+        assertThat(cluster.member(1).log().corruptRanges()).hasSize(1);
+        cluster.member(2).start();
+        awaitRepaired(cluster, 1, 2);
+    }
+
+    @Test
+    void a_repair_asks_the_members_that_the_previous_one_skipped() {
+        var cluster = filled(24, ReplicationMode.SYNC, 3);
+        // Full disks keep these two from repairing each other.
+        for (int i = 0; i < 2; i++) cluster.member(i).disk().limitFreeSpace(0);
+        rot(cluster, 0, 17);
+        rot(cluster, 1, 60);
+        rot(cluster, 2, 17);
+        awaitRepaired(cluster, 2, 1);
+
+        rot(cluster, 2, 60);
+        var log = cluster.member(2).log();
+        cluster.await("found", () -> !log.corruptRanges().isEmpty());
+        cluster.await(
+                "repaired without a backoff", SECOND, () -> log.corruptRanges().isEmpty());
+    }
 }
