@@ -6,16 +6,23 @@ import static io.trijet.session.SimulatedGrpcCluster.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Limits;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
 import io.trijet.replication.FeatureLevel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the leader serves to its own clients, it also serves to those of the other nodes.
@@ -51,5 +58,34 @@ final class ForwardedSizesTest {
         }
 
         assertThat(client.receive()).extracting(Message::getBody).containsExactly(body, body, body);
+    }
+
+    /// The first registration fits in a JSON text. The second has too many values, and the third too many bytes.
+    @ParameterizedTest
+    @CsvSource({"120, 1000, 0, true", "135, 1000, 0, false", "80, 100, 100, false"})
+    void a_large_registration_does_not_hide_the_other_clients_of_its_node(
+            int topics, int tags, int wideChars, boolean fits) throws IOException {
+        var cluster = new SimulatedGrpcCluster();
+        var filter = IntStream.range(0, tags)
+                .mapToObj(i -> "订".repeat(wideChars) + i)
+                .collect(Collectors.joining("||"));
+        var settings = TestClient.consumer(ClientType.PUSH_CONSUMER);
+        for (int i = 0; i < topics; i++) {
+            var subscription = settings.getSubscriptionBuilder().addSubscriptionsBuilder();
+            subscription
+                    .setTopic(TestClient.named(TOPIC + i))
+                    .getExpressionBuilder()
+                    .setExpression(filter);
+        }
+        new TestClient(cluster, 0, "large").stream(settings);
+        new TestClient(cluster, 0, "small").withStream();
+        assertThat(cluster.clients(0)).containsExactly("large", "small");
+
+        var group = Fields.of("consumerGroup", TestClient.GROUP);
+        var members = HeapBytes.text(cluster.ask(1, RequestCode.GET_CONSUMER_CONNECTION_LIST, group, Response.NO_BODY)
+                .body());
+
+        assertThat(members).contains("small");
+        assertThat(members.contains("large")).isEqualTo(fits);
     }
 }

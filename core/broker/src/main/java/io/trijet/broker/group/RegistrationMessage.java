@@ -78,6 +78,15 @@ record RegistrationMessage(Kind kind, long boot, long sequence, int part, int pa
         return Json.write(toJson(entry)).length();
     }
 
+    /// Returns whether a message with these entries is within the receiver's limits for JSON, which count bytes and
+    /// values. `size` is the sum of their sizes, which count characters.
+    static boolean fits(List<Entry> entries, int size) {
+        if (size <= Json.MAX_VALUES) return true;
+        var longest = new RegistrationMessage(
+                Kind.CHANGE, Long.MIN_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, entries);
+        return decode(longest.encode()).isPresent();
+    }
+
     private static JsonObject toJson(Entry entry) {
         var json = JsonObject.builder().put("connection", entry.connection);
         entry.client.ifPresent(client -> json.put("address", client.address().toString())

@@ -127,9 +127,12 @@ final class RegistrationSender {
             var next = from.pollFirstEntry();
             var entry = new Entry(next.getKey(), next.getValue());
             int size = RegistrationMessage.size(entry);
-            if (size > MAX_ENTRY_BYTES) context.meter().add(BrokerMetric.CLIENTS_NOT_TOLD, 1);
-            else part.add(entry);
+            part.add(entry);
             bytes += size;
+            if (size > MAX_ENTRY_BYTES || !RegistrationMessage.fits(part, bytes)) {
+                part.removeLast();
+                context.meter().add(BrokerMetric.CLIENTS_NOT_TOLD, 1);
+            }
         }
         return part;
     }
