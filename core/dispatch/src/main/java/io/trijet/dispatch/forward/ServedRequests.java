@@ -10,6 +10,7 @@ import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.MalformedFrameException;
+import io.trijet.protocol.RequestCode;
 import io.trijet.shard.request.RequestFrames;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -57,7 +58,10 @@ final class ServedRequests {
         }
         try {
             var frame = FrameCodec.decode(request.frame(), ForwardedMessage.FRAME_LIMITS);
-            remember(new Served(connection, clock.nanos() + 1_000_000L * request.budgetMillis()));
+            // Nothing else would end a one-way offset commit before its timeout, and no limit counts it. It is never
+            // parked, so ending it does not cancel it.
+            if (frame.isOneWay() && frame.code() == RequestCode.UPDATE_CONSUMER_OFFSET) connection.end();
+            else remember(new Served(connection, clock.nanos() + 1_000_000L * request.budgetMillis()));
             frames.read(frame, connection).ifPresent(shards.get(request.shard())::handle);
         } catch (MalformedFrameException _) {
             meter.add(BrokerMetric.REQUESTS_MALFORMED, 1);
