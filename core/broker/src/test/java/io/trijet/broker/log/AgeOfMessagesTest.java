@@ -125,4 +125,25 @@ final class AgeOfMessagesTest {
         world.world.runFor(60 * SECOND);
         assertThat(node.count(BrokerMetric.LOG_BYTES_DELETED)).isEqualTo(3 << 20);
     }
+
+    @Test
+    void a_node_alone_whose_clock_jumps_after_a_long_uptime_deletes_nothing_fresh() {
+        var limits = new Retention.Limits(Duration.ofMinutes(20), Long.MAX_VALUE, 85, 95);
+        var world = ConsumerWorld.configured(ReplicationMode.SINGLE, 1, settings -> settings.with(limits));
+        world.createTopic("T", 1);
+        var node = world.leader();
+        world.world.runFor(900 * SECOND);
+        node.machine().clock().setWall(Duration.ofDays(100).toMillis());
+        world.world.runFor(540 * SECOND);
+        for (int i = 0; i < 40; i++) world.send("T", 0, BODY);
+        world.world.runFor(120 * SECOND);
+
+        node.kill();
+        node.start();
+        world.world.runFor(120 * SECOND);
+
+        assertThat(deletedBytes(world, 1)).isZero();
+        world.world.runFor(1_200 * SECOND);
+        assertThat(deletedBytes(world, 1)).isEqualTo(3 << 20);
+    }
 }

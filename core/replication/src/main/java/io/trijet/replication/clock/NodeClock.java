@@ -127,9 +127,10 @@ public final class NodeClock implements Clock {
         boolean isReported = agreed.isEmpty() && !isKnown;
         var right = isReported ? ClockAgreement.ofKnown(exchange.knownOrigins()) : agreed;
         long before = time.choice().used();
-        var seen = new ClockRule.Seen(own, right, isKnown, time.certainOrigin(nanos), nanos);
+        boolean isShared = isKnown && members.getAsInt() > 1;
+        var seen = new ClockRule.Seen(own, right, isShared, time.certainOrigin(nanos), nanos);
         var choice = ClockRule.next(time.choice(), seen);
-        time = right.isPresent() ? time.agreed(choice, isKnown, nanos) : time.with(choice);
+        time = right.isPresent() ? time.agreed(choice, isKnown, nanos) : time.with(choice, nanos);
         isAgreed = agreed.isPresent();
         isKnown = right.isPresent() || (isKnown && ClockRule.isNear(choice.used(), before));
         boolean isDisputed = ClockAgreement.isDisputed(choice.used(), exchange.origins(), members.getAsInt());

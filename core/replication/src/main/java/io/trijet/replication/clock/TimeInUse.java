@@ -6,12 +6,14 @@ import java.util.OptionalLong;
 
 /// The time that a node uses, expressed relative to its monotonic clock, together with the node's uptime history.
 ///
-/// `before` is the history until `sinceNanos`, which is the start of this process or the last moment at which the time
+/// `before` is the history until `sinceNanos`: the start of this process, or when the time last jumped forward or
 /// was verified. `trustedOrigin` is present if the time was verified when that history ended; it is the clock offset
 /// that the node used next. The downtime in `before` then needs no verification. It is still excluded from the age of
 /// data, because the timestamps that precede it were never verified.
 record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, OptionalLong trustedOrigin) {
     private static final long NANOS_PER_MILLI = 1_000_000;
+    /// The largest step forward that gets no gap of its own. Regular corrections would fill the list of gaps.
+    private static final long MAX_STEP_MILLIS = 60_000;
 
     static long originOf(long millis, long nanos) {
         return millis - nanos / NANOS_PER_MILLI;
@@ -48,7 +50,11 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return originOf(unconfirmedAt(nanos).certainMillis(), nanos);
     }
 
-    TimeInUse with(ClockRule.Choice next) {
+    /// Returns the clock state that uses `next` from `nanos` on. A jump forward counts as downtime at that moment:
+    /// an earlier gap would not be subtracted from the age of what was stored since.
+    TimeInUse with(ClockRule.Choice next, long nanos) {
+        if (next.used() - choice.used() > MAX_STEP_MILLIS)
+            return new TimeInUse(next, observedAt(nanos), nanos, OptionalLong.empty());
         return new TimeInUse(next, before, sinceNanos, trustedOrigin);
     }
 
@@ -61,7 +67,7 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         boolean wasRight = isKnown
                 || (trustedOrigin.isPresent()
                         && next.used() - trustedOrigin.getAsLong() <= ClockAgreement.TOLERANCE_MILLIS);
-        return known(next, (wasRight ? before : with(next).observedAt(nanos)).gaps(), nanos);
+        return known(next, (wasRight ? before : with(next, nanos).observedAt(nanos)).gaps(), nanos);
     }
 
     /// Returns the clock state for a time that is known to be correct. `lasting` lists the periods of downtime that

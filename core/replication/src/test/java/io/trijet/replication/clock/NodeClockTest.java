@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class NodeClockTest {
     private static final long SECOND = 1_000_000_000L;
@@ -180,6 +182,67 @@ final class NodeClockTest {
 
         assertThat(clock.wallMillis()).isCloseTo(other.wallMillis(), within(200L));
         assertThat(clock.ageMillis(stored)).isBetween(MINUTE_MILLIS, 2 * MINUTE_MILLIS);
+    }
+
+    @Test
+    void a_jump_after_a_long_uptime_ages_no_message() {
+        var machine = machine();
+        var clock = start(machine, 1);
+        long first = clock.wallMillis();
+        world.runFor(3_600 * SECOND);
+        long last = clock.wallMillis();
+
+        machine.clock().setWall(100 * DAY_MILLIS);
+        world.runFor(660 * SECOND);
+
+        assertThat(clock.wallMillis()).isEqualTo(machine.clock().wallMillis());
+        assertThat(clock.ageMillis(first)).isCloseTo(71 * MINUTE_MILLIS, within(200L));
+        assertThat(clock.ageMillis(last)).isCloseTo(11 * MINUTE_MILLIS, within(200L));
+        assertThat(clock.trouble().orElseThrow()).contains("100 days");
+
+        machine.kill();
+        clock = start(machine, 1);
+        assertThat(clock.ageMillis(last)).as("after a restart").isCloseTo(11 * MINUTE_MILLIS, within(31_000L));
+
+        machine.clock().setWall(0);
+        world.runFor(660 * SECOND);
+        assertThat(clock.wallMillis()).isEqualTo(machine.clock().wallMillis());
+    }
+
+    @Test
+    void a_first_agreement_after_a_long_uptime_ages_no_message() {
+        var machine = machine();
+        machine.clock().setWall(-100 * DAY_MILLIS);
+        var clock = start(machine, 3);
+        start(machine(), 3);
+        world.runFor(600 * SECOND);
+        long stored = clock.wallMillis();
+
+        var third = start(machine(), 3);
+        world.runFor(60 * SECOND);
+
+        assertThat(clock.wallMillis()).isCloseTo(third.wallMillis(), within(200L));
+        assertThat(clock.ageMillis(stored)).isCloseTo(MINUTE_MILLIS, within(200L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void the_agreed_time_outlasts_a_jump_while_a_member_is_down(int jumpAfterSeconds) {
+        var wrong = machine();
+        var clock = start(wrong, 3);
+        var other = start(machine(), 3);
+        var gone = machine();
+        start(gone, 3);
+        world.runFor(jumpAfterSeconds * SECOND);
+        gone.kill();
+
+        wrong.clock().setWall(100 * DAY_MILLIS);
+        world.runFor(595 * SECOND);
+
+        for (int step = 0; step < 1_000; step++) {
+            assertThat(clock.wallMillis()).as("step " + step).isCloseTo(other.wallMillis(), within(200L));
+            world.runFor(SECOND / 100);
+        }
     }
 
     @Test
