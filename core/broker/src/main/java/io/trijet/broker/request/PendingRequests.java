@@ -67,6 +67,8 @@ public final class PendingRequests {
         one.timer = lane.at(deadlineNanos, () -> {
             if (remove(one)) whenOver.accept(own);
         });
+        // The connection of a forwarded one-way request ends on arrival, which does not mean that its client has gone.
+        if (own.isForwarded() && own.isOneWay()) return Optional.empty();
         var connection = own.connection();
         boolean isNew = !byConnection.containsKey(connection);
         byConnection

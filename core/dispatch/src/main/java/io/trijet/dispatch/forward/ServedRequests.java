@@ -10,7 +10,6 @@ import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.MalformedFrameException;
-import io.trijet.protocol.RequestCode;
 import io.trijet.shard.request.RequestFrames;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -58,9 +57,9 @@ final class ServedRequests {
         }
         try {
             var frame = FrameCodec.decode(request.frame(), ForwardedMessage.FRAME_LIMITS);
-            // Nothing else would end a one-way offset commit before its timeout, and no limit counts it. It is never
-            // parked, so ending it does not cancel it.
-            if (frame.isOneWay() && frame.code() == RequestCode.UPDATE_CONSUMER_OFFSET) connection.end();
+            // Nothing else would end a one-way request before its timeout, and no limit counts it. Ending it does not
+            // cancel it, even if it is parked.
+            if (frame.isOneWay()) connection.end();
             else remember(new Served(connection, clock.nanos() + 1_000_000L * request.budgetMillis()));
             frames.read(frame, connection).ifPresent(shards.get(request.shard())::handle);
         } catch (MalformedFrameException _) {

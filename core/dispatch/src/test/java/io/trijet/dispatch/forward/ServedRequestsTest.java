@@ -24,22 +24,33 @@ final class ServedRequestsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void an_offset_commit_stays_open_only_if_a_response_is_due(boolean isOneWay) {
+        var fields = Fields.of("consumerGroup", "workers", "topic", "jobs", "queueId", "0", "commitOffset", "1");
+        assertThat(isEndedAtOnce(RequestCode.UPDATE_CONSUMER_OFFSET, isOneWay, fields))
+                .isEqualTo(isOneWay);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_send_stays_open_only_if_a_response_is_due(boolean isOneWay) {
+        var fields =
+                Fields.of("a", "senders", "b", "jobs", "c", "TBW102", "d", "4", "e", "0", "f", "0", "g", "1", "h", "0");
+        assertThat(isEndedAtOnce(RequestCode.SEND_MESSAGE_V2, isOneWay, fields)).isEqualTo(isOneWay);
+    }
+
+    private static boolean isEndedAtOnce(int code, boolean isOneWay, Fields fields) {
         var world = new World(1);
         var node = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));
         var served = new ServedRequests(node.start(), node.lane("forward"));
         var handled = new ArrayList<ArrivedRequest>();
         var shard = (ShardEndpoint) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
+                ShardEndpoint.class.getClassLoader(),
                 new Class<?>[] {ShardEndpoint.class},
                 (_, _, arguments) -> handled.add((ArrivedRequest) arguments[0]));
-        var fields = Fields.of("consumerGroup", "workers", "topic", "jobs", "queueId", "0", "commitOffset", "1");
-        var frame = FrameCodec.encodePush(
-                new Push(RequestCode.UPDATE_CONSUMER_OFFSET, isOneWay, fields, Response.NO_BODY), 0);
+        var frame = FrameCodec.encodePush(new Push(code, isOneWay, fields, Response.NO_BODY), 0);
         var request = new ForwardedMessage.Request(1, 0, 0, 3000, new Address("10.0.1.1", 1), frame);
 
         node.lane("forward").run(() -> served.serve(new NodeId("n1"), request, List.of(shard)));
 
-        assertThat(((ForwardedConnection) handled.getFirst().connection()).isEnded())
-                .isEqualTo(isOneWay);
+        return ((ForwardedConnection) handled.getFirst().connection()).isEnded();
     }
 }
