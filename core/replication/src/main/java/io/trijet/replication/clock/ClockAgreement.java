@@ -43,8 +43,12 @@ final class ClockAgreement {
     /// Returns true if another member's clock disagrees with this node's, and a member that could break the tie has
     /// not reported its clock yet.
     static boolean isDisputed(long own, Collection<Long> others, int members) {
-        return others.size() + 1 < members
-                && others.stream().anyMatch(other -> Math.abs(other - own) > TOLERANCE_MILLIS);
+        return others.size() + 1 < members && isContradicted(own, others);
+    }
+
+    /// Returns true if another member's clock disagrees with this node's.
+    static boolean isContradicted(long own, Collection<Long> others) {
+        return others.stream().anyMatch(other -> Math.abs(other - own) > TOLERANCE_MILLIS);
     }
 
     /// Returns the median of the given times; empty if there are none or they disagree. Each is a time that another

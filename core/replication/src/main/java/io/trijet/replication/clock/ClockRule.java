@@ -26,8 +26,8 @@ final class ClockRule {
     /// The inputs for deciding which time this node uses. `own` is its wall clock, `agreed` is the time that most
     /// members' clocks show, and `certain` is a lower bound based on when the node last ran. All three are offsets
     /// from the monotonic clock, which reads `nanos`. `isKnown` is true if the node's time has already been
-    /// verified, and it has other members that could verify a jump.
-    record Seen(long own, OptionalLong agreed, boolean isKnown, long certain, long nanos) {
+    /// verified. `isContradicted` is true if a connected member's clock disagrees with `own`.
+    record Seen(long own, OptionalLong agreed, boolean isKnown, boolean isContradicted, long certain, long nanos) {
         private boolean isBehind(long wall) {
             return ClockRule.isBehind(wall, certain);
         }
@@ -71,7 +71,9 @@ final class ClockRule {
         if (!isNear(seen.own, before.jumped)) return new Choice(before.used, before.judged, seen.own, seen.nanos);
         if (seen.nanos - before.jumpedAtNanos < JUMP_ACCEPTED_AFTER.toNanos())
             return new Choice(before.used, before.judged, seen.own, before.jumpedAtNanos);
-        return Choice.of(seen.isKnown || seen.isBehind(seen.own) ? before.used : seen.own, seen);
+        // A verified time alone does not refute the jump: the monotonic clock stops during a suspension.
+        boolean isRefuted = seen.isKnown && seen.isContradicted;
+        return Choice.of(isRefuted || seen.isBehind(seen.own) ? before.used : seen.own, seen);
     }
 
     private static long agreed(Choice before, Seen seen) {

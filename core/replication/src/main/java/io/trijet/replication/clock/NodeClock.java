@@ -127,8 +127,8 @@ public final class NodeClock implements Clock {
         boolean isReported = agreed.isEmpty() && !isKnown;
         var right = isReported ? ClockAgreement.ofKnown(exchange.knownOrigins()) : agreed;
         long before = time.choice().used();
-        boolean isShared = isKnown && members.getAsInt() > 1;
-        var seen = new ClockRule.Seen(own, right, isShared, time.certainOrigin(nanos), nanos);
+        boolean isContradicted = ClockAgreement.isContradicted(own, exchange.origins());
+        var seen = new ClockRule.Seen(own, right, isKnown, isContradicted, time.certainOrigin(nanos), nanos);
         var choice = ClockRule.next(time.choice(), seen);
         time = right.isPresent() ? time.agreed(choice, isKnown, nanos) : time.with(choice, nanos);
         isAgreed = agreed.isPresent();

@@ -29,6 +29,12 @@ record ObservedTime(long untilMillis, List<Gap> gaps) {
         private long within(long from, long to) {
             return Math.max(0, Math.min(toMillis, to) - Math.max(fromMillis, from));
         }
+
+        /// Returns `later`, extended backwards by this gap's length. The uptime between the two must still count,
+        /// or data would stop ageing once the list of gaps is full.
+        private Gap movedInto(Gap later) {
+            return new Gap(later.fromMillis - (toMillis - fromMillis), later.toMillis);
+        }
     }
 
     ObservedTime {
@@ -49,7 +55,7 @@ record ObservedTime(long untilMillis, List<Gap> gaps) {
             if (gap.fromMillis < startMillis) next.add(new Gap(gap.fromMillis, Math.min(gap.toMillis, startMillis)));
         if (startMillis > untilMillis) next.add(new Gap(untilMillis, startMillis));
         // Merge the two oldest gaps. At worst, this underestimates the age of old data.
-        if (next.size() > MAX_GAPS) next.set(0, new Gap(next.getFirst().fromMillis, next.remove(1).toMillis));
+        if (next.size() > MAX_GAPS) next.set(0, next.getFirst().movedInto(next.remove(1)));
         return new ObservedTime(startMillis, next);
     }
 

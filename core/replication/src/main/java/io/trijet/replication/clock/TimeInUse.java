@@ -14,6 +14,9 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
     private static final long NANOS_PER_MILLI = 1_000_000;
     /// The largest step forward that gets no gap of its own. Regular corrections would fill the list of gaps.
     private static final long MAX_STEP_MILLIS = 60_000;
+    /// How long after its last verification a time is still assumed to be right when the agreed time jumps forward.
+    /// It covers the few comparisons that members need to notice a common jump.
+    private static final long VERIFIED_NANOS = 10_000_000_000L;
 
     static long originOf(long millis, long nanos) {
         return millis - nanos / NANOS_PER_MILLI;
@@ -63,8 +66,10 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
     ///
     /// The agreement shows that the node's last downtime was real, so it now counts toward the age of messages. The
     /// exception is a node whose clock may have been behind: its messages would look too old, and be deleted early.
+    /// That includes a verified time that fell behind while the machine was suspended.
     TimeInUse agreed(ClockRule.Choice next, boolean isKnown, long nanos) {
-        boolean wasRight = isKnown
+        boolean isStale = nanos - sinceNanos > VERIFIED_NANOS && next.used() - choice.used() > MAX_STEP_MILLIS;
+        boolean wasRight = (isKnown && !isStale)
                 || (trustedOrigin.isPresent()
                         && next.used() - trustedOrigin.getAsLong() <= ClockAgreement.TOLERANCE_MILLIS);
         return known(next, (wasRight ? before : with(next, nanos).observedAt(nanos)).gaps(), nanos);

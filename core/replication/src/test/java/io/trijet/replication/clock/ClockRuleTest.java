@@ -24,7 +24,7 @@ final class ClockRuleTest {
     }
 
     private long alone(long own, long certain) {
-        choice = ClockRule.next(choice, new Seen(own, OptionalLong.empty(), false, certain, nanos));
+        choice = ClockRule.next(choice, new Seen(own, OptionalLong.empty(), false, false, certain, nanos));
         return choice.used();
     }
 
@@ -67,9 +67,9 @@ final class ClockRuleTest {
     void the_members_time_is_used_at_once_and_kept_when_they_are_gone() {
         long wrong = RIGHT + 100 * DAY;
         choice = Choice.of(wrong, wrong, 0);
-        choice = ClockRule.next(choice, new Seen(wrong, OptionalLong.of(RIGHT), false, LONG_AGO, nanos));
+        choice = ClockRule.next(choice, new Seen(wrong, OptionalLong.of(RIGHT), false, false, LONG_AGO, nanos));
         assertThat(choice.used()).isEqualTo(RIGHT);
-        choice = ClockRule.next(choice, new Seen(wrong, OptionalLong.of(RIGHT + 90), true, LONG_AGO, nanos));
+        choice = ClockRule.next(choice, new Seen(wrong, OptionalLong.of(RIGHT + 90), true, false, LONG_AGO, nanos));
         assertThat(choice.used()).as("no more exact than the comparison").isEqualTo(RIGHT);
         pass(Duration.ofDays(3));
         assertThat(alone(wrong)).isEqualTo(RIGHT);
@@ -81,7 +81,7 @@ final class ClockRuleTest {
     void the_members_time_goes_on_when_a_clock_that_was_behind_is_set_ahead() {
         long behind = LONG_AGO - DAY;
         choice = Choice.of(RIGHT, behind, 0);
-        choice = ClockRule.next(choice, new Seen(RIGHT + DAY, OptionalLong.empty(), true, LONG_AGO, nanos));
+        choice = ClockRule.next(choice, new Seen(RIGHT + DAY, OptionalLong.empty(), true, false, LONG_AGO, nanos));
         assertThat(choice.used()).isEqualTo(RIGHT);
         choice = Choice.of(RIGHT, behind, 0);
         assertThat(alone(RIGHT + DAY)).isEqualTo(RIGHT + DAY);

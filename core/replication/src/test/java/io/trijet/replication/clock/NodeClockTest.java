@@ -245,6 +245,58 @@ final class NodeClockTest {
         }
     }
 
+    /// Starts a cluster of two, kills the second member, and suspends the first for four days. The monotonic clock
+    /// stops during a suspension, so the wall clocks appear to jump.
+    private NodeClock resumedAlone() {
+        var clock = start(machine(), 2);
+        start(machine(), 2);
+        world.runFor(3 * SECOND);
+        machines.getLast().kill();
+        for (var machine : machines) machine.clock().setWall(4 * DAY_MILLIS);
+        return clock;
+    }
+
+    @Test
+    void a_member_that_resumes_alone_catches_up_with_its_clock() {
+        var clock = resumedAlone();
+        long stored = clock.wallMillis();
+
+        world.runFor(660 * SECOND);
+
+        assertThat(clock.wallMillis()).isEqualTo(machines.getFirst().clock().wallMillis());
+        assertThat(clock.ageMillis(stored)).isCloseTo(11 * MINUTE_MILLIS, within(200L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {60, 900})
+    void what_a_resumed_member_stored_alone_is_not_old_when_the_other_returns(int aloneSeconds) {
+        var clock = resumedAlone();
+        world.runFor(aloneSeconds * SECOND);
+        long stored = clock.wallMillis();
+
+        var other = start(machines.getLast(), 2);
+        world.runFor(60 * SECOND);
+
+        assertThat(clock.wallMillis()).isCloseTo(other.wallMillis(), within(200L));
+        assertThat(clock.ageMillis(stored)).isCloseTo(MINUTE_MILLIS, within(200L));
+        assertThat(clock.trouble()).isEmpty();
+    }
+
+    @Test
+    void messages_keep_ageing_after_more_suspensions_than_there_are_gaps() {
+        var machine = machine();
+        var clock = start(machine, 1);
+        long stored = clock.wallMillis();
+        int suspensions = ObservedTime.MAX_GAPS + 6;
+
+        for (int i = 0; i < suspensions; i++) {
+            machine.clock().jumpWall(DAY_MILLIS);
+            world.runFor(660 * SECOND);
+        }
+
+        assertThat(clock.ageMillis(stored)).isCloseTo(suspensions * 11L * MINUTE_MILLIS, within(200L));
+    }
+
     @Test
     void an_outage_between_two_agreed_times_counts() {
         var both = List.of(machine(), machine());

@@ -43,7 +43,7 @@ final class ObservedTimeTest {
         assertThat(observed.gaps()).hasSize(ObservedTime.MAX_GAPS);
         assertThat(observed.gapMillis()).isEqualTo(100 + 10 * 63);
         observed = observed.resumedAt(6_500);
-        assertThat(observed.gaps()).hasSize(ObservedTime.MAX_GAPS).startsWith(new ObservedTime.Gap(0, 200));
+        assertThat(observed.gaps()).hasSize(ObservedTime.MAX_GAPS).startsWith(new ObservedTime.Gap(90, 200));
     }
 
     @Test
