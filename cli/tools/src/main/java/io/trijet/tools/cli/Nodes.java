@@ -19,6 +19,9 @@ import tools.jackson.databind.JsonNode;
 /// The nodes of a cluster, discovered through the lab or, if there is none, by querying their HTTP ports.
 record Nodes(Connections connections) {
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(1_500);
+    /// The timeout where no other node can be asked instead. On a busy machine, a TLS handshake can outlast a probe.
+    private static final Duration ONLY_NODE_TIMEOUT = Duration.ofSeconds(10);
+
     private static final String SILENT = "does not answer";
 
     /// Returns the cluster as reported by the lab (the test cluster's supervisor). Returns empty if no lab
@@ -33,7 +36,8 @@ record Nodes(Connections connections) {
         try (var lab = connections.lab()) {
             return Optional.of(lab.get("/v1/cluster", LabCluster.class, PROBE_TIMEOUT));
         } catch (Failure e) {
-            if (e.code() == ExitCode.UNREACHABLE || isNode(connections.lab.url())) return Optional.empty();
+            if (e.code() == ExitCode.UNREACHABLE || isNode(connections.lab.url(), ONLY_NODE_TIMEOUT))
+                return Optional.empty();
             throw e;
         }
     }
@@ -83,20 +87,23 @@ record Nodes(Connections connections) {
             return nodes;
         }
         var url = connections.lab.url();
-        var urlLists = connections.mayHaveLab() && isNode(url) ? List.of(List.of(url)) : connections.nodes();
+        var urlLists =
+                connections.mayHaveLab() && isNode(url, PROBE_TIMEOUT) ? List.of(List.of(url)) : connections.nodes();
         var rejections = new ArrayList<Failure>();
-        for (var urls : urlLists) if (nodes.isEmpty()) ask(urls, nodes, rejections);
+        var allUrls = urlLists.stream().flatMap(List::stream).toList();
+        var timeout = allUrls.size() == 1 ? ONLY_NODE_TIMEOUT : PROBE_TIMEOUT;
+        for (var urls : urlLists) if (nodes.isEmpty()) ask(urls, timeout, nodes, rejections);
         if (nodes.isEmpty() && !rejections.isEmpty()) throw rejections.getFirst();
-        if (nodes.isEmpty())
-            throw unreachable(urlLists.stream().flatMap(List::stream).toList());
+        if (nodes.isEmpty()) throw unreachable(allUrls);
         return nodes;
     }
 
-    private static void ask(List<String> urls, List<ClusterStatus.Node> nodes, List<Failure> rejections)
+    private static void ask(
+            List<String> urls, Duration timeout, List<ClusterStatus.Node> nodes, List<Failure> rejections)
             throws InterruptedException {
         for (var url : urls) {
             try (var node = new HttpApi(url)) {
-                var status = NodeStatus.of(node.get("/v1/node", PROBE_TIMEOUT));
+                var status = NodeStatus.of(node.get("/v1/node", timeout));
                 if (status.isPresent()) add(url, status.get(), nodes);
             } catch (Failure e) {
                 if (e.code() == ExitCode.REJECTED) rejections.add(e);
@@ -124,8 +131,8 @@ record Nodes(Connections connections) {
                 "start a cluster (in a checkout: ./trijet up), or specify one with --cluster");
     }
 
-    private static boolean isNode(String url) throws InterruptedException {
-        return status(url).isPresent();
+    private static boolean isNode(String url, Duration timeout) throws InterruptedException {
+        return ask(url, "/v1/node", timeout).flatMap(NodeStatus::of).isPresent();
     }
 
     /// Returns a URL for `host` with the scheme and port of `url`, which members on other machines are assumed to
@@ -152,7 +159,7 @@ record Nodes(Connections connections) {
 
     /// Returns the status of the node at `url`, or empty if no node responds.
     static Optional<NodeStatus> status(String url) throws InterruptedException {
-        return ask(url, "/v1/node").flatMap(NodeStatus::of);
+        return ask(url, "/v1/node", PROBE_TIMEOUT).flatMap(NodeStatus::of);
     }
 
     /// Opens an HTTP client for the named node. Throws a usage error if the node is unknown.
@@ -206,12 +213,12 @@ record Nodes(Connections connections) {
 
     /// Returns the replication report of the node at `url`, or empty if the node is down or still starting.
     static Optional<ReplicationReport> replication(String url) throws InterruptedException {
-        return ask(url, "/v1/replication").map(ReplicationReport::of);
+        return ask(url, "/v1/replication", PROBE_TIMEOUT).map(ReplicationReport::of);
     }
 
-    private static Optional<JsonNode> ask(String url, String path) throws InterruptedException {
+    private static Optional<JsonNode> ask(String url, String path, Duration timeout) throws InterruptedException {
         try (var node = new HttpApi(url)) {
-            return Optional.of(node.get(path, PROBE_TIMEOUT));
+            return Optional.of(node.get(path, timeout));
         } catch (Failure e) {
             return Optional.empty();
         }

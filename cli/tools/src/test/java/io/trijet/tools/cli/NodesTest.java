@@ -4,6 +4,7 @@ package io.trijet.tools.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -14,9 +15,13 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +76,31 @@ class NodesTest {
                     .isEqualTo(ExitCode.REJECTED);
         } finally {
             server.stop(0);
+        }
+    }
+
+    /// A pod's `preStop` hook has only its own node's URL, and often runs on a busy machine.
+    @Test
+    void the_only_specified_node_is_found_although_it_is_too_slow_for_a_probe() throws Exception {
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        var busy = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
+        server.createContext("/v1/node", exchange -> busy.execute(() -> respondAsNode(exchange)));
+        server.start();
+        try {
+            var url = "http://127.0.0.1:" + server.getAddress().getPort();
+            var nodes = new Nodes(new Connections(Map.of("TRIJET_URL", url), Path.of("missing.conf")));
+            assertThat(nodes.named(nodes.lab())).containsExactly(node("n0", url));
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private static void respondAsNode(HttpExchange exchange) {
+        try (exchange) {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("{\"node\":\"n0\"}".getBytes(StandardCharsets.UTF_8));
+        } catch (IOException _) {
+            // A probe has timed out and closed its connection.
         }
     }
 
