@@ -16,6 +16,8 @@ import io.trijet.protocol.json.Json;
 import io.trijet.replication.ReplicationMode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Topics whose messages are served for a time of their own (`reserve.time`, in hours).
 final class TopicRetentionTest {
@@ -102,6 +104,23 @@ final class TopicRetentionTest {
         world.send("logs", 0, "new");
         pass(Duration.ofHours(1));
         assertBegins("logs", 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void messages_dated_in_the_future_expire_with_later_ones(int aheadDays) {
+        assertThat(reserve("logs", "+reserve.time=1").code()).isZero();
+        pass(Duration.ofDays(aheadDays));
+        for (int i = 0; i < 3; i++) world.send("logs", 0, "ahead");
+        pass(Duration.ofDays(-aheadDays));
+        for (int i = 0; i < 4; i++) world.send("logs", 0, "correct");
+        pass(Duration.ofMinutes(55));
+        assertBegins("logs", 0);
+
+        world.send("logs", 0, "fresh");
+        pass(Duration.ofMinutes(10));
+
+        assertBegins("logs", 7);
     }
 
     @Test

@@ -93,13 +93,15 @@ final class ExpirySearch {
         }
     }
 
-    /// Returns true if the message has expired. If its index entry is lost, a later message must prove that.
+    /// Returns true if the message has expired. If its index entry is lost, or a wrong clock has dated it in the
+    /// future, a later message must prove that.
     private boolean isOld(QueueKey queue, long queueOffset) throws IOException {
         long last = sources.queues().maxOffset(queue) - 1;
         for (long distance = 0; ; distance = 2 * distance + 1) {
             long offset = Math.min(last, queueOffset + distance);
             var stored = sources.times().at(queue, offset);
-            if (stored.isPresent() || offset == last) return isOld(stored);
+            boolean isDated = stored.isPresent() && context.clock().ageMillis(stored.getAsLong()) >= 0;
+            if (isDated || offset == last) return isOld(stored);
         }
     }
 
