@@ -78,7 +78,7 @@ public final class GrpcTls {
     }
 
     /// Builds the context, and warms it up with one in-memory handshake. The warm-up has its own thread, so that it
-    /// does not delay handshakes between nodes.
+    /// does not delay clients' handshakes.
     CompletableFuture<?> prepare() {
         return context()
                 .thenAcceptAsync(

@@ -30,8 +30,9 @@ public final class CountedTls extends SslHandler {
     /// Creates a counting handler for a client connection, or a plain `SslHandler` for a connection between
     /// members.
     public static SslHandler of(SslContext context, Channel channel, Executor handshakes) {
-        if (!channel.hasAttr(ConnectionMemory.KEY)) return context.newHandler(channel.alloc(), handshakes);
-        return new CountedTls(context.newEngine(channel.alloc()), handshakes, ConnectionMemory.of(channel));
+        var steps = new HandshakeSteps(channel, handshakes);
+        if (!channel.hasAttr(ConnectionMemory.KEY)) return context.newHandler(channel.alloc(), steps);
+        return new CountedTls(context.newEngine(channel.alloc()), steps, ConnectionMemory.of(channel));
     }
 
     @Override

@@ -33,9 +33,13 @@ public final class NodeTls implements AutoCloseable {
     private final TlsSettings settings;
     private final Meter meter;
     private final List<Consumer<Tls>> listeners = new CopyOnWriteArrayList<>();
-    /// The executor for handshakes. It has one thread, so that a burst of clients cannot take all processors from
-    /// the event loops.
+    /// The executor for clients' handshakes. It has one thread, so that a burst of clients cannot take all
+    /// processors from the event loops.
     private final ExecutorService handshakes = Executors.newSingleThreadExecutor(new DefaultThreadFactory("tls", true));
+    /// The executor for members' handshakes, which would time out behind such a burst.
+    private final ExecutorService memberHandshakes =
+            Executors.newSingleThreadExecutor(new DefaultThreadFactory("tls-members", true));
+
     private final Thread watch = Thread.ofVirtual().name("tls-files").unstarted(this::watch);
 
     /// The contexts for the current certificate; null if no certificate is configured.
@@ -75,7 +79,7 @@ public final class NodeTls implements AutoCloseable {
     }
 
     public PortTls members() {
-        return new PortTls(settings.members(), () -> known().accepting(), () -> known().dialling(), handshakes);
+        return new PortTls(settings.members(), () -> known().accepting(), () -> known().dialling(), memberHandshakes);
     }
 
     /// Returns the HTTP server's TLS configuration; empty if it uses plaintext. `whenChanged` receives the new
@@ -91,7 +95,7 @@ public final class NodeTls implements AutoCloseable {
         return Optional.ofNullable(contexts).map(TlsContexts::credentials);
     }
 
-    /// Returns the executor for the expensive steps of handshakes.
+    /// Returns the executor for the expensive steps of clients' handshakes.
     public Executor handshakes() {
         return handshakes;
     }
@@ -177,5 +181,6 @@ public final class NodeTls implements AutoCloseable {
     public void close() {
         watch.interrupt();
         handshakes.shutdownNow();
+        memberHandshakes.shutdownNow();
     }
 }
