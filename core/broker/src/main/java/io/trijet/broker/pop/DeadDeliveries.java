@@ -114,7 +114,7 @@ final class DeadDeliveries {
     }
 
     private void retryDue(String group, QueueKey queue, QueueDeliveries given) {
-        for (var delivery : given.due(parts.timers().clock().wallMillis(), context.tuned(MAX_DUE)))
+        for (var delivery : PopRules.expired(given, parts.timers().clock().wallMillis(), context.tuned(MAX_DUE)))
             sendBack(group, queue, delivery, isLast(group, delivery) ? DEAD_LETTER_LEVEL : DEFAULT_LEVEL);
     }
 

@@ -10,6 +10,7 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.shard.state.Delivery;
 import io.trijet.shard.state.QueueDeliveries;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -73,8 +74,13 @@ final class PopRules {
     }
 
     static boolean isAnyExpired(QueueDeliveries given, long nowMillis) {
-        return !given.due(nowMillis, 1).isEmpty()
-                || !given.dueAfter(latestDueMillis(nowMillis), 1).isEmpty();
+        return !expired(given, nowMillis, 1).isEmpty();
+    }
+
+    /// Returns up to `maxCount` deliveries that are due or, if there is none, whose due time is implausibly late.
+    static List<Delivery> expired(QueueDeliveries given, long nowMillis, int maxCount) {
+        var due = given.due(nowMillis, maxCount);
+        return due.isEmpty() ? given.dueAfter(latestDueMillis(nowMillis), maxCount) : due;
     }
 
     /// Returns the timestamp for a message's next receipt handle, which must differ from that of its previous

@@ -93,8 +93,7 @@ final class Redeliveries {
     }
 
     private List<Delivery> due(QueueDeliveries given, long nowMillis) {
-        var due = given.due(nowMillis, maxDeliveries);
-        return due.isEmpty() ? given.dueAfter(PopRules.latestDueMillis(nowMillis), maxDeliveries) : due;
+        return PopRules.expired(given, nowMillis, maxDeliveries);
     }
 
     private List<Delivery> inOrder(Step step, QueueDeliveries given) {

@@ -24,6 +24,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// Asks producers for the outcome of undecided transactions, and gives up after the last check (RocketMQ:
 /// `TransactionalMessageServiceImpl.check`).
@@ -65,6 +66,11 @@ final class TransactionChecker implements Feature {
 
     private int readCount;
     private long readBytes;
+
+    /// Every half message below `seenPosition` was stored by the time `seenNanos`, whatever its date.
+    private long seenPosition;
+
+    private long seenNanos;
 
     TransactionChecker(
             ShardContext context,
@@ -183,7 +189,7 @@ final class TransactionChecker implements Feature {
         var turn = hasChecksLeft(transaction)
                 ? transaction.turns().next(numbers, candidates.sender(), isSendersTurn, spread)
                 : transaction.turns().owed(numbers, candidates.sender(), spread);
-        boolean isCounted = candidates.isAnswerable() || !waitsForProducer(half);
+        boolean isCounted = candidates.isAnswerable() || !waitsForProducer(transaction);
         if (turn.isEmpty()) return undeliverableCheck(transaction, isCounted);
 
         var clientId = Objects.requireNonNull(candidates.ids().get(turn.get().producer()));
@@ -210,10 +216,21 @@ final class TransactionChecker implements Feature {
         return transaction.checks() < context.config().settings().transactions().maxChecks();
     }
 
-    private boolean waitsForProducer(StoredMessage half) {
-        long ageMillis = context.clock().wallMillis() - half.storeTimestamp();
-        return ageMillis
+    private boolean waitsForProducer(PendingTransaction transaction) {
+        return ageMillis(transaction)
                 < context.config().settings().transactions().producerWait().toMillis();
+    }
+
+    /// Returns the age of a half message. If a wrong clock has dated it in the future, its age counts from when this
+    /// node noticed that.
+    private long ageMillis(PendingTransaction transaction) {
+        long ageMillis = context.clock().wallMillis() - transaction.storeMillis();
+        if (ageMillis >= 0) return ageMillis;
+        if (transaction.position() >= seenPosition) {
+            seenPosition = pending.position();
+            seenNanos = context.clock().nanos();
+        }
+        return TimeUnit.NANOSECONDS.toMillis(context.clock().nanos() - seenNanos);
     }
 
     private boolean sendChecks(List<Check> checks) {

@@ -33,6 +33,8 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Consumers that pop: what they get, and when it comes again.
 final class PopTest {
@@ -493,12 +495,21 @@ final class PopTest {
         assertThat(pop().code()).isEqualTo(ResponseCode.POLLING_TIMEOUT);
     }
 
-    @Test
-    void a_group_that_pulls_again_gets_what_it_popped_and_did_not_acknowledge() {
+    private void moveClocks(int days) {
+        for (int node = 0; node < 3; node++)
+            world.node(node).machine().clock().jumpWall(Duration.ofDays(days).toMillis());
+        world.world.runFor(5 * SECOND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void a_group_that_pulls_again_gets_what_it_popped_and_did_not_acknowledge(int aheadDays) {
+        moveClocks(aheadDays);
         world.send("T", 0, "done");
         world.send("T", 0, "not done");
         var popped = pop();
         acknowledge(popped, messages(popped).getFirst());
+        moveClocks(-aheadDays);
         world.world.runFor((INVISIBLE_MILLIS + 500) * MILLI);
 
         world.post(world.leader(), consumer, RequestCode.PULL_MESSAGE, ConsumerWorld.pull("g", "T", 0, 2));

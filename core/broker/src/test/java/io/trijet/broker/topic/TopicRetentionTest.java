@@ -34,8 +34,8 @@ final class TopicRetentionTest {
         var fields = Fields.builder()
                 .add("topic", topic)
                 .add("defaultTopic", "TBW102")
-                .add("readQueueNums", 1)
-                .add("writeQueueNums", 1)
+                .add("readQueueNums", 2)
+                .add("writeQueueNums", 2)
                 .add("perm", 6)
                 .add("topicFilterType", "SINGLE_TAG")
                 .add("attributes", change)
@@ -121,6 +121,22 @@ final class TopicRetentionTest {
         pass(Duration.ofMinutes(10));
 
         assertBegins("logs", 7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void a_message_dated_too_early_does_not_expire_those_of_another_queue(int behindDays) {
+        assertThat(reserve("logs", "+reserve.time=1").code()).isZero();
+        world.send("logs", 0, "correct");
+        pass(Duration.ofDays(-behindDays));
+        world.send("logs", 1, "behind");
+        pass(Duration.ofDays(behindDays));
+        pass(Duration.ofMinutes(55));
+        assertBegins("logs", 0);
+
+        pass(Duration.ofMinutes(10));
+
+        assertBegins("logs", 1);
     }
 
     @Test

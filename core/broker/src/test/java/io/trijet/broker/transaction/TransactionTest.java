@@ -32,6 +32,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Transactional messages as their producers and consumers see them, also when nodes die.
 class TransactionTest {
@@ -392,10 +394,19 @@ class TransactionTest {
         assertThat(delivered("orders")).containsExactly("order");
     }
 
-    @Test
-    void the_wait_for_a_producer_is_limited() {
+    private void moveClocks(int days) {
+        for (int node = 0; node < 3; node++)
+            world.node(node).machine().clock().jumpWall(Duration.ofDays(days).toMillis());
+        world.world.runFor(5 * ConsumerWorld.SECOND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void the_wait_for_a_producer_is_limited(int aheadDays) {
         checkQuickly();
+        moveClocks(aheadDays);
         world.send("orders", 0, "order", half("k1"));
+        moveClocks(-aheadDays);
         passMinutes(2, List.of());
         assertThat(delivered(Names.TRANSACTION_CHECK_TOPIC)).isEmpty();
         passMinutes(1, List.of());

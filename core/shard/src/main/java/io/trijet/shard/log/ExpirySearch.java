@@ -24,6 +24,9 @@ final class ExpirySearch {
     private final long keepMillis;
     private final ArrayDeque<QueueSearch> remaining = new ArrayDeque<>();
     private long end;
+    /// The position of the first record that was found to be unexpired. It lies below `end` if a wrong clock has dated
+    /// a later message too early.
+    private long firstUnexpired = Long.MAX_VALUE;
 
     ExpirySearch(ShardContext context, TopicRetention.Sources sources, String topic, long keepMillis) {
         this.context = context;
@@ -46,7 +49,7 @@ final class ExpirySearch {
                         end = Math.max(end, queue.endOfExpired());
                         remaining.remove(queue);
                     });
-        return pastExpiredFile(Math.max(begin, end));
+        return pastExpiredFile(Math.max(begin, Math.min(end, firstUnexpired)));
     }
 
     /// Advances a topic's start position to the end of the archived file that it lies in, if that whole file has
@@ -94,15 +97,23 @@ final class ExpirySearch {
     }
 
     /// Returns true if the message has expired. If its index entry is lost, or a wrong clock has dated it in the
-    /// future, a later message must prove that.
+    /// future, a later message must prove that. Lowers `firstUnexpired` if it finds an unexpired message.
     private boolean isOld(QueueKey queue, long queueOffset) throws IOException {
         long last = sources.queues().maxOffset(queue) - 1;
         for (long distance = 0; ; distance = 2 * distance + 1) {
             long offset = Math.min(last, queueOffset + distance);
             var stored = sources.times().at(queue, offset);
             boolean isDated = stored.isPresent() && context.clock().ageMillis(stored.getAsLong()) >= 0;
-            if (isDated || offset == last) return isOld(stored);
+            if (isOld(stored)) return true;
+            if (isDated) keepFrom(queue, offset);
+            if (isDated || offset == last) return false;
         }
+    }
+
+    private void keepFrom(QueueKey queue, long queueOffset) throws IOException {
+        var entry = sources.queues().get(queue, queueOffset);
+        if (entry.isPresent())
+            firstUnexpired = Math.min(firstUnexpired, entry.get().record());
     }
 
     private boolean isOld(OptionalLong stored) {
