@@ -223,6 +223,42 @@ final class KeptDeletionTest {
                 .isInstanceOf(KeptFetchResponse.Whole.class);
     }
 
+    /// A restart repeats a copy, which replaces the end of a file. The record there expires, and the rest does not.
+    @ParameterizedTest
+    @CsvSource({"4,false", "4,true", "5,false", "5,true", "6,false", "6,true"})
+    void a_donor_knows_the_last_record_of_each_file_that_it_sends(int segments, boolean restarts) throws IOException {
+        long end = (long) segments * SEGMENT_BYTES;
+        var donor = new KeptFixture(1, 128L * SEGMENT_BYTES);
+        donor.write(160);
+        donor.fixture.on(() -> donor.queues.topicBegins("logs", end - 1000, donor.queues.position()));
+        donor.write(200);
+        donor.deleteSegments(segments - 1);
+        if (restarts) {
+            donor.fixture.on(() -> donor.keeper.isKeptBelow(end, () -> {}));
+            donor.fixture.settle();
+            donor.fixture.kill();
+            donor.open();
+        }
+        donor.deleteSegments(segments);
+        donor.fixture.on(() -> donor.queues.topicBegins("logs", TopicStarts.OF_THE_LOG, donor.queues.position()));
+        for (int round = 0; round < 3; round++) donor.deleteSegments(segments + 1);
+        donor.assertKeptFrom(0);
+
+        assertThat(fetchAll(donor)).isEqualTo(new KeptFetchResponse.Whole(end + SEGMENT_BYTES));
+    }
+
+    /// Sends the donor's files to a new replica, and returns the response that ends the transfer.
+    private static KeptFetchResponse fetchAll(KeptFixture donor) throws IOException {
+        var replica = new KeptFixture(2);
+        while (true) {
+            var point = replica.exchange.point();
+            var response = donor.give(replica.exchange.nextRequest(point, donor.log.startPosition()));
+            if (!(response instanceof KeptFetchResponse.Piece piece)) return response;
+            replica.fixture.on(() -> replica.exchange.receive(piece, point.end(), false, _ -> {}));
+            replica.fixture.settle();
+        }
+    }
+
     /// A replica with one file that covers its whole log. Only every second message is kept.
     private static KeptFixture sharing(int messages) throws IOException {
         var replica = new KeptFixture(1);

@@ -8,8 +8,8 @@ import java.util.List;
 /// Decides which kept files are compacted. Pure.
 ///
 /// A file is rewritten if most of its messages have expired, if it has no key index, or if it must be trimmed for
-/// archiving. Small adjacent files are merged. The files therefore take less than twice the size of the live data, and
-/// a message is written at most a few times.
+/// archiving or sending. Small adjacent files are merged. The files therefore take less than twice the size of the live
+/// data, and a message is written at most a few times.
 final class KeptCompactionRule {
     /// The number of small adjacent files that are merged into one.
     static final Tunable NEIGHBOURS = new Tunable("KeptCompactionRule.NEIGHBOURS", 8, 2);

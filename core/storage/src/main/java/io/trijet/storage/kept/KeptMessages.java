@@ -146,8 +146,11 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     }
 
     /// Returns true if the file must be rewritten although it wastes no space.
+    ///
+    /// This includes a file whose end was replaced. A replica that fetches it names its last record in the next
+    /// request. Once that record has expired here, the replica would seem to have diverged, and start over forever.
     boolean needsRewrite(KeptFile file) {
-        return !file.shape().hasKeys() || (rewritesTrimmedFiles && file.isTrimmed());
+        return !file.shape().hasKeys() || file.to() < file.shape().to() || (rewritesTrimmedFiles && file.isTrimmed());
     }
 
     /// Returns the index that finds messages by queue and offset, given each topic's start position.
