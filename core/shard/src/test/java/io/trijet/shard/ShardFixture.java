@@ -104,13 +104,13 @@ public final class ShardFixture {
     public final Housekeeping housekeeping;
     public final TopicRetention topics;
     public final Checkpointer checkpointer;
+    public final Indexer indexer;
 
     // What a node learns from its first shard.
     public boolean isCatalogKnown = true;
     public boolean knowsSettings = true;
 
     private final Checkpoints checkpoints;
-    private final Indexer indexer;
     private final MessageWriter writer;
     private final List<SimulatedNode> nodes = new ArrayList<>();
 

@@ -76,6 +76,7 @@ public final class Indexer {
     private boolean stepPosted;
     private boolean hasCaughtUp;
     private boolean isBlocked;
+    private boolean hasDeletedInStep;
     private Runnable whenWalked = () -> {};
 
     public Indexer(ShardContext context, Log log, Targets targets) {
@@ -193,6 +194,7 @@ public final class Indexer {
 
     private void advance(int bytes) throws IOException, ColdReadException {
         stepPosted = false;
+        hasDeletedInStep = false;
         boolean isWalk = walked < safeEnd;
         if (isWalk) indexSome(bytes);
         else if (whenScanned != null) scanSome(bytes);
@@ -240,8 +242,19 @@ public final class Indexer {
         if (done != null) done.run();
     }
 
-    /// Indexes a record, unless it moves the starts of queues and their entries must be read first.
+    /// Returns false if the record must wait for the next step. A step takes only one topic deletion: its record is
+    /// tiny, but applying it scans all consumer groups.
+    private boolean admitToStep(RecordReader record) {
+        if (record.kind() != RecordKind.STATE) return true;
+        if (StateChangeCodec.deletedTopics(record.payload()).isEmpty()) return true;
+        if (hasDeletedInStep) return false;
+        hasDeletedInStep = true;
+        return true;
+    }
+
+    /// Indexes a record, unless the step is full, or it moves the starts of queues whose entries must be read first.
     private boolean indexIfPrepared(RecordReader record) throws IOException {
+        if (!admitToStep(record)) return false;
         boolean isPrepared = switch (record.kind()) {
             case LOG_START -> targets.indexes.prepareLogStart(record.position(), this::stepOrFail);
             case TOPIC_START ->
@@ -293,6 +306,7 @@ public final class Indexer {
     }
 
     private boolean scan(RecordReader record) {
+        if (!admitToStep(record)) return false;
         if (record.kind() == RecordKind.STATE) apply(record);
         if (record.kind() == RecordKind.MESSAGES) scanMessages(record);
         return true;
