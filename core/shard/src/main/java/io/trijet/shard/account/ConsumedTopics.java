@@ -4,7 +4,6 @@ package io.trijet.shard.account;
 import io.trijet.protocol.body.DropReason;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.state.BrokerState;
-import io.trijet.storage.index.QueueKey;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -22,11 +21,11 @@ public final class ConsumedTopics {
 
     /// Returns the groups that consume the topic, including the owner of a retry or dead-letter topic.
     public static SortedSet<String> groupsOf(BrokerState state, String topic) {
-        var groups = groups(state);
-        var owner = Names.groupOf(topic).orElse("");
-        groups.removeIf(group -> !group.equals(owner)
-                && QueueKey.ofTopic(state.offsetsOf(group), topic).isEmpty()
-                && state.queueCountsAtStart(group, topic).isEmpty());
+        var groups = state.groupsOf(topic);
+        Names.groupOf(topic)
+                .filter(owner -> !state.offsetsOf(owner).isEmpty()
+                        || !state.startedTopics(owner).isEmpty())
+                .ifPresent(groups::add);
         return groups;
     }
 

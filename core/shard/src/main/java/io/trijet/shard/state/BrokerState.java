@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The replicated broker state, built from the log's STATE records: topics, subscription groups, consumer offsets,
@@ -122,6 +124,14 @@ public final class BrokerState {
     /// Returns the groups that have an offset in any queue, sorted.
     public Collection<String> groupsWithOffsets() {
         return offsets.committed().names();
+    }
+
+    /// Returns a new set of the groups that have an offset or a recorded start of consumption in the topic.
+    public SortedSet<String> groupsOf(String topic) {
+        var end = new QueueKey(topic + '\0', Integer.MIN_VALUE);
+        var groups = new TreeSet<>(offsets.committed().namesInRange(new QueueKey(topic, Integer.MIN_VALUE), end));
+        groups.addAll(offsets.starts().namesInRange(topic, end.topic()));
+        return groups;
     }
 
     /// Returns the client that has locked the queue for ordered consumption, or null.

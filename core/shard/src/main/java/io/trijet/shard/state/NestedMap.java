@@ -2,6 +2,7 @@
 package io.trijet.shard.state;
 
 import io.trijet.storage.PersistentMap;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
@@ -54,6 +55,16 @@ record NestedMap<K extends Comparable<? super K>, V>(
 
     NestedMap<K, V> without(String name) {
         return with(name, none);
+    }
+
+    /// Returns the names that have a key in `[first, end)`. Scans all names.
+    Collection<String> namesInRange(K first, K end) {
+        var found = new ArrayList<String>();
+        for (var each : byName.map().entrySet()) {
+            var next = each.getValue().map().ceilingKey(first);
+            if (next != null && next.compareTo(end) < 0) found.add(each.getKey());
+        }
+        return found;
     }
 
     /// Returns a copy without the keys in `[first, end)` under any name. Scans all names.
