@@ -7,10 +7,10 @@ import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.ArchivedFile;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -127,7 +127,7 @@ public final class BrokerState {
     }
 
     /// Returns a new set of the groups that have an offset or a recorded start of consumption in the topic.
-    public SortedSet<String> groupsOf(String topic) {
+    public NavigableSet<String> groupsOf(String topic) {
         var end = new QueueKey(topic + '\0', Integer.MIN_VALUE);
         var groups = new TreeSet<>(offsets.committed().namesInRange(new QueueKey(topic, Integer.MIN_VALUE), end));
         groups.addAll(offsets.starts().namesInRange(topic, end.topic()));
