@@ -5,6 +5,7 @@ import io.trijet.broker.group.LockRenewals.LockKey;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Clock;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.NameRules;
 import io.trijet.protocol.Response;
@@ -35,6 +36,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,15 @@ public final class QueueLocks implements Feature {
 
     /// The maximum number of queues in one request.
     static final int MAX_AT_ONCE = 1024;
+
+    /// The time without renewal after which a lock is deleted. It is well above the expiry, so that an owner that was
+    /// only paused needs no new room in the state.
+    private static final long ABANDONED_NANOS = 5 * LockRule.EXPIRY_NANOS;
+
+    /// The number of locks that are checked for deletion each second.
+    private static final Tunable SWEEP_STEP = new Tunable("QueueLocks.SWEEP_STEP", 1024, 1);
+
+    private static final QueueKey BEFORE_ALL_QUEUES = new QueueKey("", 0);
 
     /// Parts of the shard that locks depend on and are stored with.
     public record Parts(
@@ -71,6 +82,8 @@ public final class QueueLocks implements Feature {
     private final Map<LockKey, Long> uncommitted = new HashMap<>();
     private long inheritedEnd;
     private long proposals;
+    /// The position after which the search for abandoned locks continues.
+    private LockKey swept = new LockKey("", BEFORE_ALL_QUEUES);
 
     public QueueLocks(ShardContext context, Parts parts) {
         this.context = context;
@@ -101,6 +114,34 @@ public final class QueueLocks implements Feature {
     @Override
     public void rebuilt() {
         uncommitted.clear();
+    }
+
+    /// Deletes abandoned locks. Otherwise they would count against the limits for ever, and every new leader would
+    /// treat them as renewed.
+    @Override
+    public void everySecond() {
+        if (!leadership.isHere() || parts.appender.isStalled()) return;
+        nextAbandoned().forEach(this::release);
+    }
+
+    /// Advances the search by one step, and returns the abandoned locks that it passed, by group.
+    private Map<String, List<QueueKey>> nextAbandoned() {
+        var abandoned = new TreeMap<String, List<QueueKey>>();
+        for (int left = context.tuned(SWEEP_STEP); left > 0; left--) {
+            var queue = machine.state().lockedQueueAfter(swept.group(), swept.queue());
+            if (queue == null) {
+                var group = machine.state().lockingGroupAfter(swept.group());
+                swept = new LockKey(group == null ? "" : group, BEFORE_ALL_QUEUES);
+                if (group == null) break;
+            } else {
+                swept = new LockKey(swept.group(), queue);
+                if (sinceRenewalNanos(swept) >= ABANDONED_NANOS)
+                    abandoned
+                            .computeIfAbsent(swept.group(), _ -> new ArrayList<>())
+                            .add(queue);
+            }
+        }
+        return abandoned;
     }
 
     private void lock(ConsumerRequest.LockQueues request, Exchange exchange) {
@@ -228,17 +269,18 @@ public final class QueueLocks implements Feature {
                 .map(QueueLocks::key)
                 .filter(queue -> requested.clientId().equals(owner(new LockKey(requested.group(), queue))))
                 .toList();
-        boolean rejected = !owned.isEmpty()
-                && !machine.propose(new StateChange.QueuesUnlocked(requested.group(), owned), AppendListener.NOBODY);
-        if (rejected) {
-            exchange.answer(leadership.notLeader());
-            return;
+        if (owned.isEmpty() || release(requested.group(), owned)) exchange.answer(Response.ok());
+        else exchange.answer(leadership.notLeader());
+    }
+
+    /// Deletes the locks. Returns false, with no effect, if this node is not the leader.
+    private boolean release(String group, List<QueueKey> queues) {
+        if (!machine.propose(new StateChange.QueuesUnlocked(group, queues), AppendListener.NOBODY)) return false;
+        for (var queue : queues) {
+            renewals.forget(new LockKey(group, queue));
+            uncommitted.remove(new LockKey(group, queue));
         }
-        for (var queue : owned) {
-            renewals.forget(new LockKey(requested.group(), queue));
-            uncommitted.remove(new LockKey(requested.group(), queue));
-        }
-        exchange.answer(Response.ok());
+        return true;
     }
 
     /// Returns true if a member of the group holds an unexpired lock on this shard (RocketMQ: `isLockAllExpired`).

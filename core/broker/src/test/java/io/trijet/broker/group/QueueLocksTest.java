@@ -140,6 +140,47 @@ final class QueueLocksTest {
     }
 
     @Test
+    void abandoned_locks_are_deleted_and_renewed_ones_stay() {
+        world.createTopic("T", 1024);
+        world.createTopic("U", 1);
+        world.heartbeat(world.leader(), line, "crashed", "h", "U", "*");
+        var last = List.of(new MessageQueue("U", SHARD, 0));
+        for (var group : List.of("g", "h")) {
+            var body = new QueueLockRequest(group, "crashed", last).encode();
+            world.ask(world.leader(), line, RequestCode.LOCK_BATCH_MQ, Fields.NONE, body);
+        }
+        for (int i = 0; i < 7; i++) {
+            lock("c1", IntStream.range(0, 1024).toArray());
+            world.world.runFor(50 * SECOND);
+        }
+        world.leader().cutPower();
+        world.node(0).start();
+        world.settle();
+        world.world.runFor(5 * SECOND);
+
+        assertThat(lock("c2", 0, 1023)).isEmpty();
+        for (var group : List.of("g", "h")) {
+            var body = new QueueLockRequest(group, "c2", last).encode();
+            var answer = world.ask(world.leader(), world.connect(), RequestCode.LOCK_BATCH_MQ, Fields.NONE, body);
+            assertThat(LockedQueues.fromJson(Json.read(answer.body())).queues()).isEqualTo(last);
+        }
+    }
+
+    @Test
+    void abandoned_locks_do_not_turn_retries_into_dead_letters_after_a_restart() {
+        lock("crashed", 0);
+        world.world.runFor(310 * SECOND);
+        world.leader().cutPower();
+        world.node(0).start();
+        world.settle();
+
+        world.send("%RETRY%g", 0, "again", "DELAY\u00011\u0002RETRY_TOPIC\u0001T\u0002");
+        world.world.runFor(2 * SECOND);
+
+        assertThat(first("%RETRY%g")).isEqualTo("again");
+    }
+
+    @Test
     void queues_that_do_not_exist_are_not_given() {
         assertThat(lock("c1", 3, 4, -1)).containsExactly(3);
         var elsewhere = new QueueLockRequest("g", "c1", List.of(new MessageQueue("T", "broker-z", 0)));

@@ -144,6 +144,16 @@ public final class BrokerState {
         return locks.of(group).keySet();
     }
 
+    /// Returns the first queue after `queue` that the group has locked, or null.
+    public @Nullable QueueKey lockedQueueAfter(String group, QueueKey queue) {
+        return locks.of(group).ceilingKey(new QueueKey(queue.topic(), queue.queueId() + 1));
+    }
+
+    /// Returns the first group after `group` that has a lock, or null.
+    public @Nullable String lockingGroupAfter(String group) {
+        return locks.byName().map().ceilingKey(group + '\0');
+    }
+
     /// Returns the messages that the group has popped from the queue and not acknowledged.
     public QueueDeliveries deliveries(String group, QueueKey queue) {
         return deliveries.of(group, queue);
