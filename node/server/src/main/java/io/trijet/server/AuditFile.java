@@ -13,7 +13,9 @@ import io.trijet.config.LogFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 import org.slf4j.LoggerFactory;
 
 /// The audit log, `audit-file`: who changed what, and who was denied. It is rotated daily and at 64 MiB. Each
@@ -30,6 +32,31 @@ final class AuditFile {
     private static final String LINE =
             "time=%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} " + "%replace(%message){'[\\p{C}\\u2028\\u2029]','?'}%n%nopex";
 
+    /// An appender that creates each new file with the given permissions, where logback would use the umask's.
+    private static final class Appender extends RollingFileAppender<ILoggingEvent> {
+        private final Set<PosixFilePermission> permissions;
+
+        Appender(Set<PosixFilePermission> permissions) {
+            this.permissions = permissions;
+        }
+
+        @Override
+        public void openFile(String name) throws IOException {
+            var file = Path.of(name);
+            try {
+                if (!Files.exists(file)) {
+                    Files.createFile(file, PosixFilePermissions.asFileAttribute(permissions));
+                    // The umask may have removed some of them.
+                    Files.setPosixFilePermissions(file, permissions);
+                }
+            } catch (IOException e) {
+                // Some file systems reject a change of permissions, which must not end the audit log.
+                addWarn("cannot create " + name + " with the permissions " + permissions, e);
+            }
+            super.openFile(name);
+        }
+    }
+
     private AuditFile() {}
 
     static void open(Path file, LogFormat format, long retainedBytes) throws ConfigException {
@@ -37,8 +64,7 @@ final class AuditFile {
         if (retainedBytes < 2 * LARGEST.getSize())
             throw new ConfigException("audit-retention-size must be at least 128MiB, was " + retainedBytes + " bytes");
         if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext log)) return;
-        create(file);
-        var appender = new RollingFileAppender<ILoggingEvent>();
+        var appender = new Appender(create(file));
         appender.setContext(log);
         appender.setName("audit-file");
         appender.setFile(file.toString());
@@ -65,13 +91,14 @@ final class AuditFile {
     }
 
     /// Creates the file without access for other users, and fails at startup if it is not writable: logback would
-    /// just continue without it.
-    private static void create(Path file) throws ConfigException {
+    /// just continue without it. Returns its permissions.
+    private static Set<PosixFilePermission> create(Path file) throws ConfigException {
         try {
             if (!Files.exists(file))
                 Files.createFile(
                         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
             if (!Files.isWritable(file)) throw new IOException("it is not writable by this user");
+            return Files.getPosixFilePermissions(file);
         } catch (IOException e) {
             throw new ConfigException("audit-file " + file + " cannot be written: " + e, e);
         }

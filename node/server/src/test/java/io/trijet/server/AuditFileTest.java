@@ -72,6 +72,18 @@ final class AuditFileTest {
     }
 
     @Test
+    void the_file_keeps_its_permissions_over_a_rotation() throws Exception {
+        var permissions = PosixFilePermissions.fromString("rw-rw----");
+        var file = Files.setPosixFilePermissions(sparse("audit.log", 65), permissions);
+        AuditFile.open(file, LogFormat.TEXT, RETAINED_BYTES);
+
+        LoggerFactory.getLogger("audit").info("user=ann");
+
+        assertThat(Files.size(file)).isBetween(1L, 100L);
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(permissions);
+    }
+
+    @Test
     void a_total_size_below_two_files_is_rejected() {
         assertThatThrownBy(() -> AuditFile.open(directory.resolve("audit.log"), LogFormat.TEXT, RETAINED_BYTES - 1))
                 .hasMessageContaining("audit-retention-size");
