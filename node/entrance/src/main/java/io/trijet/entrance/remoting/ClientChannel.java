@@ -374,7 +374,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
         boolean hasRoom = clients.unfinishedBytes() <= limits.unfinishedBytes() / 2
                 && !connection.memory().isShort();
-        if (isQueued && !closing && !connection.isLeaving()) {
+        if (!closing && !connection.isLeaving() && UnreadRequests.hasFrame(internalBuffer())) {
             if (hasRoom)
                 new UnreadRequests(internalBuffer(), connection, clients, this::dispatch, outbox::onLoop).resume();
             else

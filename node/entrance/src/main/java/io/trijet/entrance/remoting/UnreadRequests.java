@@ -9,7 +9,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/// The requests that were still waiting for their turn when their client closed the connection.
+/// The requests that were still waiting to be handled when their client closed the connection.
 ///
 /// A one-way sender may close as soon as it has written, so its requests are handled at the usual pace. The others are
 /// dropped: their client may have repeated them elsewhere. Owned by the connection's loop.
@@ -40,7 +40,7 @@ final class UnreadRequests implements FairScheduler.Client {
 
     @Override
     public void resume() {
-        while (hasFrame()) {
+        while (hasFrame(bytes)) {
             if (!connection.window().isOpen()) {
                 connection.window().whenOpen(() -> loop.execute(this::resume));
                 return;
@@ -55,7 +55,8 @@ final class UnreadRequests implements FairScheduler.Client {
         bytes.release();
     }
 
-    private boolean hasFrame() {
+    /// Returns whether the bytes start with a complete frame.
+    static boolean hasFrame(ByteBuf bytes) {
         if (bytes.readableBytes() < Integer.BYTES) return false;
         int length = bytes.getInt(bytes.readerIndex());
         return length > 0 && length <= bytes.readableBytes() - Integer.BYTES;

@@ -643,6 +643,33 @@ class ListenerTest {
     }
 
     @Test
+    void one_way_requests_that_wait_behind_unread_responses_outlive_their_connection() throws Exception {
+        var response = Arena.ofAuto().allocate(32 << 20);
+        FrameHandler talkative = (frame, from) -> {
+            int opaque = FrameHead.read(frame).orElseThrow().opaque();
+            if (opaque == 1) from.push(response.asSlice(0, 4), List.of(response.asSlice(4)), () -> {});
+            received.add("request " + opaque);
+        };
+        var requests = ByteBuffer.allocate(FRAME_LIMIT);
+        for (int opaque = 1; opaque <= 3; opaque++)
+            requests.put(request(10, opaque == 3 ? Frame.ONE_WAY : 0, opaque, "x", 0));
+        var patience = Duration.ofMinutes(5);
+        var limits = new RemotingLimits(
+                3, 10, FRAME_LIMIT, 8 << 20, patience, patience, 64 * 1024, 64 << 20, patience, 64 << 20, List.of());
+        try (var other = new Listener(
+                loops, limits, () -> openFiles, PortTls.OFF, talkative, new SystemClock(), meter, memory)) {
+            address = other.listen(new Address("127.0.0.1", 0));
+            var socket = connect();
+            socket.getOutputStream().write(requests.array(), 0, requests.position());
+            assertThat(received.take()).isEqualTo("request 1");
+
+            socket.close();
+
+            assertThat(received.poll(20, TimeUnit.SECONDS)).isEqualTo("request 3");
+        }
+    }
+
+    @Test
     void a_client_that_does_not_read_is_not_read_either() throws Exception {
         var limits = new RemotingLimits(
                 3,
