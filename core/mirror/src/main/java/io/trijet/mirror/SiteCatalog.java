@@ -70,7 +70,7 @@ record SiteCatalog(SiteCalls calls) {
                 call,
                 Set.of(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, ResponseCode.NO_PERMISSION),
                 response -> response.code() == ResponseCode.SUCCESS
-                        ? Optional.of(Accounts.fromJson(Json.read(response.body())))
+                        ? Optional.of(Accounts.fromJson(Json.readResponse(response.body())))
                         : Optional.empty());
     }
 
@@ -93,7 +93,7 @@ record SiteCatalog(SiteCalls calls) {
                                 RequestCode.GET_CONSUME_STATS,
                                 Fields.builder().add("consumerGroup", group),
                                 response -> {
-                                    queues.putAll(ConsumeStats.fromJson(Json.read(response.body()))
+                                    queues.putAll(ConsumeStats.fromJson(Json.readResponse(response.body()))
                                             .queues());
                                     return true;
                                 }),

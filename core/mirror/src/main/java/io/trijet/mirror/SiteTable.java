@@ -26,7 +26,7 @@ record SiteTable(SiteCalls calls, String namespace) {
     /// them.
     CompletableFuture<Boolean> read(BiConsumer<String, String> entries) {
         return query(RequestCode.GET_KVLIST_BY_NAMESPACE, Fields.of("namespace", namespace), response -> {
-            KvTable.fromJson(Json.read(response.body())).table().forEach(entries);
+            KvTable.fromJson(Json.readResponse(response.body())).table().forEach(entries);
             return true;
         });
     }

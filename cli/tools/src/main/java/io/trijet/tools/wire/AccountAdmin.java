@@ -58,7 +58,7 @@ public record AccountAdmin(ClusterAdmin cluster, SortedMap<String, Address> lead
             throw new Failure(ExitCode.REJECTED, client.address() + " does not keep them", "upgrade that node");
         var body = Requests.checked(client.address(), RequestCode.GET_ACCOUNTS, answer)
                 .body();
-        return Optional.of(Accounts.fromJson(Json.read(body)));
+        return Optional.of(Accounts.fromJson(Json.readResponse(body)));
     }
 
     private static boolean broadcasts(RemotingClient client, Fields fields) throws IOException, Failure {
@@ -66,6 +66,6 @@ public record AccountAdmin(ClusterAdmin cluster, SortedMap<String, Address> lead
         if (answer.code() == ResponseCode.CONSUMER_NOT_ONLINE) return false;
         var body = Requests.checked(client.address(), RequestCode.GET_CONSUMER_CONNECTION_LIST, answer)
                 .body();
-        return ConsumerConnections.fromJson(Json.read(body)).model() == MessageModel.BROADCASTING;
+        return ConsumerConnections.fromJson(Json.readResponse(body)).model() == MessageModel.BROADCASTING;
     }
 }

@@ -45,7 +45,7 @@ public record Requests(CallerIdentity caller, Duration timeout, int tries) {
     /// error response.
     public JsonValue json(List<Address> addresses, int code, Fields fields) throws Failure {
         var body = success(addresses, code, fields, Response.NO_BODY).body();
-        return body.byteSize() == 0 ? JsonObject.builder().build() : Json.read(body);
+        return body.byteSize() == 0 ? JsonObject.builder().build() : Json.readResponse(body);
     }
 
     public Frame success(List<Address> addresses, int code, Fields fields, MemorySegment body) throws Failure {

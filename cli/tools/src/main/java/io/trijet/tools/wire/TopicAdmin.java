@@ -50,8 +50,8 @@ public record TopicAdmin(ClusterAdmin cluster, SortedMap<String, Address> leader
 
     /// Returns how many of the topic's messages on one shard each consumer group has yet to consume.
     public Accounts accounts(String broker, String topic) throws Failure {
-        return Accounts.fromJson(
-                Json.read(ask(broker, RequestCode.GET_ACCOUNTS, about(topic)).body()));
+        return Accounts.fromJson(Json.readResponse(
+                ask(broker, RequestCode.GET_ACCOUNTS, about(topic)).body()));
     }
 
     /// Returns the estimated size of the topic's messages on one shard; empty if the node runs an earlier version.

@@ -117,7 +117,9 @@ public record UserAdmin(List<Address> nodes) {
 
     private List<JsonValue> list(int code, Fields fields) throws Failure {
         var body = send(code, fields, Response.NO_BODY);
-        return body.byteSize() > 0 && Json.read(body) instanceof JsonValue.Array array ? array.values() : List.of();
+        return body.byteSize() > 0 && Json.readResponse(body) instanceof JsonValue.Array array
+                ? array.values()
+                : List.of();
     }
 
     private void send(int code, Fields fields, JsonBody body) throws Failure {

@@ -15,16 +15,31 @@ public final class Json {
     /// use.
     public static final int MAX_VALUES = 1 << 18;
 
+    /// Maximum size of a response that a tool reads: that of a frame.
+    static final int MAX_RESPONSE_BYTES = 16 << 20;
+    /// Maximum number of values in such a response.
+    static final int MAX_RESPONSE_VALUES = 1 << 21;
+
     private Json() {}
 
     /// Parses a text within the limits. Only whitespace may follow the value.
     public static JsonValue read(MemorySegment utf8) {
-        if (utf8.byteSize() > MAX_BYTES)
+        return read(utf8, MAX_BYTES, MAX_VALUES);
+    }
+
+    /// Parses a response that may fill a frame. The result can take ten times the text's size, so a node must not call
+    /// this: its memory budget has no room for that.
+    public static JsonValue readResponse(MemorySegment utf8) {
+        return read(utf8, MAX_RESPONSE_BYTES, MAX_RESPONSE_VALUES);
+    }
+
+    private static JsonValue read(MemorySegment utf8, int maxBytes, int maxValues) {
+        if (utf8.byteSize() > maxBytes)
             throw new MalformedJsonException(
-                    "the JSON text has " + utf8.byteSize() + " bytes; at most " + MAX_BYTES + " are accepted");
+                    "the JSON text has " + utf8.byteSize() + " bytes; at most " + maxBytes + " are accepted");
         var bytes = new byte[(int) utf8.byteSize()];
         MemorySegment.copy(utf8, 0, MemorySegment.ofArray(bytes), 0, bytes.length);
-        return new JsonReader(bytes).readDocument();
+        return new JsonReader(bytes, maxValues).readDocument();
     }
 
     public static JsonValue read(String text) {

@@ -9,12 +9,14 @@ import java.util.ArrayList;
 /// limited depth; reads each byte once.
 final class JsonReader {
     private final byte[] bytes;
+    private final int maxValues;
     private int at;
     private int depth;
     private int values;
 
-    JsonReader(byte[] bytes) {
+    JsonReader(byte[] bytes, int maxValues) {
         this.bytes = bytes;
+        this.maxValues = maxValues;
     }
 
     JsonValue readDocument() {
@@ -27,8 +29,8 @@ final class JsonReader {
     }
 
     private JsonValue readValue() {
-        if (++values > Json.MAX_VALUES)
-            throw new MalformedJsonException("more than " + Json.MAX_VALUES + " values in one JSON text");
+        if (++values > maxValues)
+            throw new MalformedJsonException("more than " + maxValues + " values in one JSON text");
         return switch (peek()) {
             case '{' -> readObject();
             case '[' -> readArray();

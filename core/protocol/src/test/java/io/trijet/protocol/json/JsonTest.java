@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.protocol.HeapBytes;
 import java.lang.foreign.MemorySegment;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,6 +28,21 @@ final class JsonTest {
             })
     void what_is_read_is_written_the_same(String text) {
         assertThat(Json.write(Json.read(text))).isEqualTo(text);
+    }
+
+    @Test
+    void a_response_has_higher_limits() {
+        var values = "null,".repeat(Json.MAX_RESPONSE_VALUES - 1);
+        assertThat(readResponse("[" + values + "]")).isInstanceOf(JsonValue.Array.class);
+        assertThatThrownBy(() -> readResponse("[" + values + "1]")).hasMessageContaining("values");
+
+        var largest = " ".repeat(Json.MAX_RESPONSE_BYTES - 1) + "1";
+        assertThat(readResponse(largest)).isInstanceOf(JsonValue.Numeric.class);
+        assertThatThrownBy(() -> readResponse(largest + " ")).hasMessageContaining("bytes");
+    }
+
+    private static JsonValue readResponse(String text) {
+        return Json.readResponse(HeapBytes.of(text));
     }
 
     @Test
