@@ -289,6 +289,20 @@ final class TransactionAdministrationTest {
     }
 
     @Test
+    void a_producers_commit_reaches_a_topic_that_was_created_again() {
+        var sent = world.send("orders", 0, "order", half("k1"));
+        ask(RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", "orders"));
+        world.createTopic("orders", 1);
+
+        ask(RequestCode.END_TRANSACTION, end(sent, MessageSysFlag.TRANSACTION_COMMIT));
+
+        var pull = ConsumerWorld.pull("g", "orders", 0, 0, 4, 0, "*", 1);
+        var answer = world.ask(world.leader(), world.connect(), RequestCode.PULL_MESSAGE, pull);
+        assertThat(ConsumerWorld.bodies(answer)).containsExactly("order");
+        assertThat(accounts().drops()).isEmpty();
+    }
+
+    @Test
     void a_corrupt_transaction_is_reported_and_not_decided() {
         world = ConsumerWorld.configured(ReplicationMode.SINGLE, 1, settings -> settings.with(LIMITS));
         var decision = decision(transactionIn(Stage.UNDECIDED), Stage.UNDECIDED, true);
