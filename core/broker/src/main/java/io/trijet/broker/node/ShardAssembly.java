@@ -295,6 +295,7 @@ final class ShardAssembly {
                 context,
                 stored.log(),
                 new Indexer.Targets(indexes, machine, nextOffsets, appender, housekeeping::deleteBelow));
+        stored.keeper().setTail(indexer.tailStarts());
         var checkpointer = new Checkpointer(
                 context,
                 new Checkpointer.Sources(

@@ -289,6 +289,7 @@ final class ShardReplica implements Replication.Listener {
     // ---- leading
 
     private void beginToLead(long term) {
+        parts.indexer().tailStarts().await();
         leadOnceClockIsCompared(term, context.config().electsLeaders() ? MAX_CLOCK_CHECKS : 0);
     }
 

@@ -5,6 +5,8 @@ import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeConfig;
 import io.trijet.protocol.RequestCode;
 import io.trijet.replication.PromoteOutcome;
@@ -16,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A node that is promoted in `async` and must first take the other one's log, with a topic that is kept longer.
 final class KeptPromotionTest {
@@ -298,6 +302,52 @@ final class KeptPromotionTest {
         promoteAcceptingLoss(replica);
 
         assertThat(read(replica).stream().skip(1)).containsExactly("accepted 0");
+    }
+
+    /// The next leader crashes before it has saved that the starts of the topic and of the log are committed.
+    @ParameterizedTest
+    @ValueSource(ints = {20, 3_000})
+    void a_new_leader_shares_a_topic_whose_start_it_has_not_indexed_yet(int millis) {
+        world = ConsumerWorld.configured(ReplicationMode.SYNC, 3, settings -> shortLog(settings, 200));
+        var former = world.node(0);
+        var leader = world.node(1);
+        var replica = world.node(2);
+        world.createTopic("audit", 1);
+        world.createTopic("logs", 1);
+        replica.kill();
+        var entries = writeUntilNextDeletion(former);
+        world.createTopic("audit", 1, "+reserve.time=720");
+        world.world.runFor(SECOND / 2 + millis * ConsumerWorld.MILLI);
+        leader.kill();
+        world.world.runFor(20 * SECOND);
+        replica.start();
+        var meter = replica.machine().meter();
+        assertThat(world.world.runUntil(() -> meter.count(ReplicationMetric.RESEEDED) > 0, 10 * SECOND))
+                .isTrue();
+        former.kill();
+
+        leader.start();
+        promoteAcceptingLoss(leader);
+        former.start();
+        world.world.runFor(200 * SECOND);
+
+        assertThat(read(leader)).isEqualTo(entries);
+        replica.broker().promote(ConsumerWorld.SHARD, false, _ -> {});
+        world.world.runFor(20 * SECOND);
+        assertThat(replica.leads()).isTrue();
+        assertThat(read(replica)).hasSameSizeAs(entries).isEqualTo(entries);
+    }
+
+    /// Returns some messages of `audit`, half a second before the leader moves the log's start past them.
+    private List<String> writeUntilNextDeletion(ConsumerWorld.Node leader) {
+        for (int i = 0; i < 12; i++) world.send("logs", 0, FILLER);
+        var entries = write(leader, "e".repeat(2_000), 5);
+        assertThat(world.world.runUntil(() -> leader.count(BrokerMetric.LOG_BYTES_DELETED) > 0, 200 * SECOND))
+                .isTrue();
+        long nextNanos = world.world.nanos() + leader.config.limits().get(Limit.RETENTION_INTERVAL);
+        for (int i = 0; i < 12; i++) world.send("logs", 0, FILLER);
+        world.world.runFor(nextNanos - SECOND / 2 - world.world.nanos());
+        return entries;
     }
 
     private void fillLog(ConsumerWorld.Node node) {

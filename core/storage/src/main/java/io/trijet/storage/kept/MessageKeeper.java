@@ -77,6 +77,15 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// The position of the first log record that could not be copied; -1 if there is none.
     private long unreadable = -1;
 
+    private Tail tail = (_, _, _) -> false;
+
+    /// The records of earlier terms that a new leader has not indexed yet.
+    public interface Tail {
+        /// Returns true if they may move the log's start to `position`, and thereby keep a topic that is not kept
+        /// according to the indexed starts.
+        boolean mayKeepMore(long position, long indexedLogStart, Map<String, Long> indexedTopics);
+    }
+
     /// A set of topics whose messages have been copied up to the position `to`.
     private record Shared(long to, Set<String> topics) {}
 
@@ -102,6 +111,10 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         kept.damage().onFound(this::repairSoon);
         log.addScrubbedFiles(kept.scrub());
         queues.setOlderMessages(kept.queues(queues::topicStart));
+    }
+
+    public void setTail(Tail unindexed) {
+        tail = unindexed;
     }
 
     /// Returns the disk space used by messages retained beyond the commit log.
@@ -174,10 +187,13 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     ///
     /// Copying requires knowing which topics have a long retention. A replica normally knows this once it has
     /// indexed a `LOG_START` record that reaches `position`. If the requester installed a snapshot, there may be no
-    /// such record. Then only the replica with the most recent log (`isCurrent`) can decide.
+    /// such record. Then only the replica with the most recent log (`isCurrent`) can decide, unless the record is
+    /// in its unindexed tail.
     @Override
     public boolean isFetchableBelow(long position, boolean isCurrent) throws IOException {
         if (position <= Math.max(keptTo, log.startPosition())) return true;
+        if (position > queues.logStart() && tail.mayKeepMore(position, queues.logStart(), queues.topicStarts()))
+            return false;
         boolean isKnown =
                 position <= queues.position() && (isCurrent || position <= queues.logStart()) && knowsTopics();
         if (!isKnown) return false;
