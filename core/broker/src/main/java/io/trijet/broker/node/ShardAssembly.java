@@ -31,6 +31,7 @@ import io.trijet.shard.log.LoggedMessages;
 import io.trijet.shard.log.ReclaimableLog;
 import io.trijet.shard.log.ShardIndexes;
 import io.trijet.shard.log.StoreTimes;
+import io.trijet.shard.log.TailStarts;
 import io.trijet.shard.log.TopicMessageSizes;
 import io.trijet.shard.log.TopicRetention;
 import io.trijet.shard.message.MessageFinder;
@@ -295,7 +296,7 @@ final class ShardAssembly {
                 context,
                 stored.log(),
                 new Indexer.Targets(indexes, machine, nextOffsets, appender, housekeeping::deleteBelow));
-        stored.keeper().setTail(indexer.tailStarts());
+        stored.keeper().setTail(new TailStarts(stored.log(), context.tuning()));
         var checkpointer = new Checkpointer(
                 context,
                 new Checkpointer.Sources(

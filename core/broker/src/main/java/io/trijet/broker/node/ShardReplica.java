@@ -289,7 +289,6 @@ final class ShardReplica implements Replication.Listener {
     // ---- leading
 
     private void beginToLead(long term) {
-        parts.indexer().tailStarts().await();
         leadOnceClockIsCompared(term, context.config().electsLeaders() ? MAX_CLOCK_CHECKS : 0);
     }
 

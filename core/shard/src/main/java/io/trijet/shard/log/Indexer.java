@@ -64,7 +64,6 @@ public final class Indexer {
     private final boolean isRepairable;
     private final IndexedMessage message;
     private final LogWalker.Visitor indexIfPrepared = this::indexIfPrepared;
-    private final TailStarts tailStarts = new TailStarts();
     private long walked;
     private long stateEnd;
     private long safeEnd;
@@ -149,15 +148,10 @@ public final class Indexer {
         if (!stepPosted) step(firstStepBytes);
     }
 
-    public TailStarts tailStarts() {
-        return tailStarts;
-    }
-
     /// Cancels any tail scan and discards the next queue offsets. Called when leadership ends.
     public void forgetTail() {
         whenScanned = null;
         targets.nextOffsets.clear();
-        tailStarts.clear();
     }
 
     /// Runs one indexing step. Does nothing if the log was closed after the step was scheduled.
@@ -243,7 +237,6 @@ public final class Indexer {
         scanned = walker.walk(scanned, Math.min(scanTo, log.writtenEnd()), bytes, this::scan);
         if (scanned < scanTo) return;
         stateEnd = ALL;
-        tailStarts.scanned();
         var done = whenScanned;
         whenScanned = null;
         if (done != null) done.run();
@@ -312,13 +305,10 @@ public final class Indexer {
         stateEnd = record.end();
     }
 
-    private boolean scan(RecordReader record) throws IOException {
+    private boolean scan(RecordReader record) {
         if (!admitToStep(record)) return false;
         if (record.kind() == RecordKind.STATE) apply(record);
         if (record.kind() == RecordKind.MESSAGES) scanMessages(record);
-        if (record.kind() == RecordKind.LOG_START)
-            tailStarts.logBegins(record.payload().get(LONG, 0));
-        if (record.kind() == RecordKind.TOPIC_START) tailStarts.topicsBegin(LoggedStarts.decode(record.payload()));
         return true;
     }
 

@@ -3,36 +3,120 @@ package io.trijet.shard.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.CachedReads;
+import io.trijet.environment.NodeId;
+import io.trijet.storage.CommitLog;
+import io.trijet.storage.DamagePolicy;
+import io.trijet.storage.LogIdentity;
+import io.trijet.storage.StorageConfig;
+import io.trijet.storage.StorageContext;
 import io.trijet.storage.index.TopicStarts;
+import io.trijet.storage.kept.MessageKeeper.Indexed;
+import io.trijet.storage.record.RecordKind;
+import io.trijet.world.SimulatedNetwork;
+import io.trijet.world.SimulatedNode;
+import io.trijet.world.World;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class TailStartsTest {
-    private final TailStarts tail = new TailStarts();
+    private static final int STEP_BYTES = 16 << 10;
+    private static final Indexed NO_TOPICS = new Indexed(0, 100, Map.of());
+
+    private final World world = new World(1);
+    private final SimulatedNode machine = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));
+    private CommitLog log;
+    private TailStarts tail;
+    private long term = 1;
 
     @Test
-    void an_unread_tail_may_keep_any_topic() {
-        tail.await();
-        assertThat(tail.mayKeepMore(200, 100, Map.of())).isTrue();
-        tail.scanned();
-        assertThat(tail.mayKeepMore(200, 100, Map.of())).isFalse();
+    void an_unread_tail_may_keep_any_topic_and_is_finished_while_the_log_grows() {
+        withLog(() -> {
+            fill(2);
+            assertThat(tail.mayKeepMore(200, NO_TOPICS)).isTrue();
+            fill(2);
+            assertThat(tail.mayKeepMore(200, NO_TOPICS)).isFalse();
+        });
     }
 
     @Test
     void a_topic_counts_only_if_the_log_start_passes_it_in_the_tail() {
-        var recreated = Map.of("audit", 150L);
-        tail.logBegins(200);
-        assertThat(tail.mayKeepMore(200, 100, recreated)).isTrue();
-        assertThat(tail.mayKeepMore(201, 100, recreated)).isFalse();
-        tail.clear();
-        assertThat(tail.mayKeepMore(200, 100, recreated)).isFalse();
+        withLog(() -> {
+            var recreated = new Indexed(0, 100, Map.of("audit", 150L));
+            assertThat(tail.mayKeepMore(200, recreated)).isFalse();
+            begin(200, Map.of("new", 300L));
+            assertThat(tail.mayKeepMore(200, recreated)).isTrue();
+            assertThat(tail.mayKeepMore(201, recreated)).isFalse();
+        });
     }
 
     @Test
     void no_replica_waits_for_topics_that_are_kept_already_or_not_at_all() {
-        tail.topicsBegin(Map.of("audit", 120L, "short", TopicStarts.OF_THE_LOG, "new", 200L));
-        tail.logBegins(200);
-        assertThat(tail.mayKeepMore(200, 100, Map.of("audit", 100L, "short", 150L)))
-                .isFalse();
+        withLog(() -> {
+            begin(200, Map.of("audit", 120L, "short", TopicStarts.OF_THE_LOG, "new", 200L));
+            assertThat(tail.mayKeepMore(200, new Indexed(0, 100, Map.of("audit", 100L, "short", 150L))))
+                    .isFalse();
+        });
+    }
+
+    @Test
+    void starts_that_another_term_has_replaced_do_not_count() {
+        withLog(() -> {
+            begin(200, Map.of("audit", 100L));
+            assertThat(tail.mayKeepMore(200, NO_TOPICS)).isTrue();
+            log.truncateTo(0);
+            term++;
+            fill(1);
+            assertThat(tail.mayKeepMore(200, NO_TOPICS)).isFalse();
+        });
+    }
+
+    @Test
+    void a_corrupt_record_may_keep_any_topic() {
+        withLog(() -> {
+            fill(200);
+            machine.disk().directory("log").rot("00000000000000000000", 100, 0);
+            for (int i = 0; i < 300; i++)
+                assertThat(tail.mayKeepMore(200, NO_TOPICS)).isTrue();
+        });
+    }
+
+    private void begin(long logStart, Map<String, Long> topicStarts) throws IOException {
+        append(RecordKind.TOPIC_START, LoggedStarts.encode(new TreeMap<>(topicStarts)));
+        append(
+                RecordKind.LOG_START,
+                ByteBuffer.allocate(Long.BYTES).putLong(logStart).array());
+    }
+
+    private void fill(int steps) throws IOException {
+        for (int i = 0; i < steps; i++) append(RecordKind.STATE, new byte[STEP_BYTES]);
+    }
+
+    private void append(RecordKind kind, byte[] payload) throws IOException {
+        log.append(kind, term, payload.length, (target, _) -> target.copyFrom(MemorySegment.ofArray(payload)));
+        log.write();
+    }
+
+    private void withLog(CachedReads.Step<IOException> test) {
+        var environment = machine.start();
+        var context =
+                new StorageContext(environment.disk(), machine.lane("group"), environment.clock(), environment.meter());
+        machine.lane("group").run(() -> {
+            var identity = new LogIdentity("cluster", "group");
+            var config = StorageConfig.withSegments(256 << 10);
+            try {
+                CommitLog.format(context, identity, config);
+                log = CommitLog.open(context, identity, config, DamagePolicy.REFUSE);
+                tail = new TailStarts(log, _ -> STEP_BYTES);
+                CachedReads.blockingStep(test);
+                log.close();
+            } catch (IOException e) {
+                throw new AssertionError(e);
+            }
+        });
     }
 }

@@ -77,14 +77,17 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// The position of the first log record that could not be copied; -1 if there is none.
     private long unreadable = -1;
 
-    private Tail tail = (_, _, _) -> false;
+    private Tail tail = (_, _) -> false;
 
-    /// The records of earlier terms that a new leader has not indexed yet.
+    /// The records of the log that are not indexed yet.
     public interface Tail {
         /// Returns true if they may move the log's start to `position`, and thereby keep a topic that is not kept
-        /// according to the indexed starts.
-        boolean mayKeepMore(long position, long indexedLogStart, Map<String, Long> indexedTopics);
+        /// according to the indexed starts. Safe to abort (`CachedReads`).
+        boolean mayKeepMore(long position, Indexed indexed) throws IOException;
     }
+
+    /// The starts of the log and of topics according to the records below `end`.
+    public record Indexed(long end, long logStart, Map<String, Long> topicStarts) {}
 
     /// A set of topics whose messages have been copied up to the position `to`.
     private record Shared(long to, Set<String> topics) {}
@@ -192,11 +195,12 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     @Override
     public boolean isFetchableBelow(long position, boolean isCurrent) throws IOException {
         if (position <= Math.max(keptTo, log.startPosition())) return true;
-        if (position > queues.logStart() && tail.mayKeepMore(position, queues.logStart(), queues.topicStarts()))
-            return false;
         boolean isKnown =
                 position <= queues.position() && (isCurrent || position <= queues.logStart()) && knowsTopics();
         if (!isKnown) return false;
+        if (position > queues.logStart()
+                && tail.mayKeepMore(position, new Indexed(queues.position(), queues.logStart(), queues.topicStarts())))
+            return false;
         var topics = topicsFrom(queues.logStart());
         if (shared.to >= position && shared.topics.equals(topics)) return true;
         return copy(topics, position, () -> shared = new Shared(position, topics));
