@@ -175,6 +175,29 @@ final class QuotasTest {
     }
 
     @Test
+    void delayed_rejections_keep_a_bounded_amount_of_message_properties() {
+        set(ANN, Map.of(QuotaKind.MESSAGES_IN.key(), "1/s"));
+
+        assertThat(delayedOfThousandSends(10)).isGreaterThan(990);
+        assertThat(delayedOfThousandSends(30_000) * 30_000).isBetween(1L << 20, 16L << 20);
+    }
+
+    private long delayedOfThousandSends(int propertyBytes) {
+        var line = world.connect();
+        var fields = as("ann", TestClient.sendFields(TOPIC, 0, MessageProperties.of("p", "x".repeat(propertyBytes))));
+        var numbers = new ArrayList<Integer>();
+        for (int i = 0; i < 1000; i++)
+            numbers.add(
+                    world.post(world.leader(), line, RequestCode.SEND_MESSAGE_V2, fields, ConsumerWorld.bytes("m")));
+        world.world.runFor(100 * MILLI);
+        long delayed =
+                numbers.stream().filter(number -> line.answer(number).isEmpty()).count();
+        world.world.runFor(2 * SECOND);
+        assertThat(numbers).allMatch(number -> line.answer(number).isPresent());
+        return delayed;
+    }
+
+    @Test
     void who_does_not_wait_is_rejected_with_the_quotas_name_and_counted() {
         set("user:*", Map.of(QuotaKind.MESSAGES_IN.key(), "10/s"));
         set("user:bob", Map.of(QuotaKind.MESSAGES_IN.key(), "unlimited"));

@@ -6,6 +6,7 @@ import io.trijet.environment.Clock;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.RequestMemory;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -39,6 +40,7 @@ final class QuotaRejections {
                 + ": slow down, or ask the cluster's operators for a higher quota";
         var answer = Response.reject(ResponseCode.SYSTEM_BUSY, why);
         var bodiless = request.withBody(Response.NO_BODY);
-        if (!held.hold(now + DELAY_NANOS, why.length(), () -> bodiless.answer(answer))) request.answer(answer);
+        long bytes = why.length() + RequestMemory.headBytes(request);
+        if (!held.hold(now + DELAY_NANOS, bytes, () -> bodiless.answer(answer))) request.answer(answer);
     }
 }
