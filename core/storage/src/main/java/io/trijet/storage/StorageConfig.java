@@ -31,7 +31,7 @@ public record StorageConfig(
     public static final long CACHE_BYTES = 256L << 20;
 
     /// The largest record that any version writes, other than padding.
-    static final int MAX_RECORD_BYTES = 17 << 20;
+    public static final int MAX_RECORD_BYTES = 17 << 20;
 
     private static final int MIB = 1 << 20;
     private static final long MAX_SEGMENT_BYTES = 1L << 30;

@@ -8,6 +8,7 @@ import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
+import io.trijet.storage.StorageConfig;
 import io.trijet.storage.index.EntryLayout;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.record.CorruptRecordException;
@@ -156,7 +157,7 @@ final class KeptReader {
                 long at = place(place, Long.BYTES);
                 long end = place + 1 < shape.places() ? place(place + 1, Long.BYTES) : shape.dataBytes();
                 long record = place(place, 0);
-                if (at < 0 || end <= at || end > shape.dataBytes())
+                if (at < 0 || end <= at || end > shape.dataBytes() || end - at > StorageConfig.MAX_RECORD_BYTES)
                     throw new CorruptRecordException(position, "its location in kept/" + name + " is damaged");
                 if (position < record + end - at) {
                     if (isArchived()) return archive.record(shape, new ArchivedRecords.Place(record, at, end - at));
