@@ -64,6 +64,10 @@ final class RegistrationLimitsTest {
         var wanted = IntStream.range(0, topicCount)
                 .mapToObj(i -> Subscription.ofTags("T" + i, "*", version))
                 .toList();
+        return register(from, groupCount, wanted);
+    }
+
+    private Frame register(ClientLine from, int groupCount, List<Subscription> wanted) {
         var groups = IntStream.range(0, groupCount)
                 .mapToObj(i -> new ConsumerRegistration(
                         "g" + i,
@@ -148,6 +152,24 @@ final class RegistrationLimitsTest {
         assertThat(copied().subscriptions("g0").values()).containsExactly(Subscription.ofTags("T0", "*", 6));
         others.set(0);
         assertThat(register(line, 2, 2, 6).code()).isZero();
+    }
+
+    @Test
+    void a_client_whose_enlarged_filter_does_not_fit_expires_and_returns_once_it_fits() {
+        register(line, 1, 1, 1);
+        var others = memory(leader).open(MemoryShare.CLIENTS);
+        others.set(memory(leader).limitBytes(MemoryShare.CLIENTS));
+        var enlarged = List.of(Subscription.ofTags("T0", "a||b", 2));
+
+        for (int i = 0; i < 5; i++) {
+            world.world.runFor(30 * ConsumerWorld.SECOND);
+            assertBusy(register(line, 1, enlarged), "memory budget for clients");
+        }
+
+        assertThat(copied().groups()).isEmpty();
+        others.set(0);
+        assertThat(register(line, 1, enlarged).code()).isZero();
+        assertThat(copied().groups()).containsExactly("g0");
     }
 
     @Test

@@ -67,7 +67,14 @@ final class LargeAnswersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/v1/console/body,2", "/v1/backup/records,4", "/v1/queues,2", "/v1/console/topic,4", "/metrics,4"})
+    @CsvSource({
+        "/v1/console/body,2",
+        "/v1/backup/records,4",
+        "/v1/queues,2",
+        "/v1/console/topic,4",
+        "/v1/console/history,4",
+        "/metrics,4"
+    })
     void each_kind_has_its_documented_limit(String path, int limit) {
         during(limit, path, served::incrementAndGet);
         assertThatThrownBy(() -> during(limit + 1, path, served::incrementAndGet))
