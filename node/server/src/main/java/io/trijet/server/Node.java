@@ -69,7 +69,7 @@ public final class Node implements AutoCloseable {
     static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(4);
 
     /// The grace period after draining, in which clients that have not noticed the shutdown still get responses
-    /// that redirect them.
+    /// that redirect them. Other nodes likewise get back the requests that they have just forwarded.
     private static final Duration STOP_NOTICE = Duration.ofMillis(100);
 
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
@@ -385,7 +385,7 @@ public final class Node implements AutoCloseable {
         known.get().drain(drained::countDown);
         try {
             boolean inTime = drained.await(DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            if (listener.hasClients()) Thread.sleep(STOP_NOTICE);
+            if (listener.hasClients() || known.get().config().electsLeaders()) Thread.sleep(STOP_NOTICE);
             return inTime;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

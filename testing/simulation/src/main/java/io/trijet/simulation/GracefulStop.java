@@ -19,7 +19,7 @@ final class GracefulStop {
     private static final long DRAIN_NANOS = 4 * RunPlan.SECOND;
     /// Time for the process to close its lanes.
     private static final long CLOSE_NANOS = 3 * RunPlan.SECOND;
-    /// The grace period for clients that have not yet noticed the shutdown.
+    /// The grace period for clients and nodes that have not yet noticed the shutdown.
     private static final long STOP_NOTICE_NANOS = 100 * RunPlan.MILLI;
 
     private final SimulatedMember member;
@@ -96,7 +96,7 @@ final class GracefulStop {
     private void waitForClients(boolean isDrained) {
         if (isClosing) return;
         isClosing = true;
-        long notice = member.hasClients() ? STOP_NOTICE_NANOS : 0;
+        long notice = member.hasClients() || broker.config().electsLeaders() ? STOP_NOTICE_NANOS : 0;
         lane.at(machine.clock().nanos() + notice, () -> close(isDrained));
     }
 
