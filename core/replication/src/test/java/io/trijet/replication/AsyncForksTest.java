@@ -108,6 +108,28 @@ final class AsyncForksTest {
         cluster.assertSameBytes();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_replaced_master_must_restart_before_it_is_promoted_again(boolean restarts) {
+        var cluster = ReplicatedShard.running(7, ReplicationMode.ASYNC, 2);
+        cluster.network.isolate(cluster.member(0).id());
+        cluster.promote(1, false);
+        cluster.sendSafely(1, 4);
+        cluster.member(1).node.kill();
+        cluster.run(5 * SECOND);
+        if (restarts) {
+            cluster.member(0).node.kill();
+            cluster.member(0).start();
+        }
+        assertThat(cluster.promote(0, true)).isInstanceOf(PromoteOutcome.Promoted.class);
+        cluster.sendSafely(0, 9);
+        cluster.network.healAll();
+        cluster.member(1).start();
+        cluster.awaitInSync(restarts ? 0 : 1);
+
+        assertThat(cluster.lost(0)).isEqualTo(restarts ? 4 : 9);
+    }
+
     private static long term(ReplicatedShard cluster, int member) {
         return cluster.member(member).replication().leadership().term();
     }
