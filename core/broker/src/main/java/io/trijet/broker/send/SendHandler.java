@@ -96,6 +96,15 @@ public final class SendHandler implements Feature {
         boolean isOneWay() {
             return exchange.request().isOneWay();
         }
+
+        /// Returns true if a consumer commits past the original message unless it gets an error. It repeats
+        /// that commit at the next leader, so the retry must be committed first. The Java client falls back
+        /// to a plain send, and ignores its status.
+        boolean mustBeCommitted() {
+            return Names.isRetryTopic(send.topic())
+                    && exchange.request().submission() == null
+                    && !RedriveGuard.isRedrive(send);
+        }
     }
 
     /// Creates a handler. `isConsumedInOrder` tests whether the named consumer group consumes in order.
@@ -139,9 +148,12 @@ public final class SendHandler implements Feature {
         rejected.describe(view);
     }
 
-    /// Returns the reason why all sends are currently rejected, or null.
-    private @Nullable String rejection() {
+    /// Returns the reason why this shard cannot store the send now, or null.
+    private @Nullable String rejection(Arrival arrival) {
         if (!parts.leadership.isHere()) return parts.leadership.rejection();
+        // The consumer repeats a failed request every few seconds, and each would store another copy.
+        if (arrival.mustBeCommitted() && parts.leadership.lacksReplica())
+            return "a retry cannot be stored while no slave is in sync; try again";
         var full = parts.housekeeping.rejection(0);
         return full != null || !parts.site.needsTwoZones() || parts.leadership.waivesZones()
                 ? full
@@ -194,7 +206,7 @@ public final class SendHandler implements Feature {
         boolean isGroupMissing = group != null && RedriveGuard.isRedrive(send) && !groups.exists(group);
         var settings = context.config().settings();
         return new SendRules.Facts(
-                rejection(),
+                rejection(arrival),
                 topic,
                 topic == null ? topics.find(send.defaultTopic()) : null,
                 group == null || isGroupMissing ? null : groups.find(group),
@@ -282,6 +294,7 @@ public final class SendHandler implements Feature {
             var answer = arrival.isSentBack()
                     ? sentBackAnswer(arrival.exchange)
                     : answer(arrival.exchange, accept, queueId, drafts, stored);
+            if (arrival.mustBeCommitted()) answer = onlyIfCommitted(arrival.exchange, answer);
             return accept.isNew() ? writer.untilServed(answer) : answer;
         };
         boolean isRedrive = RedriveGuard.isRedrive(arrival.send);
@@ -296,9 +309,22 @@ public final class SendHandler implements Feature {
         count(arrival, accept, drafts, bytes);
     }
 
-    /// Returns a listener that acknowledges a consumer's send-back, even if flushing or replicating the retry
-    /// message times out. This is safe because the consumer's offset commit follows in the same log. If the retry
-    /// message is lost, so is the offset, and the original is redelivered.
+    /// Wraps `answer` so that a retry that only this node has stored gets an error.
+    private static AppendListener onlyIfCommitted(Exchange exchange, AppendListener answer) {
+        return outcome -> {
+            switch (outcome) {
+                case SAFE, UNKNOWN -> answer.reported(outcome);
+                case NO_REPLICA, REPLICA_TIMEOUT, FLUSH_TIMEOUT ->
+                    exchange.reject(
+                            ResponseCode.SERVICE_NOT_AVAILABLE,
+                            "the retry was not fsynced or replicated in time; try again");
+            }
+        };
+    }
+
+    /// Returns a listener that acknowledges a send-back, even if flushing or replicating the copy times
+    /// out. This is enough for a popped message, whose acknowledgement follows in the same log: if the copy
+    /// is lost, so is that.
     private static AppendListener sentBackAnswer(Exchange exchange) {
         return outcome -> exchange.endStored(
                 outcome,

@@ -5,6 +5,7 @@ import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
@@ -46,6 +47,11 @@ public final class ShardLeadership {
     /// Returns whether this node is the leader and accepts writes.
     public boolean isHere() {
         return appender.isOpen();
+    }
+
+    /// Returns whether this leader needs a replica to commit (`sync`), and has none that is in sync.
+    public boolean lacksReplica() {
+        return replication.acknowledgement() == Acknowledgement.STORED_ONLY;
     }
 
     /// Returns whether the first record of the latest term is committed and indexed. Until then, a new or restarted
